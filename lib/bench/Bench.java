@@ -71,8 +71,8 @@ public final class Bench {
         NodeConsole.install();
         Training.startAtExit(() -> OwnJvm.of(context));
         ShutdownHook guard = Simulator.guardExit(() -> {
-            context.out().println("The test broke: a node has ended the whole bench, which runs all nodes. Let the "
-                    + "node go on, or use --engine live");
+            context.out().println("The test was aborted: an in-process node exited, which ends the whole bench. "
+                    + "Keep the node running, or use --engine live");
             context.out().flush();
         });
         int status = run(context, CommandLauncher.PROCESSES, args);

@@ -3,7 +3,7 @@
 
 # Java does not start in a folder that somebody has deleted.
 if [ ! -d "$PWD" ]; then
-  echo "gossip-glomers: the current folder has been deleted; cd to another one, or to it again" >&2
+  echo "gossip-glomers: the current folder has been deleted; cd to a folder that exists" >&2
   exit 255
 fi
 

@@ -59,7 +59,7 @@ final class Baseline {
         count(misses.stream()).forEach((miss, now) -> {
             long before = known.getOrDefault(miss, 0L);
             if (now > before) {
-                stepsBack.add("Step back: %s: %s (now %d, recorded %d)".formatted(subject, miss, now, before));
+                stepsBack.add("Regression: %s: %s (now %d, recorded %d)".formatted(subject, miss, now, before));
             }
         });
         if (total(possible) < total(known)) {
@@ -72,7 +72,7 @@ final class Baseline {
         notes.forEach(out);
         stepsBack.forEach(out);
         out.accept(isRewriting ? "Subjects written to %s: %d. Read the diff.".formatted(file, subjects)
-                : "Subjects compared with %s: %d. Steps back: %d.".formatted(file, subjects, stepsBack.size()));
+                : "Subjects compared with %s: %d. Regressions: %d.".formatted(file, subjects, stepsBack.size()));
         if (!stepsBack.isEmpty()) {
             return 1;
         }

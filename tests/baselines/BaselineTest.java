@@ -33,7 +33,7 @@ class BaselineTest {
     @Test
     void aMoreFrequentMissFailsAndIsNotRecorded() throws IOException {
         baseline.add("hard", Collections.nCopies(3, "passes the search"));
-        assertReport(1, "Step back: hard: passes the search (now 3, recorded 2)");
+        assertReport(1, "Regression: hard: passes the search (now 3, recorded 2)");
         assertEquals(RECORDED, Files.readString(file));
     }
 
@@ -47,8 +47,8 @@ class BaselineTest {
     void progressDoesNotMakeUpForANewMiss() throws IOException {
         baseline.add("easy", List.of("passes the search"));
         baseline.add("hard", List.of("has no trace"));
-        assertReport(1, "Fewer misses than recorded: hard", "Step back: easy: passes the search (now 1, recorded 0)",
-                "Step back: hard: has no trace (now 1, recorded 0)");
+        assertReport(1, "Fewer misses than recorded: hard", "Regression: easy: passes the search (now 1, recorded 0)",
+                "Regression: hard: has no trace (now 1, recorded 0)");
     }
 
     @Test

@@ -32,8 +32,8 @@ String figures(int count, String script) throws IOException, InterruptedExceptio
         Matcher latency = LATENCY.matcher(output);
         return messages.find() && latency.find()
                 ? "%8s  %6s  %7s".formatted(messages.group(1), latency.group(1), latency.group(2))
-                : "no figures: "
-                        + output.lines().filter(line -> line.contains("broke")).findFirst().orElse("no verdict");
+                : "no results: "
+                        + output.lines().filter(line -> line.contains("aborted")).findFirst().orElse("no verdict");
     } finally {
         loops.forEach(Process::destroyForcibly);
     }

@@ -37,7 +37,7 @@ void main(String... args) throws Exception {
     cpuMicros("cc", "-O2", "-o", "ticker", home + "/tests/benchmarks/nodes/ticker.c");
     test("timer", 1); // builds the bench and its library
     double limit = cpuMicros("./round_trip", "" + ROUND_TRIPS) / ROUND_TRIPS;
-    IO.println("| step | CPU time (µs) | to the round trip (ratio) |");
+    IO.println("| action | CPU time (µs) | to the round trip (ratio) |");
     IO.println("| --- | ---: | ---: |");
     print("a bare round trip through pipes", limit, limit);
     print("a turn for a timer", tickMicros("timer"), limit);

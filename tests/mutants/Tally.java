@@ -4,7 +4,7 @@ import module java.base;
 final class Tally {
 
     static final String HEAD = """
-            | target | mutants | convicted by runs | by tests | equivalent | survived | share |
+            | target | mutants | detected by runs | by tests | equivalent | survived | share |
             | --- | --- | --- | --- | --- | --- | --- |""";
 
     /** In a verdict that only the clock has given. It is PIT's word. */
@@ -46,8 +46,8 @@ final class Tally {
         }
         byRuns += byRun.isPresent() ? 1 : 0;
         byTests += byRun.isPresent() ? 0 : 1;
-        reason.ifPresent(text -> mistaken.add("not equivalent: " + mutant + ", convicted by " + verdict.get()));
-        return "convicted: " + mutant + ", by " + verdict.get();
+        reason.ifPresent(text -> mistaken.add("not equivalent: " + mutant + ", detected by " + verdict.get()));
+        return "detected: " + mutant + ", by " + verdict.get();
     }
 
     private void noteMiss(Mutant mutant, boolean isEquivalent, Optional<String> verdict) {

@@ -21,7 +21,7 @@ final class TraceOracle {
     private static final Pattern SERIES_PART = Pattern.compile("(\\d+)× ([^ ,]+)");
     private static final Pattern SHARED_ID = Pattern.compile(" (?:msg_id|in_reply_to)=(\\S+)$");
     private static final Pattern HANDLES = Pattern.compile("handles the (\\S+) that came at (\\d+\\.\\d+)");
-    private static final Pattern FATE = Pattern.compile("dropped|lost|a duplicate|still under way");
+    private static final Pattern FATE = Pattern.compile("dropped|lost|a duplicate|still in flight");
 
     private final JournalFacts journal;
 
@@ -79,7 +79,7 @@ final class TraceOracle {
             case Event.Lost lost when lost.why() == Event.Loss.CUT -> "dropped by the partition";
             case Event.Lost lost when lost.why() == Event.Loss.LOSS -> "dropped";
             case Event.Lost _ when message.meetsKill() -> "lost: the receiver is down";
-            default -> "still under way at the end";
+            default -> "still in flight at the end";
         };
     }
 

@@ -14,7 +14,7 @@ void main(String... args) throws IOException, InterruptedException {
     int seeds = arguments.takeOption("--seeds", 10);
     int runs = arguments.takeOption("--runs", 1_000);
     boolean meetsGoals = true;
-    IO.println("| node | level | detected | in runs | runs of the twin | twin |");
+    IO.println("| node | level | detected | in runs | runs of the fixed version | fixed version |");
     IO.println("| --- | --- | ---: | --- | ---: | --- |");
     try (TemporaryFolder folder = TemporaryFolder.create("races-")) {
         for (String name : arguments.restOr(RacyNode.names())) {

@@ -19,7 +19,7 @@ void main(String[] args) throws IOException, InterruptedException {
     watch();
     run(1, "Report: ", "junit", "tests/BroadcastTest.java");
     run(1, "dropped", "challenge", "3c", home.resolve("lib/examples/flooding.java").toString());
-    run(1, "futures fail", "why");
+    run(1, "continuations fail", "why");
     run(0, "report.html", "report");
     for (Map.Entry<String, String> levels : LEVELS.entrySet()) {
         String script = levels.getValue();
@@ -35,7 +35,7 @@ void main(String[] args) throws IOException, InterruptedException {
     run(0, "1 passed", "junit", "tests/BroadcastTest.java");
     run(0, "Engine: live", "test", "-w", "broadcast", "--bin", "jbang ." + File.separator + "broadcast.java",
             "--engine", "live", "--node-count", "2", "--time-limit", "3");
-    IO.println("All steps have passed, in " + folder);
+    IO.println("All phases have passed, in " + folder);
 }
 
 void watch() throws IOException, InterruptedException {

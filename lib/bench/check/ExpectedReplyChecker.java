@@ -46,7 +46,7 @@ public record ExpectedReplyChecker() implements Checker {
                     .orElse(", and no error."));
         }
         if (isExpected(history, request, true)) {
-            lines.add("Only the order differs. If it does not matter, end the step with: in any order");
+            lines.add("Only the order differs. If it does not matter, end the scenario line with: in any order");
         }
         return lines;
     }

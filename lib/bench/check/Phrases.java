@@ -71,7 +71,7 @@ public final class Phrases {
         return switch (op.error()) {
             case null -> "";
             case OpError.Timeout _ -> ", which got no answer in time";
-            case OpError.Malformed(String reason) -> ", which got a reply that does not fit: " + plain(reason);
+            case OpError.Malformed(String reason) -> ", which got a malformed reply: " + plain(reason);
             case OpError.Reply reply -> ", which got %s: %s".formatted(name(reply), plain(reply.text()));
             case OpError.Other(Object error) -> ", which ended with " + brief(error);
         };

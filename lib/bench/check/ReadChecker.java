@@ -32,7 +32,7 @@ public final class ReadChecker {
                 }
                 String bound = total < lowest ? "at least " + lowest : "at most " + highest;
                 found.add(new Violation("impossible-total", List.of(), List.of(op), clients -> List.of(
-                        "%s read %d, but any of the additions so far add up to %s.".formatted(clients.at(op), total,
+                        "%s read %d, but any sum of the additions so far is %s.".formatted(clients.at(op), total,
                                 bound))));
             }
         }

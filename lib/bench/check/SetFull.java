@@ -91,7 +91,7 @@ public record SetFull(String add) implements Checker {
                         : List.of("The value %s is lost%s.".formatted(Json.write(element.value), misread),
                         element.known.f().equals("read")
                                 ? "%s read it.".formatted(clients.at(element.known))
-                                : "%s was told that it had been kept.".formatted(clients.at(element.known)),
+                                : "%s got an acknowledgement for it.".formatted(clients.at(element.known)),
                         "%s began a read that misses it%s.".formatted(clients.at(element.lastAbsent),
                                 element.lastPresent == null ? ", and so does every other read"
                                         : ", later than any read that has it")),

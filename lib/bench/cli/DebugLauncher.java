@@ -16,7 +16,7 @@ public record DebugLauncher(Context context) {
         ProcessBuilder builder = OwnJvm.process(context.with(Context.JAVA_OPTIONS,
                 "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port),
                 BenchJvm.Lifetime.SHORT, words.all()).inheritIO();
-        context.out().println("Debugger: waiting on port " + port + " once Java says so. Attach an IDE (remote JVM, "
+        context.out().println("Debugger: waiting on port " + port + " once Java starts. Attach an IDE (remote JVM, "
                 + "localhost:" + port + "), or: jdb -sourcepath "
                 + ShellWords.join(List.of(sourceFolder(program).toString())) + " -attach " + port);
         return Children.await(Children.start(builder));

@@ -13,13 +13,13 @@ import bench.node.NodeFailure;
 public record ProcessDifference(String symptom, boolean isOfProcess, boolean needsRealTime) {
 
     String describe() {
-        return (isOfProcess ? "As a process, but not in the bench's JVM" : "In the bench's JVM, but not as a process")
+        return (isOfProcess ? "As a process, but not in-process" : "In-process, but not as a process")
                 + ", a node " + symptom;
     }
 
     /** What ends a test that needs real time for this, and must stay on the simulator. */
     public NodeFailure asFailure() {
         return new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, "n0", Mistake.Type.DIFFERS_AS_PROCESS
-                .with(isOfProcess ? symptom : "works there, and in the bench's JVM it " + symptom));
+                .with(isOfProcess ? symptom : "works there, but in-process it " + symptom));
     }
 }

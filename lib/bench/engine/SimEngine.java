@@ -118,7 +118,7 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
         }
         List<String> impure = Purity.impureCalls(request.build().orElseThrow().jar());
         return impure.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", impure)
-                + "\nNodes that share one process and run in virtual time cannot do that. "
+                + "\nIn-process nodes in virtual time cannot do that. "
                 + "--engine live starts a process for each node, but there, too, only handlers and timers may call "
                 + "the node.");
     }
@@ -249,7 +249,8 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
             case ThreadedJvm jvm ->
                     stallAt.isEmpty() ? jvm.program() : jvm.program().stallingAt(StallPlaces.of(stallAt));
             case NodeRuntime _ when !stallAt.isEmpty() -> throw new BuildException("--stall-at needs a Go program with "
-                    + "the patched runtime, or Java with simulated threads, and " + name(request) + " is neither");
+                    + "the patched runtime, or in-process Java with its own threads, and " + name(request)
+                    + " is neither");
             case Preloaded process -> process.nodes();
             case SharedJvm jvm -> scripts.load(jvm.build(), request.args());
         }, context().patience(), invariants,

@@ -26,7 +26,7 @@ public record KillPoint(String node, String place, int occurrence) implements Fa
     public static KillPoint parse(String text) {
         Matcher point = TEXT.matcher(text.replaceAll("\\s+", " "));
         if (!point.matches()) {
-            throw new IllegalArgumentException("a kill names one node, and may name a place, as in "
+            throw new IllegalArgumentException("a kill names one node, and may name a crash point, as in "
                     + "\"kill n1 before send #2\" or \"kill n1 inside Files.write\"");
         }
         return new KillPoint(point.group(1), point.group(2),

@@ -224,7 +224,7 @@ public final class Builder {
         for (int i = 0; i < lines.size() && NOT_FOUND.matcher(messages).find(); i++) {
             Matcher spoiled = FORMATTED_DIRECTIVE.matcher(lines.get(i));
             if (spoiled.matches() && (spoiled.group(1).equals("SOURCES") || !UNKNOWN_HELPER.matcher(messages).find())) {
-                return ("%s:%d: \"// %s\" has a blank after the slashes, so it is only a comment. Write //%<s, and the "
+                return ("%s:%d: \"// %s\" has a space after the slashes, so it is only a comment. Write //%<s, and the "
                         + "other directives likewise. If your editor did this, turn off its formatting of comments")
                         .formatted(context.shown(script), i + 1, spoiled.group(1));
             }
@@ -238,7 +238,7 @@ public final class Builder {
         String first = Compiler.firstErrors(messages);
         if (messages.contains("bad file name")) {
             return first + "\nThe file's name is also the name of a class: use only letters, digits and _, do not "
-                    + "begin with a digit, and take no word that Java itself uses, such as throws";
+                    + "begin with a digit, and avoid Java keywords, such as throws";
         }
         Optional<MavenOrGradleProject> project = sources.packageLine()
                 .flatMap(_ -> MavenOrGradleProject.around(script));
@@ -248,7 +248,8 @@ public final class Builder {
         Path copy = script.resolveSibling("lib/Maelstrom.java");
         Path current = context.home().resolve("lib/Maelstrom.java");
         if (Files.exists(copy) && Files.exists(current) && lacksMethodOf(current, copy, messages)) {
-            return first + "\n%s is of an earlier version. Replace it with %s".formatted(context.shown(copy), current);
+            return first + "\n%s is from an earlier version. Replace it with %s"
+                    .formatted(context.shown(copy), current);
         }
         if (OLD_JACKSON.matcher(messages).find()) {
             return first + "\nThe helper brings Jackson 3: import tools.jackson instead of com.fasterxml.jackson";
@@ -261,7 +262,7 @@ public final class Builder {
         }
         return first + UNKNOWN_CLASS.matcher(messages).results().map(unknown -> unknown.group(1) + ".java").distinct()
                 .filter(name -> Files.exists(script.resolveSibling(name)))
-                .map(name -> "\n%s lies beside the script: add //SOURCES %s".formatted(name, name))
+                .map(name -> "\n%s is next to the script: add //SOURCES %s".formatted(name, name))
                 .collect(Collectors.joining());
     }
 

@@ -71,7 +71,7 @@ public final class ExecDiagnostics {
         String ending = ending(name);
         Matcher hidden = HIDDEN_ENDING.matcher(name.getFileName().toString());
         if (hidden.matches()) {
-            return Optional.of(" has an ending too many: mv '%s' '%s'".formatted(name,
+            return Optional.of(" has an extra file extension: mv '%s' '%s'".formatted(name,
                     name.resolveSibling(hidden.group(1))));
         }
         String begin = begin(file);
@@ -87,14 +87,14 @@ public final class ExecDiagnostics {
         Optional<String> command = interpreter.map(words -> "--bin '" + words + " " + word + "'");
         if (!Files.isExecutable(file)) {
             String reason = isMountedWithNoexec(file)
-                    ? " is on a file system that starts no programs (it is mounted with noexec): build it in another "
+                    ? " is on a file system that forbids executables (it is mounted with noexec): build it in another "
                             + "folder, such as /tmp, and give --bin that path"
                     : " is not executable; run chmod +x on it";
             return Optional.of(reason + command.map(other -> ", or type " + other).orElse(""));
         }
         if (MARKED.matcher(begin).matches()) {
-            return Optional.of(" is saved with a byte-order mark, which stands invisibly in front of its first line: "
-                    + "save it as UTF-8 without");
+            return Optional.of(" is saved with a byte-order mark, an invisible character before its first line: save "
+                    + "it as UTF-8 without BOM");
         }
         if (begin.startsWith("#!")) {
             Matcher end = FOREIGN_END.matcher(begin);

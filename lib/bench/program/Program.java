@@ -28,7 +28,7 @@ public sealed interface Program {
 
     Pattern PATH = Pattern.compile("[./]");
 
-    String NO_SCRIPT = "A node that is no .java script";
+    String NO_SCRIPT = "A node that is not a .java script";
 
     /** The file itself, absolute. */
     Path file();
@@ -118,7 +118,7 @@ public sealed interface Program {
             return of(context.absoluteFolder().resolve(bin.strip()), List.of(), context); // a path may contain blanks
         }
         WslPaths.translated(bin).filter(_ -> !Platform.IS_WINDOWS).ifPresent(here -> {
-            throw new BuildException("--bin: paths are those of Linux here, and WSL has the drive C: in /mnt/c. Type: "
+            throw new BuildException("--bin: use a Linux path here; WSL has the drive C: in /mnt/c. Type: "
                     + "--bin " + ShellWords.join(List.of(here)));
         });
         List<String> words = ShellWords.split(bin);
@@ -145,8 +145,8 @@ public sealed interface Program {
     /** Why a program that failed could never run here, or may not have said why it failed; empty if neither. */
     static Optional<String> whyNotHere(Path file, Context context) {
         String name = file.getFileName().toString();
-        return TALKATIVE.contains(name) ? Optional.of("As a node, " + name + " is --silent. Run the command without "
-                + "maelstrom to see what it says.") : ExecDiagnostics.foreign(file, context);
+        return TALKATIVE.contains(name) ? Optional.of("As a node, " + name + " runs with --silent. Run the command "
+                + "without maelstrom to see what it says.") : ExecDiagnostics.foreign(file, context);
     }
 
     private static boolean isFile(String name, Context context) {
@@ -283,7 +283,7 @@ public sealed interface Program {
         String name = missing.getFileName().toString();
         Optional<String> meant = WslPaths.lost(name, missing.toAbsolutePath().getParent());
         if (meant.isPresent()) {
-            return ": a shell takes \\ away; a path has / in its place" + meant.get();
+            return ": a shell removes \\, so write the path with /" + meant.get();
         }
         String[] others = missing.toAbsolutePath().getParent().toFile().list();
         List<String> names = others == null ? List.of() : List.of(others); // null if there is no such folder

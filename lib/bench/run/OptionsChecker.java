@@ -70,7 +70,7 @@ final class OptionsChecker {
                     .map(example -> example.split(" ")[0]).toList();
             Set<String> without = test.without();
             without.forEach(kind -> requireOneOf("--without", kind, kinds));
-            require(!without.containsAll(kinds), "--without", String.join(",", without), "Nothing would be left");
+            require(!without.containsAll(kinds), "--without", String.join(",", without), "No operation would be left");
         } catch (IllegalArgumentException e) { // the settings do not fit the workload
             throw new UsageException(e.getMessage());
         }

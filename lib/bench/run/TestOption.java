@@ -99,23 +99,24 @@ public final class TestOption<T> {
     public static final TestOption<Set<Requirement>> REQUIRE = new TestOption<>("--require", "NAMES",
             OptionType.REQUIREMENTS, Set.of(),
             "Extension: comma-separated requirements whose violation fails the test, as at a level: liveness (nodes "
-                    + "answer), safety (no write is lost or invented), majority (it serves during a "
+                    + "answer), safety (no write is lost or invented), majority (a majority serves during a "
                     + "partition), no-services. Without this option, a violation is a warning.");
 
     public static final TestOption<Boolean> STRESS = new TestOption<>("--stress", "", OptionType.SWITCH, false,
             "Extension: makes bugs more likely to show (sim). Clients send requests in bursts, often just after a "
                     + "node's timer fires; some messages are up to 20 ms late; the topology may arrive late; "
-                    + "goroutines may stall at a lock or a map; the store seq-kv often returns stale values; and every "
-                    + "partition blocks at least one link.");
+                    + "goroutines may stall at a lock or a map; the service seq-kv often returns stale values; and "
+                    + "every partition blocks at least one link.");
 
     public static final TestOption<Boolean> CHAOS = new TestOption<>("--chaos", "", OptionType.SWITCH, false,
             "Extension: with --stress, one fault follows another without a pause, several nodes may be down at once, "
                     + "and the clients of lin-kv write each value only once.");
 
     public static final TestOption<Boolean> AIM = new TestOption<>("--aim", "", OptionType.SWITCH, false,
-            "Extension: with --stress, partitions and kills begin right after a node has sent or received a message, "
-                    + "and a kill can land inside a step of Java. With --chaos, single messages and whole links are "
-                    + "also held, including those of services, for up to twice the --nemesis-interval.");
+            "Extension: targeted faults. With --stress, partitions and kills begin right after a node has sent or "
+                    + "received a message, and in-process Java can be killed inside a handler. With --chaos, "
+                    + "single messages and whole links are also delayed, including those of services, for up to "
+                    + "twice the --nemesis-interval.");
 
     public static final TestOption<Integer> ADDED_CLIENTS = new TestOption<>("--added-clients", "N",
             range(INT, 0, 100), 0,
@@ -135,10 +136,10 @@ public final class TestOption<T> {
 
     public static final TestOption<Boolean> ALLOW_SLOW = new TestOption<>("--allow-slow", "", OptionType.SWITCH, false,
             "Extension: nodes may time out, refuse and lag, for as long as they make progress (sim, live). On sim, an "
-                    + "exception that costs a reply fails the test.");
+                    + "exception that leaves a request unanswered fails the test.");
 
     public static final TestOption<Boolean> QUIET_RUN = new TestOption<>("--quiet-run", "", OptionType.SWITCH, false,
-            "Extension: makes only the quiet run, with which each level begins: no faults, one request at a time, and "
+            "Extension: runs only the quiet run, with which each level begins: no faults, one request at a time, and "
                     + "each reply is compared with that of a correct server (sim, live).");
 
     public static final TestOption<List<String>> STALL_AT = new TestOption<>("--stall-at", "FILE:LINE",
@@ -146,8 +147,8 @@ public final class TestOption<T> {
             "Extension: with --stress, goroutines may also stall at this line of a Go program, which shows what a "
                     + "data race there can do. FILE is relative to the folder of the package main. The threads of a "
                     + "Java program stall only at such lines, and FILE has no folder. For Java, "
-                    + "Node.java:12@n0/3+2ms is a single stall of 2 ms, before the third step of n0 on that line. The "
-                    + "option can be repeated.");
+                    + "Node.java:12@n0/3+2ms is a single stall of 2 ms, before the third action of n0 on that line. "
+                    + "The option can be repeated.");
 
     public static final TestOption<Set<String>> WITHOUT = new TestOption<>("--without", "OPERATIONS",
             OptionType.SET, Set.of(),
@@ -157,7 +158,8 @@ public final class TestOption<T> {
     public static final TestOption<Integer> SIM_VERSION = new TestOption<>("--sim-version", "N",
             range(INT, 1, SimVersion.LATEST), 1,
             "Extension: the version of the simulator, which decides what run a seed gives (sim). Default: "
-                    + SimVersion.LATEST + ", but 1 for a seed or a scenario that names none, which keeps its run.");
+                    + SimVersion.LATEST + ", but 1 for a seed or a scenario that names none, so that it stays "
+                    + "reproducible.");
 
     public static final TestOption<Long> SEED = new TestOption<>("--seed", "N", LONG, null,
             "Extension: repeats a run: the same N gives the same requests and faults (sim). 17v2 is seed 17 of "

@@ -82,7 +82,7 @@ final class RequestStep {
         try (JsonParser parser = JSON.createParser(rest)) {
             JsonNode body = JSON.readTree(parser);
             if (!body.path("type").isString()) {
-                throw new IllegalArgumentException(body.has("body") ? "a step has only the body of a message"
+                throw new IllegalArgumentException(body.has("body") ? "write only the body of the message"
                         : "the " + what + " must be an object with a type, such as {\"type\":\"read\"}");
             }
             at += (int) parser.currentLocation().getCharOffset();

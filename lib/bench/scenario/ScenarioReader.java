@@ -81,10 +81,10 @@ final class ScenarioReader {
         }
         if (part == 0) {
             throw new LenientText.Unreadable(file, lines.size(), "there is no line of " + Scenario.DASHES
-                    + " between the command and the steps");
+                    + " between the command and the scenario lines");
         }
         if (command.isEmpty()) {
-            throw new LenientText.Unreadable(file, 1, "the steps need a test in front of them, as in: "
+            throw new LenientText.Unreadable(file, 1, "a scenario must begin with a test command, as in: "
                     + "test -w echo --nodes n0,n1");
         }
         List<String> words = Stream.concat(Stream.of("test"), Arguments.options(command).stream()).toList();
@@ -111,10 +111,10 @@ final class ScenarioReader {
             String rest = timed.group(4) == null ? "" : timed.group(4).strip();
             step(nanos(timed.group(1), timed.group(2)), timed.group(3), rest);
         } else if (comma.matches()) {
-            throw new IllegalArgumentException("a time is written with a point, as in " + comma.group(1) + "."
+            throw new IllegalArgumentException("a time is written with a decimal point, as in " + comma.group(1) + "."
                     + comma.group(2));
         } else {
-            throw new IllegalArgumentException("a step is \"SECONDS s  NODE OPERATION VALUE\", a fault, or "
+            throw new IllegalArgumentException("a scenario line is \"SECONDS s  NODE OPERATION VALUE\", a fault, or "
                     + "\"lose NODE -> NODE #NUMBER\"");
         }
     }
@@ -125,7 +125,7 @@ final class ScenarioReader {
 
     private static Mishap mishap(String word, String src, String dest, long number, Long until) {
         if (word.equals("delay") == (until == null)) {
-            throw new IllegalArgumentException("only a delay ends with \"until\", and it must");
+            throw new IllegalArgumentException("a delay must end with \"until\", and no other line may");
         }
         return switch (word) {
             case "lose" -> new Mishap.Loss(src, dest, number);

@@ -1,6 +1,7 @@
 package bench.scenario;
 
 import module java.base;
+import bench.base.text.Nouns;
 import bench.check.RequestExpectation;
 import bench.history.Op;
 import bench.history.format.Edn;
@@ -42,8 +43,8 @@ public final class ScenarioValidator {
         require("node", call.node(), nodes);
         int clients = (settings.concurrency() + nodes.size() - 1 - nodes.indexOf(call.node())) / nodes.size();
         if (call.worker() >= clients) {
-            throw new IllegalArgumentException("%s has %d clients: --concurrency says how many".formatted(call.node(),
-                    clients));
+            throw new IllegalArgumentException("%s has %s: --concurrency sets the number".formatted(call.node(),
+                    Nouns.count(clients, "client")));
         }
         String f = call.invocation().f();
         if (f.equals(RequestExpectation.REQUEST)) {
@@ -84,13 +85,13 @@ public final class ScenarioValidator {
     private static String mismatch(String what, Object example, Object value) {
         return switch (example) {
             case null -> null;
-            case Keyword word -> word.equals(value) ? null : what + " begins with " + word;
+            case Keyword word -> word.equals(value) ? null : what + " must begin with " + word;
             case List<?> items when value instanceof List<?> given ->
                     hasAnyLength(items) ? first(given.stream().map(each -> unlikeAll(items, each)))
                             : inParts(items, given);
-            case List<?> _ -> what + " is a list";
-            case String _ -> value == null || value instanceof String ? null : what + " is a text";
-            default -> value == null || value instanceof Long ? null : what + " is a whole number";
+            case List<?> _ -> what + " must be a list";
+            case String _ -> value == null || value instanceof String ? null : what + " must be a string";
+            default -> value == null || value instanceof Long ? null : what + " must be a whole number";
         };
     }
 
@@ -103,7 +104,8 @@ public final class ScenarioValidator {
     private static String unlikeAll(List<?> examples, Object item) {
         List<?> alike = examples.stream().filter(example -> isOfSameKind(example, item)).toList();
         List<String> wrong = (alike.isEmpty() ? examples : alike).stream()
-                .map(example -> mismatch(example instanceof List<?> ? "a step" : "a key", example, item)).toList();
+                .map(example -> mismatch(example instanceof List<?> ? "a micro-operation" : "a key", example, item))
+                .toList();
         return wrong.stream().anyMatch(Objects::isNull) ? null : wrong.getFirst();
     }
 
@@ -113,7 +115,7 @@ public final class ScenarioValidator {
 
     /** The same for a pair of key and value, or for a step, which has its kind in front of them. */
     private static String inParts(List<?> example, List<?> given) {
-        List<String> names = List.of("a step", "a key", "a value").subList(3 - example.size(), 3);
+        List<String> names = List.of("a micro-operation", "a key", "a value").subList(3 - example.size(), 3);
         return given.size() != example.size() ? Edn.write(given) + " should have " + example.size() + " parts"
                 : first(IntStream.range(0, given.size()).mapToObj(i ->
                         mismatch(names.get(i), example.get(i), given.get(i))));

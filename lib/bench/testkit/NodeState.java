@@ -61,7 +61,7 @@ public final class NodeState {
         return switch (find(path)) {
             case Collection<?> items -> items.size();
             case Map<?, ?> map -> map.size();
-            case null, default -> throw new IllegalArgumentException(describe(path) + " is no collection or map");
+            case null, default -> throw new IllegalArgumentException(describe(path) + " is not a collection or map");
         };
     }
 

@@ -76,7 +76,7 @@ final class BlindSpots {
 
     private static Optional<String> whyOnlyBetweenSteps(TestRuns runs) {
         if (!runs.engines.sim().sharesJvm(runs.test.request())) {
-            return Optional.of("the nodes are processes, and not Java in the bench's JVM");
+            return Optional.of("the nodes run as separate processes, not as in-process Java");
         }
         return runs.test.spec().options().canAim() ? Optional.empty() : Optional.of("--sim-version is below 3");
     }

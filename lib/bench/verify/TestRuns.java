@@ -142,7 +142,7 @@ final class TestRuns {
             announce(engine, request);
         }
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers");
-                var _ = context.activities().begin("making the quiet run")) {
+                var _ = context.activities().begin("running the quiet run")) {
             RunResult run = engine.run(request, scratch.path(), Engine.Observer.NONE);
             if (run.operations() > 0) {
                 nodesHaveStarted();

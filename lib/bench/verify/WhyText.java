@@ -25,14 +25,14 @@ public final class WhyText {
     public static String sentence(NoReturn.Answer answer, Steps steps) {
         Chance after = answer.after();
         if (answer.isCertainFromTheStart()) {
-            return "It fails in every future: no fault is needed, and no message has to be late.";
+            return "Every continuation fails: no fault is needed, and no message has to be late.";
         } else if (after.failures() == answer.before().failures()) {
-            return "No single step decides it: there is no moment after which it fails more often.";
+            return "No single event decides it: there is no moment after which the run fails more often.";
         }
         String step = steps.at(after.nanos()).isEmpty() ? "the run began"
                 : describe(telling(steps.at(after.nanos())), steps);
-        return "At %s s, when %s,\n%d of %d futures fail; a moment before, %d.".formatted(Times.exact(after.nanos()),
-                step, after.failures(), after.futures(), answer.before().failures());
+        return "At %s s, when %s,\n%d of %d continuations fail; a moment before, %d.".formatted(
+                Times.exact(after.nanos()), step, after.failures(), after.futures(), answer.before().failures());
     }
 
     /**
@@ -84,9 +84,9 @@ public final class WhyText {
             case Event.NodeChange(String node, Event.State state, _) -> switch (state) {
                 case STARTED -> node + " started";
                 case KILLED -> node + " was killed";
-                case PAUSED -> node + " was stopped";
-                case RESUMED -> node + " went on";
-                case DEAF -> node + " was no longer heard";
+                case PAUSED -> node + " was paused";
+                case RESUMED -> node + " resumed";
+                case DEAF -> node + " went deaf";
                 case CRASHED -> node + " crashed";
             };
             case Event.Fault(String fault, boolean begins, _) ->

@@ -57,7 +57,7 @@ final class CommitBacklog implements Backlog {
         }
         MissingCommit first = checker.missingOn(node).get(keys.first());
         List<String> proof = List.of(first.sentence(),
-                "It was asked for %s after the test, and did not catch up.".formatted(Times.seconds(waitedNanos)));
+                "The audit kept asking for %s, and the node did not catch up.".formatted(Times.seconds(waitedNanos)));
         return Optional.of(new Violation(CommittedOffsetsChecker.LOST_COMMIT, first.messages(), first.operations(),
                 _ -> proof, Violation.Others.after(List.copyOf(keys), "key")));
     }

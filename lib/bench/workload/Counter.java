@@ -1,6 +1,7 @@
 package bench.workload;
 
 import module java.base;
+import bench.base.text.Nouns;
 import bench.check.Checker;
 import bench.check.DurabilityChecker;
 import bench.check.ReadChecker;
@@ -153,8 +154,8 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
                 String known = "%s read %d, but the acknowledged additions add up to %d.".formatted(
                         clients.at(read), number(read), sum);
                 return undecided.isEmpty() ? List.of(known) : List.of(known,
-                        "With any of the %d additions whose outcome is unknown, such as %d of %s, it can only be %s."
-                                .formatted(undecided.size(), number(undecided.getFirst()),
+                        "Given %s whose outcome is unknown, such as %d of %s, it can only be %s."
+                                .formatted(Nouns.count(undecided.size(), "addition"), number(undecided.getFirst()),
                                         clients.at(undecided.getFirst()), acceptable.stream().map(Range::words)
                                                 .collect(Collectors.joining(" or "))));
             });

@@ -39,7 +39,7 @@ public record LinKv(Settings settings) implements Workload {
     public LinKv {
         int nodes = settings.nodes().size();
         if (settings.ownClients() % (CLIENTS_PER_NODE * nodes) != 0) {
-            throw new IllegalArgumentException("lin-kv needs two workers for each node, or a multiple of it: "
+            throw new IllegalArgumentException("lin-kv needs two clients for each node, or a multiple of that: "
                     + "--concurrency 2n, not " + settings.ownClients() + " for " + Nouns.count(nodes, "node"));
         }
         if (CLIENTS_PER_NODE * nodes > PROCESSES_PER_KEY) {

@@ -129,13 +129,13 @@ final class SetBacklog implements Backlog {
         Violation.Others others = Violation.Others.after(List.copyOf(missing.keySet()), "value");
         if (mayLag) {
             return Optional.of(new Violation("lost", List.of(value), List.of(known, read), _ -> List.of(
-                    "The value %s is lost on %s: %s after its final read, it still lacks it, and makes no progress."
+                    "The value %s is lost on %s: %s after its final read, the node lacks it, and makes no progress."
                             .formatted(Json.write(value), node, Times.seconds(waitedNanos))), others));
         }
         return Optional.of(new Violation("lost", List.of(value), List.of(known, read), clients -> List.of(
                 "The value %s is lost on %s: its final read misses it, and so do its reads for %s more."
                         .formatted(Json.write(value), node, Times.seconds(waitedNanos)),
-                (isRead(known) ? "%s read it." : "%s was told that it had been kept.").formatted(clients.at(known)),
+                (isRead(known) ? "%s read it." : "%s got an acknowledgement for it.").formatted(clients.at(known)),
                 "Upstream Maelstrom looks only at the last read of all, so it notices this only by chance."),
                 others));
     }

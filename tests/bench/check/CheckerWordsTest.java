@@ -81,7 +81,7 @@ class CheckerWordsTest {
         assertEquals(", which got error 20: no \"such\" key", because(List.of(20L, "no \"such\" key")));
         assertEquals(", which got error 12: it was {\"a\": " + "\"".repeat(187) + "…",
                 because(List.of(12, "it was {\"a\": " + "\"".repeat(300))));
-        assertEquals(", which got a reply that does not fit: the field \"messages\" is missing",
+        assertEquals(", which got a malformed reply: the field \"messages\" is missing",
                 because(List.of("malformed-rpc-response", "the field \"messages\" is missing")));
     }
 

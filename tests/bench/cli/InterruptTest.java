@@ -144,7 +144,7 @@ class InterruptTest {
             String plain = screen.replaceAll("\\s+", " "); // a long line is wrapped, and one may follow our keys
             assertTrue(plain.matches(".*Seeds 1\\.\\.100000v4: \\d+ valid, [1-9]\\d* invalid .*"), screen);
             assertTrue(plain.matches(".*Interrupted after [1-9]\\d* of 100,000 seeds\\. .*"), screen);
-            assertFalse(screen.contains("that broke"), screen);
+            assertFalse(screen.contains("aborted test"), screen);
         }
     }
 
@@ -195,7 +195,7 @@ class InterruptTest {
             terminal.type("echo ended with $?");
             String screen = terminal.await("ended with 130");
             assertEquals(2, screen.split("Interrupted", -1).length, screen);
-            assertFalse(screen.contains("broke") || screen.contains("alid"), screen);
+            assertFalse(screen.contains("broke") || screen.contains("aborted") || screen.contains("alid"), screen);
         }
     }
 }

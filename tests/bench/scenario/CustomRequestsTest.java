@@ -45,7 +45,7 @@ class CustomRequestsTest {
             {"type":"lock"} -> {"type":"lock_ok"          | the answer is not JSON from
             {type:"lock"}                                 | the request is not JSON from type:"lock"} on
             {"element":1}                                 | the request must be an object with a type
-            {"src":"c1","body":{"type":"lock"}}           | a step has only the body of a message
+            {"src":"c1","body":{"type":"lock"}}           | write only the body of the message
             {"type":"lock"} {"type":"lock_ok"}            | a request may be followed by " -> " and the expected
             """)
     void aMistakeIsNamedWithItsLine(String step, String complaint) {

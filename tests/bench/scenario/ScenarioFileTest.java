@@ -172,26 +172,26 @@ class ScenarioFileTest {
             broadcast   | 1 s  n0                  | an operation is "NODE OPERATION VALUE"
             broadcast   | 1 s  n0 Broadcast 2      | there is no operation Broadcast; broadcast has broadcast 7 and read
             broadcast   | 1 s  N0 broadcast 2      | there is no node N0, only n0, n1
-            broadcast   | 1 s  n0/1 broadcast 2    | n0 has 1 clients: --concurrency says how many
-            broadcast   | 1 s  n0 broadcast "2"    | the value is a whole number, as in broadcast 7
+            broadcast   | 1 s  n0/1 broadcast 2    | n0 has 1 client: --concurrency sets the number
+            broadcast   | 1 s  n0 broadcast "2"    | the value must be a whole number, as in broadcast 7
             broadcast   | 1 s  n0 broadcast        | broadcast needs a value, as in broadcast 7
             broadcast   | 1 s  n0 broadcast 1 2    | there is more than one EDN value
             broadcast   | 1 s  n0 read nil :fianl? | there is no flag fianl?, only final?, seek-to-beginning?
-            broadcast   | 1,1 s  n0 read           | a time is written with a point, as in 1.1 s
-            broadcast   | 1 minute n0 read         | a step is "SECONDS s  NODE OPERATION VALUE", a fault, or "lose NODE
-            broadcast   | n0 read                  | a step is
-            broadcast   | lose n0 -> n1 #0         | a step is
-            broadcast   | lose n0 -> n1 #1 until 2 s | only a delay ends with "until", and it must
-            broadcast   | delay n0 -> n1 #1        | only a delay ends with "until", and it must
+            broadcast   | 1,1 s  n0 read           | a time is written with a decimal point, as in 1.1 s
+            broadcast | 1 minute n0 read | a scenario line is "SECONDS s  NODE OPERATION VALUE", a fault, or "lose NODE
+            broadcast   | n0 read                  | a scenario line is
+            broadcast   | lose n0 -> n1 #0         | a scenario line is
+            broadcast   | lose n0 -> n1 #1 until 2 s | a delay must end with "until", and no other line may
+            broadcast   | delay n0 -> n1 #1        | a delay must end with "until", and no other line may
             broadcast   | lose seq-kv -> N1 #1     | there is no node N1
-            kafka       | 1 s  n0 send [["send" 32 10]] | a key is a text, as in send [[:send "key" 7]]
-            kafka       | 1 s  n0 send [[:sent "k" 10]] | a step begins with :send
-            kafka       | 1 s  n0 assign 5         | the value is a list, as in assign ["key"]
-            txn-rw-register | 1 s  n0 txn [[:r "x" nil]] | a key is a whole number, as in txn [[:r 1 nil] [:w 1 7]]
-            txn-rw-register | 1 s  n0 txn [[:append 1 2]] | a step begins with :r
+            kafka       | 1 s  n0 send [["send" 32 10]] | a key must be a string, as in send [[:send "key" 7]]
+            kafka       | 1 s  n0 send [[:sent "k" 10]] | a micro-operation must begin with :send
+            kafka       | 1 s  n0 assign 5         | the value must be a list, as in assign ["key"]
+            txn-rw-register | 1 s  n0 txn [[:r "x" nil]] | a key must be a whole number, as in txn [[:r 1 nil] [:w 1 7]]
+            txn-rw-register | 1 s  n0 txn [[:append 1 2]] | a micro-operation must begin with :r
             txn-rw-register | 1 s  n0 txn [[:r 1]] | [:r 1] should have 3 parts
             txn-rw-register | 1 s  n0 txn [[:r 1   | the EDN text ends in the middle of a value
-            echo        | 1 s  n0 echo 5           | the value is a text, as in echo "hello"
+            echo        | 1 s  n0 echo 5           | the value must be a string, as in echo "hello"
             """)
     void aStepThatCannotBeIsNamed(String workload, String step, String reason) {
         assertRefused("test -w " + workload + " --nodes n0,n1\n----\n" + step + "\n", "line 3: " + reason);
@@ -204,7 +204,7 @@ class ScenarioFileTest {
 
     @Test
     void aTestAndItsStepsNeedEachOther() {
-        assertRefused("test -w echo\n", "line 1: there is no line of ---- between the command and the steps");
-        assertRefused("----\n1 s  n0 read\n", "line 1: the steps need a test");
+        assertRefused("test -w echo\n", "line 1: there is no line of ---- between the command and the scenario lines");
+        assertRefused("----\n1 s  n0 read\n", "line 1: a scenario must begin with a test");
     }
 }

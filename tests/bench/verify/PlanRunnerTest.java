@@ -62,7 +62,7 @@ class PlanRunnerTest {
         Path command = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java")).resolve("3b.command");
         Files.writeString(command, "test -w broadcast --node-count 5 --time-limit 5 --max-msgs-per-op 0 --seed 1v4");
         String out = run(1, "challenge 3b node.java --engine sim --other-runs 2 --json out.json").out();
-        assertInOrder(out, "a remembered run", "no wrong", " 2 randomized runs",
+        assertInOrder(out, "a remembered failure", "no wrong", " 2 randomized runs",
                 CodeText.of(Code.REMEMBERED_RUN_FAILS), "what became");
         assertTrue(story().contains("limit") && Files.exists(command), story());
     }

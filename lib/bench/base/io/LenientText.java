@@ -66,12 +66,12 @@ public final class LenientText {
         }
         String belongs = BELONGS.entrySet().stream()
                 .filter(each -> mistake.getOriginalMessage().contains(each.getKey())).findFirst()
-                .map(Map.Entry::getValue).orElse("a value, such as a text in double quotes,");
+                .map(Map.Entry::getValue).orElse("a value, such as a quoted string,");
         int at = Math.clamp(mistake.getLocation().getCharOffset(), 0, text.length());
         String there = text.substring(at).lines().findFirst().orElse("").strip();
         return (mistake instanceof UnexpectedEndOfInputException ? "the text ends"
-                : there.isEmpty() ? "the line ends" : "here stands " + Printable.brief(there))
-                + " where " + belongs + " belongs";
+                : there.isEmpty() ? "the line ends" : "found " + Printable.brief(there))
+                + " where " + belongs + " is expected";
     }
 
     /** @throws Unreadable if the text is in an encoding that does not say which one it is */
@@ -152,7 +152,7 @@ public final class LenientText {
             return Optional.of(e.getMessage());
         }
         return mark(bytes).map(_ -> file + ": it is saved with a byte-order mark, an invisible character before its "
-                + "first line: save it as UTF-8 without");
+                + "first line: save it as UTF-8 without BOM");
     }
 
     /**
@@ -212,8 +212,8 @@ public final class LenientText {
                     + "sides");
         }
         if (word.indexOf('\r') >= 0) {
-            return Optional.of(seen + " ends with a carriage return, because its file has the line ends of Windows: "
-                    + "save it with those of Unix");
+            return Optional.of(seen + " ends with a carriage return, because its file has Windows line endings: "
+                    + "save it with Unix line endings");
         }
         return word.chars()
                 .filter(c -> c != ' ' && Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT)

@@ -253,7 +253,7 @@ public record CausalConsistency(Predicate<String> forbidden) implements Checker 
                     expected.put(mop.key(), mop.value());
                     addExternal(mop, txn, found);
                 } else if (!Objects.equals(expected.get(mop.key()), mop.value())) {
-                    add("internal", mop, txn, "although after its own earlier steps it should have read "
+                    add("internal", mop, txn, "although after its earlier micro-operations it should have read "
                             + Json.write(expected.get(mop.key())));
                 }
             }

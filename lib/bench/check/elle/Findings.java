@@ -144,7 +144,7 @@ final class Findings {
             int shown = steps.size() <= room ? steps.size() : room - 2;
             steps.subList(0, shown).forEach(step -> lines.add(sentence(step)));
             if (shown < steps.size()) {
-                lines.add("… %d more steps …".formatted(steps.size() - shown - 1));
+                lines.add("… %d more lines …".formatted(steps.size() - shown - 1));
                 lines.add(sentence(steps.getLast()));
             }
             return lines;

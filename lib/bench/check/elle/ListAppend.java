@@ -109,7 +109,7 @@ public record ListAppend(List<String> models) implements Checker {
                 }
                 if (!expected.allows(mop)) {
                     findings.add("internal", () -> Findings.Example.of(List.of(txn),
-                            "T1 read key %s = %s, although after its own earlier steps it should %s %s".formatted(
+                            "T1 read key %s = %s, but after its earlier micro-operations it should %s %s".formatted(
                                     Json.write(mop.key()), Json.write(mop.value()),
                                     expected.isAll() ? "be" : "end with", Json.write(expected.tail())),
                             "op", txn.completion(), "mop", mop.toList(), "expected", expected.tail()));

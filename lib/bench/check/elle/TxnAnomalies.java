@@ -66,10 +66,10 @@ final class TxnAnomalies {
         }
         Txn first = different.getFirst();
         return List.of(new Violation("other-steps", List.of(), List.of(first.completion()), clients -> List.of(
-                "The steps of a reply differ from those of its request. Maelstrom uses both and does not compare them.",
+                "A reply's micro-operations differ from its request's. Maelstrom uses both and does not compare them.",
                 "%s asked for %s".formatted(clients.at(first.invocation()), Txn.brief(first.asked())),
                 "and was answered with %s.".formatted(Txn.brief(first.mops()))),
-                new Violation.Others(different.size() - 1, "case of other steps", List.of())));
+                new Violation.Others(different.size() - 1, "case of changed micro-operations", List.of())));
     }
 
     /** Whether a reply repeats its request, apart from what the node filled in for reads. */

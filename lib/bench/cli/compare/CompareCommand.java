@@ -63,8 +63,8 @@ public final class CompareCommand extends Subcommand {
             description = "The bench's engine, sim or live. Default: sim if it can run the node.")
     private String engine;
 
-    @Option(names = "--runs", paramLabel = "N", description = "How often the bench runs each node; Maelstrom runs it "
-            + "once. Default: 20 times on sim, with the seeds 1 to 20, and 3 times on live.")
+    @Option(names = "--runs", paramLabel = "N", description = "How many times the bench runs each node; Maelstrom "
+            + "runs it once. Default: 20 times on sim, with the seeds 1 to 20, and 3 times on live.")
     private Integer runs;
 
     @Option(names = "--resume", paramLabel = "FILE", description = "Saves each comparison to FILE as soon as it is "

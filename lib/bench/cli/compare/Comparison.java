@@ -50,7 +50,7 @@ public record Comparison(String node, String options, Judgement judge, Judgement
             return lines;
         }
         if (sameHistory != null && !judge.agreesWith(sameHistory)) {
-            lines.add("of the same history, Maelstrom says %s and the bench %s".formatted(judge, sameHistory));
+            lines.add("for the same history, Maelstrom says %s and the bench %s".formatted(judge, sameHistory));
         }
         if (runs.stream().noneMatch(run -> run.verdict() == judge.verdict())) {
             lines.add("Maelstrom says %s, and %s %s".formatted(judge, engine, verdicts(runs)));

@@ -180,9 +180,9 @@ public final class NewCommand extends Subcommand {
                 String legal = isTaken ? "my_" + name.toLowerCase()
                         : name.replaceAll("[^\\p{L}\\p{N}]+", "_").replaceFirst("^(?=\\d)|^_+$", "node_");
                 throw new IllegalArgumentException(name + ".java: a script is a class with the name of its file, "
-                        + "and " + (isTaken ? "this one uses another class " + name
+                        + "and " + (isTaken ? "the starter already uses a class " + name
                                 : name + " cannot be the name of a class")
-                        + "; " + (SourceVersion.isName(legal) ? legal : "my_" + legal) + ".java would do");
+                        + "; try " + (SourceVersion.isName(legal) ? legal : "my_" + legal) + ".java");
             }
         }
 

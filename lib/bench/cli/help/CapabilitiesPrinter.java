@@ -59,11 +59,11 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
             limited("Java", "this Java has no compiler. Set JAVA_HOME to a JDK " + Runtime.version().feature(),
                     "scripts cannot be built with this Java");
         } else if (hasLibrary) {
-            works("Java", "programs are simulated in one JVM, or as processes if they need their own JVM");
+            works("Java", "programs are simulated in-process, or as separate processes if necessary");
         } else {
             String why = Capability.PRELOADED_LIBRARY.isAvailable() ? "there is no preloaded library (see below)"
                     : "the preloaded library needs Linux";
-            limited("Java", "programs are simulated in one JVM only, because " + why,
+            limited("Java", "programs are simulated in-process only, because " + why,
                     "a program that needs its own JVM, as for sockets or an agent, runs in real time");
         }
     }
@@ -85,7 +85,7 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
         try {
             boolean isCompiled = new RaceBuild(context(), builder.cache()).check(context().absoluteFolder());
             works(name, isCompiled ? "checked with Go's race detector"
-                    : "checked once the first search, or maelstrom prefetch, has compiled Go's library for that");
+                    : "checked once the first search, or maelstrom prefetch, has built Go's library with -race");
         } catch (GoPatchException | IOException e) {
             limited(name, "not checked: " + e.getMessage(), WITHOUT_RACE_DETECTOR);
         }
@@ -93,7 +93,7 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
 
     private void upstream() {
         String name = "Upstream Maelstrom";
-        String loss = "tests run on the engines sim and live, and no verdict is upstream's own";
+        String loss = "tests run on the engines sim and live, and upstream confirms no verdict";
         Optional<String> needs = RealMaelstrom.needs(context());
         Optional<String> refusal = Capability.UPSTREAM_MAELSTROM.refusal("it");
         if (refusal.isPresent()) {

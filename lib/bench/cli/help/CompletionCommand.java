@@ -27,7 +27,7 @@ public final class CompletionCommand extends Subcommand {
             case "bash", "zsh" -> AutoComplete.bash(root.getCommandName(), root); // it finds out which of them runs it
             case "fish" -> fish(root);
             default -> throw new UsageException("There is no completion for " + shell
-                    + "; there is for bash, zsh, and fish");
+                    + "; choose bash, zsh, or fish");
         });
         return ExitCode.OK;
     }

@@ -19,7 +19,7 @@ public enum OptionGroup {
             "--stress", "--chaos", "--aim", "--stall-at"),
     CHECKS("What is checked", "--availability", "--consistency-models", "--max-msgs-per-op", "--max-median",
             "--max-latency", "--require", "--allow-slow"),
-    RUNS("Which runs are made", "--watch", "--quiet-run", "--test-count", "--other-runs", "--search-seed", "--seeds",
+    RUNS("Runs and seeds", "--watch", "--quiet-run", "--test-count", "--other-runs", "--search-seed", "--seeds",
             "--keep-going", "--shard", "--sim-version"),
     INVESTIGATION("Investigating a failure", "--debug", "--scenario", "--shrink", "--shrink-time", "--exhaustive",
             "--bound", "--exhaustive-time", "--check-determinism"),
@@ -34,8 +34,8 @@ public enum OptionGroup {
             "challenge", List.of("--watch", "--log-stderr", "--log-net-send", "--open", "--once", "--seed",
                     "--search-seed", "--other-runs", "--engine", "--debug"));
 
-    private static final String LEGEND = "\"Extension\" marks what the original Maelstrom lacks. (sim) needs the "
-            + "simulator, and (live) processes in real time; see --engine. For other words: maelstrom help terms";
+    private static final String LEGEND = "\"Extension\" marks what upstream Maelstrom lacks. (sim) needs the "
+            + "simulator, and (live) processes in real time; see --engine. For other terms: maelstrom help terms";
 
     private final String title;
     private final List<String> options;

@@ -30,7 +30,7 @@ public final class HuntOptions {
     private CommandSpec spec;
 
     @Option(names = "--once", description = OURS + "runs the test only once. By default, a search follows: many runs "
-            + "with random timing and faults. There is none with --seed, --scenario or --engine live.")
+            + "with random timing and faults. --seed, --scenario and --engine live also skip the search.")
     private boolean once;
 
     @Option(names = "--other-runs", paramLabel = "N", description = OURS
@@ -90,7 +90,7 @@ public final class HuntOptions {
     private Integer exhaustiveSeconds;
 
     @Option(names = "--debug", description = OURS + "waits for a debugger; a breakpoint in the script stops the whole "
-            + "cluster and its clock (sim). Other programs run live, without time-outs and faults: start them with a "
+            + "cluster and its clock (sim). Other programs run live, without timeouts or faults: start them with a "
             + "debugger of their own.")
     private boolean debug;
 
@@ -102,8 +102,8 @@ public final class HuntOptions {
     public String aboutDebuggers(int nodes) {
         return "Debugger: no request times out, and there are no faults. Attach to a node, or start it with its "
                 + "debugger,\nas in: --bin 'python3 -m debugpy --listen 5678 --wait-for-client node.py'\n"
-                + (nodes == 1 ? "" : "Note: each of the " + nodes + " nodes is a process, and a port serves only one: "
-                        + "--node-count 1 helps\n");
+                + (nodes == 1 ? "" : "Note: each of the " + nodes + " nodes is a process, and needs its own port: "
+                        + "try --node-count 1\n");
     }
 
     /** How many runs follow a valid one; empty if the plan of the search decides. */

@@ -115,6 +115,6 @@ public final class TestArguments {
             return Optional.empty();
         }
         return Optional.of(option.longestName() + " " + name
-                + " is one node of that name; --node-count says how many there are");
+                + " names a single node; for the number of nodes, use --node-count");
     }
 }

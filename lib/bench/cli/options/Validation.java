@@ -67,7 +67,7 @@ public record Validation(CommandSpec spec, Context context) {
     public String notes(String bin, Optional<String> onNodes, List<String> stray, Arguments typed) {
         UsageException.refuse(misplaced(bin, stray, typed));
         Optional<String> onArguments = stray.isEmpty() ? Optional.empty()
-                : Optional.of("the nodes get as arguments: " + ShellWords.join(stray));
+                : Optional.of("these arguments are passed to the nodes: " + ShellWords.join(stray));
         Arguments own = !spec.name().equals("challenge") ? typed // but without the options of the level
                 : new Arguments(spec.root().commandLine().getParseResult().originalArgs());
         return Stream.of(quotedOptions(bin, own), onNodes, onArguments).flatMap(Optional::stream)
@@ -104,7 +104,7 @@ public record Validation(CommandSpec spec, Context context) {
         if (value.endsWith(",") || word.startsWith(",") || isNode || Faults.NAMES.containsAll(List.of(value, word))) {
             return Optional.of("a list has commas and no spaces, as in --nodes n0,n1,n2");
         } else if (value.matches("[0-9.]+") && word.matches("m?s|sec|seconds|min|minutes|%")) {
-            return Optional.of("a number has no unit");
+            return Optional.of("type the number without a unit");
         }
         return value.startsWith("-") && word.matches("true|false") ? Optional.of(value + " takes no value")
                 : Optional.empty();

@@ -101,7 +101,7 @@ public final class CounterexamplePrinter {
                             does. The bug may be a race between them, or any mistake that needs this order of events."""
                 .formatted(race.tasks()));
         if (!race.lines().isEmpty()) {
-            out.println("            Stalls at " + Printable.text(Nouns.list(race.lines())) + " are enough.");
+            out.println("            Stalls at " + Printable.text(Nouns.list(race.lines())) + " trigger the failure.");
         }
     }
 
@@ -116,7 +116,7 @@ public final class CounterexamplePrinter {
         if (Reason.parse(expected).isMetBy(actual)) {
             out.println("Expected    " + expected + ", as the scenario says");
         } else if (actual.isValid()) {
-            out.println("\nThe scenario shows a failure (" + expected + "), and this script no longer has it.");
+            out.println("\nThe scenario expects a failure (" + expected + "), which no longer occurs.");
         } else {
             out.println("\n! The scenario expects this run to be " + expected + ", but it is " + actual + ".");
         }

@@ -55,7 +55,7 @@ public final class ExhaustivePrinter {
         List<Level> complete = result.levels().stream().filter(Level::isComplete).filter(level -> level.runs() > 0)
                 .toList();
         if (!complete.isEmpty()) {
-            lines.add((result.isEverything() ? "every run that a lost or late message can make: "
+            lines.add((result.isEverything() ? "every possible run with lost or late messages: "
                     : upTo(complete.getLast().messages())) + count(complete));
         }
         Level last = result.levels().getLast();

@@ -120,7 +120,7 @@ public final class FailurePrinter {
 
     private String origin(RunResult run) {
         if (runs.finder().isPresent()) {
-            return runs.finder().get().error().isEmpty() ? "a remembered run"
+            return runs.finder().get().error().isEmpty() ? "a remembered failure"
                     : foundBySearch() + ", --search-seed "
                             + SeedText.ofSearch(runs.finder().get().seed(), spec.options());
         } else if (run.upstream().isPresent()) {

@@ -80,7 +80,7 @@ public record FindingPrinter(TerminalStream out) {
             out.println(out.fitted(explanation.asNote(), NOTE_INDENT));
         } else if (finding.is(Code.FLOOD)) {
             out.println("\n" + out.bad("✗ " + explanation.title())
-                    + "\nThe rest of the run cannot make up for that. To run it to its end, add --engine live.");
+                    + "\nThe run can no longer meet the limit. To run it to its end, add --engine live.");
         } else {
             out.println((finding.severity() == Severity.NOTE ? "Note        " : "\n") + explanation.title());
         }

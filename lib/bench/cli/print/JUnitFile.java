@@ -35,7 +35,7 @@ public record JUnitFile(Path file) {
             throw new UsageException(option + ": " + Store.reason(e));
         }
         require(Files.isWritable(Files.exists(file) && !Files.isRegularFile(file) ? file : folder), option, file,
-                "Nobody may write into its folder");
+                "Its folder is not writable");
     }
 
     /**

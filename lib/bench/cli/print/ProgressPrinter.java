@@ -51,7 +51,7 @@ public final class ProgressPrinter implements TestListener {
 
     /** There is no total, because a node that sends much gets fewer runs than were planned. */
     private void searching(String runs) {
-        show(standing.and("searching: " + runs + " done"), standing.and("the search has made " + runs));
+        show(standing.and("searching: " + runs + " done"), standing.and("the search has completed " + runs));
     }
 
     private void shrinking(String operations, int runs) {

@@ -46,7 +46,7 @@ public record RacePrinter(Context context) {
         TerminalStream out = context.out();
         List<DataRace> all = result.all();
         for (DataRace race : all.subList(0, Math.min(all.size(), maxShown))) {
-            out.println("\n    Two goroutines use the same %s, and nothing orders them%s:".formatted(
+            out.println("\n    Two goroutines use the same %s without synchronization%s:".formatted(
                     race.isFatal() ? "map" : "memory",
                     result.races().contains(race) ? "" : " (seen with two clients per node)"));
             print(race.earlier());

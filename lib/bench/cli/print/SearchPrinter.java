@@ -76,7 +76,7 @@ record SearchPrinter(Context context, TestSpec spec) {
                     .formatted(Nouns.count(result.cutShort(), "larger run")));
         }
         if (result.givenUp() > 0) {
-            out.println("Note        %s had no verdict, because the simulator gave up"
+            out.println("Note        %s had no verdict, because a node's behaviour is unsupported by the simulator"
                     .formatted(Nouns.count(result.givenUp(), "more run")));
         }
     }
@@ -114,7 +114,7 @@ record SearchPrinter(Context context, TestSpec spec) {
         context.out().println((small.test().hasPlan() ? "Before it was shrunk:  " : "Repeat      ")
                 + command(original.test()));
         if (isRepeated && small.mayBeSmaller()) {
-            context.out().println("With --shrink, that command takes more time to make it smaller.");
+            context.out().println("With --shrink, that command spends more time on shrinking the run.");
         }
     }
 

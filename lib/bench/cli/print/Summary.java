@@ -172,7 +172,7 @@ public final class Summary {
         return switch (reason.ending()) {
             case VALID -> out.good("✓ Valid");
             case UNKNOWN -> out.doubtful("? No verdict");
-            case BROKEN -> out.bad("✗ The test broke");
+            case BROKEN -> out.bad("✗ The test was aborted");
             default -> out.bad("✗ " + reason.essential().toString().replaceFirst("^i", "I"));
         };
     }

@@ -342,10 +342,10 @@ public final class TestPrinter implements TestListener {
             case WITHOUT_FAULTS -> out.println("\nThe same run without faults shows the cause.");
             case REAL_TIME -> {
                 repetitions = 0;
-                out.println("\nThe simulator gave up. The test restarts in real time.\n");
+                out.println("\nThis run is unsupported by the simulator. The test restarts in real time.\n");
                 release();
             }
-            case PROCESSES -> startOver("The test restarts: its runs in this JVM do not count.");
+            case PROCESSES -> startOver("The test restarts: its in-process runs do not count.");
             case SERIAL -> startOver("A run failed only in parallel with another one: do the nodes use a fixed file or "
                     + "port? The search restarts with one run at a time.");
         }

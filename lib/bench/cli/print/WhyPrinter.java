@@ -29,7 +29,7 @@ public final class WhyPrinter {
 
     /** One column for each moment, so that even a quick jump is visible. */
     private static void chart(PrintStream out, List<Chance> chances) {
-        out.println("The chance of failure, if everything after a moment had gone differently:\n");
+        out.println("The chance of failure in random continuations from each moment of the run:\n");
         for (int row = ROWS; row >= 0; row--) {
             StringBuilder line = new StringBuilder("%5d %% |".formatted(100 * row / ROWS));
             for (Chance chance : chances) {

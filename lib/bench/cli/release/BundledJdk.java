@@ -26,13 +26,13 @@ public final class BundledJdk {
     public static void link(Path folder) {
         String jdk = "Java " + Runtime.version().feature() + " in " + System.getProperty("java.home");
         ToolProvider jlink = ToolProvider.findFirst("jlink").orElseThrow(() -> new BuildException(
-                jdk + " has no jlink, which makes a smaller one of it: install a whole JDK"));
+                jdk + " has no jlink, which builds the small JDK: install a full JDK"));
         StringWriter said = new StringWriter();
         List<String> words = new ArrayList<>(OPTIONS);
         words.addAll(List.of("--add-modules", String.join(",", MODULES), "--output", folder.toString()));
         PrintWriter out = new PrintWriter(said);
         if (jlink.run(out, out, words.toArray(String[]::new)) != 0) {
-            throw new BuildException(jdk + " cannot be made smaller: " + said.toString().lines()
+            throw new BuildException(jdk + " cannot be reduced with jlink: " + said.toString().lines()
                     .filter(line -> line.startsWith("Error: ")).findFirst().orElse("jlink does not say why")
                     + " (a JDK with the folder jmods can always be used)");
         }

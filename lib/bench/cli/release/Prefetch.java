@@ -46,7 +46,7 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
             }
         }
         if (Capability.OTHER_LANGUAGES.isAvailable() && builder.context().onPath("go").isPresent()) {
-            out.println("compiling Go's own library for virtual time");
+            out.println("compiling Go's standard library for virtual time");
             prepareGo(home);
             out.println("compiling it for the race detector");
             prepareRaceDetector(home);

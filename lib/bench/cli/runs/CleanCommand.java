@@ -38,7 +38,7 @@ public final class CleanCommand extends Subcommand {
         context().out().println("Kept        " + describe(runs.stream().map(StoredRun::folder).filter(Files::exists)
                 .toList()));
         if (deleted.size() < old.size()) {
-            context().out().println("Note        that includes %s with files of yours, or with a level's best pass"
+            context().out().println("Note        that includes %s with your own files, or with a level's best result"
                     .formatted(Nouns.count(old.size() - deleted.size(), "old run")));
         }
         return ExitCode.OK;

@@ -26,7 +26,7 @@ public final class ReportCommand extends Subcommand {
     public Integer call() throws IOException {
         StoredRun run = folder == null ? latest() : existing(folder);
         require(run.isComplete(), context().shown(run.folder())
-                + " has no history: the run was interrupted, or is not over");
+                + " has no history: the run was interrupted, or is still running");
         require(run.has("journal.jsonl"), run.folder() + " has no journal.jsonl, which a report is made from");
         Browser.open(context(), run.report(context().installation()).toUri().toString());
         return ExitCode.OK;
@@ -39,7 +39,7 @@ public final class ReportCommand extends Subcommand {
         Optional<StoredRun> latest = StoredRun.latest(store);
         if (isNewerIncomplete && latest.isPresent()) {
             context().out().println("The last run, " + context().shown(current.toRealPath())
-                    + ", was interrupted or is not over; this is the one before.");
+                    + ", was interrupted or is still running; this is the previous run.");
         }
         return latest.isPresent() ? latest.get() : existing(isNewerIncomplete ? current : store.resolve("latest"));
     }

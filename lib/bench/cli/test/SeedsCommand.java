@@ -41,8 +41,8 @@ public final class SeedsCommand extends Subcommand {
         boolean isSoak = !soak.totals().isEmpty();
         require(isSoak || !experiments.isEmpty(), "there is no line that a soak or --shard printed in "
                 + (files.isEmpty() ? "stdin" : files.stream().map(Path::toString).collect(Collectors.joining(", "))));
-        require(!isSoak || experiments.isEmpty(), "some lines are of a soak, and others of --seeds");
-        require(experiments.size() <= 1, "these are parts of several experiments, which cannot be added up:\n  "
+        require(!isSoak || experiments.isEmpty(), "some lines come from a soak, and others from --seeds");
+        require(experiments.size() <= 1, "these are shards of different tests, which cannot be merged:\n  "
                 + String.join("\n  ", experiments.keySet()));
         return isSoak ? printSoak() : printSeeds(experiments.values().iterator().next());
     }

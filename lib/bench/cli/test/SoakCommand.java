@@ -73,7 +73,7 @@ public final class SoakCommand extends Subcommand {
     private String bin;
 
     @Option(names = "--runs", paramLabel = "N", defaultValue = "1000",
-            description = "How many runs each challenge gets. Default: ${DEFAULT-VALUE}.")
+            description = "How many runs each level gets. Default: ${DEFAULT-VALUE}.")
     private int runs;
 
     @Option(names = "--nemesis", paramLabel = "FAULTS", defaultValue = "", description = "Also tries these faults, "
@@ -84,7 +84,7 @@ public final class SoakCommand extends Subcommand {
             description = "The seed of the search, as for challenge. Default: ${DEFAULT-VALUE}.")
     private long searchSeed;
 
-    @Option(names = "--sim-version", paramLabel = "N", description = "The version of the runs and of the search, as "
+    @Option(names = "--sim-version", paramLabel = "N", description = "The version of the simulator, as "
             + "for challenge. Default: the latest, or the one that began the --out file.")
     private Integer simVersion;
 
@@ -174,8 +174,8 @@ public final class SoakCommand extends Subcommand {
                     .filter(each -> simVersion == null || each.simVersion() == simVersion)
                     .filter(each -> ledger.has(each.command())).findFirst().orElse(asked);
             if (!soak.equals(asked)) {
-                context().err().println(("Note: an earlier version began the soak of %s in %s, so it goes on with that "
-                        + "version's runs. A new file gets the current runs.").formatted(soak.title(), out));
+                context().err().println(("Note: an earlier version began the soak of %s in %s, so it keeps that "
+                        + "version's runs. For the latest version, use a new file.").formatted(soak.title(), out));
             }
             TestPlan plan = service.prepareSeries(soak.spec(context()));
             tasks.put(soak.command(), new SoakTask(soak.command(), plan.spec().program(),

@@ -8,7 +8,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code maelstrom test}: Maelstrom's options with its defaults, and a few of our own. */
 @Command(name = "test", sortOptions = false, customSynopsis = "maelstrom test --bin FILE [OPTIONS] [-- ARGS]",
-        description = {"Runs a test of a node.", "Options and defaults are those of the original Maelstrom."})
+        description = {"Runs a test of a node.", "Options and defaults are those of upstream Maelstrom."})
 public final class TestCommand extends Subcommand {
 
     @Mixin

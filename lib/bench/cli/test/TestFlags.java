@@ -43,8 +43,8 @@ final class TestFlags {
     boolean watch;
 
     @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = Completions.OfEngines.class,
-            description = OURS + "what runs the nodes: sim (a simulator, whose runs can be repeated), live "
-                    + "(processes in real time) or jepsen (the original Maelstrom).")
+            description = OURS + "what runs the nodes: sim (a deterministic simulator), live "
+                    + "(processes in real time) or jepsen (upstream Maelstrom).")
     String engine;
 
     @Mixin

@@ -119,13 +119,13 @@ final class TestInvocation {
         TestPlan test = service.prepareSeries(spec);
         test = search.seeds().isPresent() ? test : service.planOfRun(test, spec.options());
         if (awaitsDebugger(test)) {
-            require(cli.engines.sim().isDebuggable(test.request()), "why --debug needs nodes in the bench's JVM: "
+            require(cli.engines.sim().isDebuggable(test.request()), "why --debug needs in-process nodes: "
                     + "other programs are debugged in real time, with maelstrom test --debug");
             return debug("why", test);
         }
         announce(notes);
         require(search.exhaustive().isEmpty(),
-                "why explains one run: test --exhaustive finds it and keeps its scenario");
+                "why explains one run: use test --exhaustive to find a failing run and save its scenario");
         ManyRuns many = manyRuns(search, test);
         Optional<TestPlan> failing = search.seeds().isPresent() ? many.sweep().failing() : Optional.of(test);
         if (failing.isEmpty()) {

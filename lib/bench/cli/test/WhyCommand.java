@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 
 /** {@code maelstrom why}: takes the options of {@code test} and finds the moment when the run went wrong. */
 @Command(name = "why", sortOptions = false, description = "Finds the step at which a failing run went wrong. It "
-        + "shrinks the run, continues it from each moment in many random ways (futures), and names the step after "
+        + "shrinks the run, tries many random continuations from each moment, and names the step after "
         + "which they fail. Takes the options of 'test'.")
 public final class WhyCommand extends Subcommand {
 
@@ -40,7 +40,7 @@ public final class WhyCommand extends Subcommand {
                     StoredCommand test = StoredCommand.read(run.folder()).filter(each -> each.engine().equals("sim"))
                             .orElseThrow(() -> new UsageException("The last failing run, " + run.folder()
                             + ", was not on "
-                                    + "sim: only sim can repeat a run, and so explain it"));
+                                    + "sim: maelstrom why needs a reproducible run"));
                     context().out().println("Run         " + run.folder() + " (maelstrom "
                             + ShellWords.join(test.command())
                             + ")");

@@ -117,7 +117,7 @@ record CoursePrinter(TerminalStream out) {
     }
 
     void earlierVersion(String name) {
-        out.println("This run is of an earlier version: " + name + " could not be tested as it is now.");
+        out.println("This run is from an earlier save: " + name + " could not be tested as it is now.");
     }
 
     void keys() {
@@ -136,7 +136,7 @@ record CoursePrinter(TerminalStream out) {
 
                 After a pass, or after the last hint:
                 s        our solution, and its cost beside yours
-                d        how that differs from the solution of the level before
+                d        how our solution differs from that of the previous level
                 f        the full solution, at 3e and 6c
                 """);
     }
@@ -163,7 +163,7 @@ record CoursePrinter(TerminalStream out) {
     }
 
     void parts(List<Challenge> levels) {
-        out.println("Now its letter: " + levels.stream().map(Challenge::level).collect(Collectors.joining(", ")));
+        out.println("Now type the letter: " + levels.stream().map(Challenge::level).collect(Collectors.joining(", ")));
     }
 
     void solution(Solution solution, String source) {

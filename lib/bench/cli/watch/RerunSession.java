@@ -81,7 +81,7 @@ public final class RerunSession implements WatchLoop.Session {
             pager.show(out -> new CoursePrinter(out).allSteps(last), 2);
         } else if (key == 'o') {
             if (!ending.isJudged() && last.isPresent()) {
-                context.out().println("This report is of an earlier run: the last one had no verdict.");
+                context.out().println("This report is from an earlier run: the last one had no verdict.");
             }
             WatchLoop.openReport(context, last);
         }

@@ -106,7 +106,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
                 case TestEvent.RunBegan began ->
                         tell(began.request().options().isQuietRun() ? "quiet run" : "official run");
                 case TestEvent.Searching(long runs) -> tell("searching (" + Nouns.count(runs, "run") + ")");
-                case TestEvent.ShrinkingBegan _ -> tell("making it small");
+                case TestEvent.ShrinkingBegan _ -> tell("shrinking");
                 case TestEvent.Explaining(RunResult run) -> run.describeExceededLimit().ifPresentOrElse(limit -> {
                     tell("counting the messages");
                     updates.accept(new OverLimit("✗ " + limit));

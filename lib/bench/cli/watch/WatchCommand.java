@@ -40,7 +40,7 @@ public final class WatchCommand extends Subcommand {
 
     private CourseView open(Keys keys, WatchLoop loop) {
         if (context().out().isTerminal() && !keys.areOfTerminal()) {
-            context().err().println("Note: this terminal cannot hand over single keys, so press Enter after each.");
+            context().err().println("Note: this terminal cannot read single keys, so press Enter after each.");
         } else if (context().out().isTerminal() && !logsStderr) {
             return new ScreenView(context(), cli.launcher, keys, loop);
         }

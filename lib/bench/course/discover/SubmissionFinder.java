@@ -157,7 +157,7 @@ public final class SubmissionFinder {
                     && tested.stream().noneMatch(other -> isStartedBy(program, other))
                     && (program.sign() == Sign.CERTAIN || starts.check(program).answers())) {
                 byReason.computeIfAbsent(candidate.levels().isEmpty() ? "no challenge of fly.io has its workload."
-                        : "other programs take its levels.", _ -> new ArrayList<>()).add(program);
+                        : "other programs were chosen for its levels.", _ -> new ArrayList<>()).add(program);
             }
         }
         byReason.forEach((reason, same) -> note("was not tested: " + reason, same.stream().distinct().toList()));

@@ -114,7 +114,7 @@ public final class JavaStandIn {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(stdout.toFile()));
         install(builder.environment());
         require(runsToItsEnd(builder) && Files.exists(folder.resolve("call")),
-                "the script does not get there, or " + OWN_JDK);
+                "the script does not reach that line, or " + OWN_JDK);
         require(Files.size(stdout) == COPIED.length() && Files.readString(stdout).equals(COPIED),
                 "the script has read stdin or printed to stdout by then");
         return recordedCall();

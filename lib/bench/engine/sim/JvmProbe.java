@@ -119,7 +119,7 @@ public final class JvmProbe {
             }
         }
         if (!options.isEmpty()) {
-            return Optional.of("Only a process has the options " + String.join(" ", options));
+            return Optional.of("Only a separate process can take the options " + String.join(" ", options));
         }
         return command.otherJdk().map(jdk -> "The program asks for the JDK in %s, and the bench runs on another one"
                 .formatted(jdk.home()));
@@ -132,7 +132,7 @@ public final class JvmProbe {
                     command.args(), new JavaOptions(command.options()), command.environment(),
                     command.folder().orElse(request.workingFolder(context))), rules);
         } catch (IllegalArgumentException e) {
-            return new NeedsProcesses("The bench's JVM cannot read the program's classes: " + e.getMessage());
+            return new NeedsProcesses("The program's classes cannot be loaded in-process: " + e.getMessage());
         }
         ProcessFallback fallback = new ProcessFallback(() -> asProcesses(request));
         if (!context.isDebugged()) { // the trial would stop at the user's breakpoints
@@ -140,7 +140,7 @@ public final class JvmProbe {
             if (ProcessFallback.isNeededAfter(run) || failsToStart(run)
                     && asProcesses(request).filter(nodes -> !failsToStart(run(nodes, request))).isPresent()) {
                 NodeFailure failure = run.failure().orElseThrow();
-                return new NeedsProcesses("In the bench's JVM, a node "
+                return new NeedsProcesses("In-process, a node "
                         + (failure.exit().isPresent() ? Printable.brief(failure.reason()) : failure.firstClause()));
             }
         }

@@ -35,21 +35,21 @@ public final class ProcessReasons {
         return switch (probed) {
             case JvmProbe.NeedsProcesses(String reason) -> Optional.of(reason);
             case JvmProbe.EarlierVersion _ -> Optional.of("This run keeps its history of --sim-version 1. "
-                    + "For one JVM, use --sim-version %d, or a seed such as 1v%<d".formatted(SimVersion.LATEST));
+                    + "To run in-process, use --sim-version %d, or a seed such as 1v%<d".formatted(SimVersion.LATEST));
             case JvmProbe.NoJavaCommand _, JvmProbe.Fits _ -> Optional.empty();
         };
     }
 
     private static String advice(Request request, Optional<String> reason, LaunchSpec java) {
         Path typed = request.file();
-        String forms = "For one JVM, name a .java file or a jar by itself, or a command such as java -cp classes Main";
+        String forms = "To run in-process, name just a .java file or a jar, or a command such as java -cp classes Main";
         if (JavaCommand.isJava(typed)) {
             return "The java command names neither a main class nor a jar that has one. " + forms;
         }
         List<String> args = java.words().subList(1, java.words().size());
         String wrapper = reason.orElse(typed.getFileName() + " starts Java") + ". ";
         if (!request.options().follows(Rule.START_SCRIPTS_IN_JVM)) {
-            wrapper += "With --sim-version %d, a shell script that does nothing else needs no processes. "
+            wrapper += "With --sim-version %d, a shell script that does nothing else runs in-process. "
                     .formatted(SimVersion.LATEST);
         }
         if (args.size() > MAX_ARGUMENTS || args.stream().anyMatch(arg -> arg.endsWith(".java"))) {
@@ -58,7 +58,7 @@ public final class ProcessReasons {
         List<String> absolute = args.stream()
                 .map(arg -> new File(java.folder().toFile(), arg).exists() ? java.folder().resolve(arg) : arg)
                 .map(Object::toString).toList();
-        return wrapper + "For one JVM, do its other work before the test, and type in its place: "
+        return wrapper + "To run in-process, do its other work before the test, and replace it with: "
                 + ShellWords.join(List.of("java " + ShellWords.join(absolute)));
     }
 }

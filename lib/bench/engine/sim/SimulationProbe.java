@@ -259,14 +259,14 @@ public final class SimulationProbe {
                 return launch;
             } else if (program.filter(GoBuildInfo::isCurrent).isEmpty()) {
                 throw new NotSimulatableException(
-                        "is linked statically, and virtual time needs a program that loads libraries"
+                        "is linked statically, and virtual time needs a program that loads shared libraries"
                         + (program.isEmpty() ? ": link it dynamically" : ""));
             }
             Path built = builder.dynamicallyLinked(program.get().program());
             if (ElfFile.isStatic(built)) {
                 throw new NotSimulatableException(
                         "is linked statically even with cgo, and virtual time needs a program that loads "
-                        + "libraries: check its -ldflags");
+                        + "shared libraries: check its -ldflags");
             }
             return launch.of(built);
         } catch (BuildException e) {

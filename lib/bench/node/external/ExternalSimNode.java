@@ -229,12 +229,12 @@ public final class ExternalSimNode extends SimulatedNode {
         if (question.hasChildren() && output.isOfOthers()) {
             throw new SimulationAbortedException(around.id(),
                     "has started another program that answers for it, and that "
-                    + "lives in real time", null);
+                    + "program runs in real time", null);
         }
         boolean isStarting = input.isUntouched(question.unread());
         if (!isStarting && process.isInPipeline()) {
             throw new SimulationAbortedException(around.id(),
-                    "passes its messages through a pipeline, and that lives in real time", null);
+                    "passes its messages through a pipeline, which runs in real time", null);
         }
         if (offspring.await(question.childrenRun(), isStarting, handle)) {
             return true;

@@ -40,9 +40,9 @@ public final class GoRuntimeProcess implements SteppedProcess {
 
     /** What the program finds out, in the order of its numbers. */
     private static final List<String> MISFITS = List.of(
-            "has connected to another program, and that does not live in virtual time",
-            "has started another program that answers for it, and that lives in real time",
-            "starts another program in its place, and that lives in real time");
+            "has connected to another program, which does not run in virtual time",
+            "has started another program that answers for it, and that program runs in real time",
+            "starts another program in its place, and that program runs in real time");
 
     private final String node;
     private final boolean stalls;
@@ -151,8 +151,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
                 trace.get().read(questions);
                 continue;
             } else if (kind != SPEAKS && kind != LOGS || size > MAX_BYTES) {
-                throw new SimulationAbortedException(node, "writes to stdout in another way than programs in Go mostly "
-                        + "do, or lets another program do so", null);
+                throw new SimulationAbortedException(node, "writes to stdout in a way that is unusual for "
+                        + "Go, or lets another program do so", null);
             } else if (!hears(size)) {
                 return end();
             }

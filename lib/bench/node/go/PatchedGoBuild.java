@@ -67,7 +67,7 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
                 BackgroundTask.start(() -> command(source.folder()).run(listing(source, HAS_C)));
         if (!Files.exists(marker(toolchain, READY)) && !Files.exists(marker(toolchain, FAILURE))) {
             context.activities()
-                    .note("maelstrom: compiling Go's own library for virtual time (once; it takes some seconds)");
+                    .note("maelstrom: compiling Go's standard library for virtual time (once; it takes some seconds)");
         }
         List<String> command = new ArrayList<>(List.of("build", "-o", node.toString()));
         command.addAll(flags(source, toolchain, node.resolveSibling("overlay.json"), overlays));

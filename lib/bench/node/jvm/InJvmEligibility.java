@@ -29,7 +29,7 @@ public final class InJvmEligibility {
                     .forEach(name -> reasons.add(name + " is also a class of an earlier helper, which nodes share"));
             List<String> own = options.ofProcess();
             if (!own.isEmpty()) {
-                reasons.add("Only a process has the options " + String.join(" ", own));
+                reasons.add("Only a separate process can take the options " + String.join(" ", own));
             }
             classpath.stream().skip(1).filter(library -> !ClassFiles.belongToBench(library))
                     .filter(library -> !isLogging(library) || logsInBackground(jar))

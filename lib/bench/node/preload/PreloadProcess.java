@@ -29,9 +29,9 @@ public final class PreloadProcess implements SteppedProcess {
 
     /** What the library finds out, in the order of its numbers. */
     private static final List<String> MISFITS = List.of(
-            "has connected to another program, and that does not live in virtual time",
-            "has threads that do not live in virtual time",
-            "runs on Erlang's virtual machine, which virtual time does not suit");
+            "has connected to another program, which does not run in virtual time",
+            "has threads that do not run in virtual time",
+            "runs on Erlang's virtual machine, which the simulator does not support");
 
     private final StdinBuffer stdin;
     private final Pipe stdout;
@@ -179,7 +179,7 @@ public final class PreloadProcess implements SteppedProcess {
                 findOutsider();
             } else if (connection.isReader() && connection.pid() == process.pid()) {
                 throw new SimulationAbortedException(node,
-                        "is a shell that reads its messages, and what it starts lives in real time",
+                        "is a shell that reads its messages, and its child processes run in real time",
                         null);
             } else if (connection.isReader()) {
                 refuse(connection.pid(), "starts another program that reads its messages");

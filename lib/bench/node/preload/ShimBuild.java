@@ -71,8 +71,8 @@ public record ShimBuild(Context context, Cache cache) {
         Path folder = cache.place("libraries", "");
         if (folder.toString().contains(" ") || ExecDiagnostics.isMountedWithNoexec(folder)) { // Linux would not load it
             throw new NotSimulatableException(
-                    "runs in virtual time only if the cache folder has no space in its name and may hold "
-                    + "programs: set XDG_CACHE_HOME to another one than " + cache.folder());
+                    "runs in virtual time only if the cache folder has no space in its name and allows "
+                    + "executables: set XDG_CACHE_HOME to a folder other than " + cache.folder());
         }
         List<NotSimulatableException> failures = new ArrayList<>();
         for (Path compiler : compilers(processor())) {

@@ -106,7 +106,7 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
             return Optional.empty();
         }
         String shown = named.displayName() + (name.equals(ConstantDescs.INIT_NAME) ? "" : "." + name)
-                + (isForLogging ? " (which needs no process from --sim-version 3 on)" : "")
+                + (isForLogging ? " (which runs in-process from --sim-version 3 on)" : "")
                 + (part == ThreadRewriter.Part.LIBRARY ? " through " + caller : "");
         return Optional.of(code -> HookInserter.call(code.loadConstant(shown), "unsupported", "(Ljava/lang/String;)V"));
     }

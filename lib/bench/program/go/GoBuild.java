@@ -81,7 +81,7 @@ public record GoBuild(Context context, Cache cache) {
 
     private Path built(Program.GoPackage source) throws IOException {
         if (!Files.isExecutable(node(source))) {
-            throw new BuildException(context.shown(source.file()) + " is no program: it has no package main");
+            throw new BuildException(context.shown(source.file()) + " is not a program: it has no package main");
         }
         return node(source);
     }

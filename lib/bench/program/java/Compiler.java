@@ -36,7 +36,7 @@ public final class Compiler {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new BuildException("Java " + Runtime.version().feature() + " in " + System.getProperty("java.home")
-                    + " is a JRE, without a compiler: install the JDK. Only nodes in other languages need none");
+                    + " is a JRE, without a compiler: install the JDK. Java nodes need one");
         }
         StringWriter messages = new StringWriter();
         List<String> arguments = new ArrayList<>(options);

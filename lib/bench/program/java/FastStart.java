@@ -169,7 +169,7 @@ public final class FastStart {
             context.activities().note("maelstrom: preparing nodes to start fast (once for these libraries)");
             String reason = makeArchive(archive, checksum);
             if (reason != null) {
-                context.activities().note("maelstrom: cannot prepare them: " + reason
+                context.activities().note("maelstrom: cannot prepare a fast start: " + reason
                         + ". Nodes take twice as long to start; "
                         + "the next run tries again.");
                 return List.of();
@@ -196,7 +196,7 @@ public final class FastStart {
             List<String> options = List.of("-Xshare:dump", "-XX:+AOTClassLinking",
                     "-XX:SharedClassListFile=" + classes, "-XX:SharedArchiveFile=" + made);
             if (!succeeds(java(options, archived), work) || !Files.exists(made)) {
-                return "the JVM cannot write its archive to " + cache.folder();
+                return "the JVM cannot write its AOT cache to " + cache.folder();
             }
             Path sum = Files.writeString(work.resolve("checksum"), checksum(made));
             Platform.move(made, archive);

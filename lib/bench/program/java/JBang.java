@@ -73,7 +73,7 @@ public record JBang(Context context, Path command) {
             Path file = scriptRef.contains("://") ? null : context.absoluteFolder().resolve(scriptRef).normalize();
             if (file == null || !file.toString().endsWith(".java") || !Files.isReadable(file)) {
                 throw new BuildException("--bin: the alias " + name + " stands for " + scriptRef
-                        + ", which is no .java file on this machine: download it, and give its path");
+                        + ", which is not a .java file on this machine: download it, and give its path");
             }
             if (javaOptions != null || javaVersion != null || mainClass != null || properties != null) {
                 throw new BuildException("--bin: the alias " + name + " has options of its own, which nodes do not get "
@@ -145,7 +145,7 @@ public record JBang(Context context, Path command) {
                 .collect(Collectors.joining("\n"));
         String own = errors.lines().filter(line -> line.startsWith(ERROR))
                 .map(line -> "JBang: " + line.substring(ERROR.length()) + (line.contains(NOT_FETCHED)
-                        ? " (is there this version, and a network? For a proxy, see lib/docs/install.md)" : ""))
+                        ? " (does this version exist, and are you online? For a proxy, see lib/docs/install.md)" : ""))
                 .collect(Collectors.joining("\n"));
         return Stream.of(compiler, own).filter(text -> !text.isBlank()).findFirst()
                 .orElse("JBang ended with status " + status);

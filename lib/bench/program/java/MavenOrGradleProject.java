@@ -28,9 +28,9 @@ public record MavenOrGradleProject(Path folder, String build, String program) {
     /** What to type in place of the path of its source file. */
     public String advice(Context context) {
         String shown = context.shown(folder).toString();
-        return "It belongs to the project in %s: build that (%s), and give --bin what comes out, such as --bin '%s'. "
+        return "It belongs to the project in %s: build that (%s), and give --bin the result, such as --bin '%s'. "
                 .formatted(shown.isEmpty() ? "this folder" : shown, build,
                         program.formatted(shown.isEmpty() ? "" : shown + "/"))
-                + "How the helper gets into a project: lib/docs/install.md";
+                + "How to add the helper to a project: lib/docs/install.md";
     }
 }

@@ -102,7 +102,7 @@ public final class StartScriptReader {
         paths.changeFolder(Values.of(folder.toAbsolutePath().toString()));
         streams.connectToNode();
         call(command.stream().map(Values::of).toList(), this::callProgram);
-        require(mayHaveStartedJava(), "does not get to a start of Java");
+        require(mayHaveStartedJava(), "never reaches a java command");
         return new OnlyStartsJava(state.get(Slot.JAVA_AT).all().last(), mayRedirectStderr);
     }
 
@@ -348,7 +348,7 @@ public final class StartScriptReader {
                 follow(parser.next());
             }
         } catch (ShellScanner.SyntaxException e) {
-            throw new Refusal(place.at(e.line), "has more of the shell's syntax than a plain start of Java needs");
+            throw new Refusal(place.at(e.line), "uses more shell syntax than is needed to start Java");
         }
         require(!state.isReachable() || new File(place.file()).length() <= MAX_BYTES, "is followed by too much text");
     }

@@ -109,7 +109,7 @@ public final class FaultHistory {
             case KillPoint point when point.place().equals(KillPoint.INSIDE_MOVE) ->
                     " " + point.write() + ", which has deleted the old file (it lacks ATOMIC_MOVE)";
             case KillPoint point -> " " + point.write() + (point.place().startsWith(KillPoint.INSIDE)
-                    ? ", which has emptied its file" : ", in the middle of its step");
+                    ? ", which has emptied its file" : ", inside a handler");
             case FaultTarget.Nodes hit -> hit.nodes().stream().map(node -> " " + node).collect(Collectors.joining());
         };
     }

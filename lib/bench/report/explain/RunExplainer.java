@@ -159,7 +159,7 @@ public final class RunExplainer {
         Finding finding = explanation.finding();
         Explanation traced = withNamesOfTrace(explanation.with(trace(finding, Replay.NONE)), explanation.trace());
         return finding.detail() instanceof ViolationDetail detail && detail.isStaleRead()
-                ? traced.and(List.of("The store answered with stale data, which accounts for the difference."))
+                ? traced.and(List.of("The key-value service returned stale data, which accounts for the difference."))
                 : traced;
     }
 

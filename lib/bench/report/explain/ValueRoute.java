@@ -27,7 +27,7 @@ final class ValueRoute {
         boolean isMedian = violation.values().contains(Judge.MEDIAN);
         if (!((isMedian ? run.spread().median() : run.spread().slowestKnown()).orElse(null) instanceof Route route)) {
             return run.nodes().size() == 1 ? limit : limit.and(List.of("No slow value can be followed from hop to "
-                    + "hop, because the messages do not have it as a number."));
+                    + "hop, because the messages do not contain it as a number."));
         }
         return limit.and(List.of("A %s value, %s, reached the last node in %s: it waited %d ms, and travelled %d ms."
                         .formatted(isMedian ? "typical" : "slow", route.value(),

@@ -184,7 +184,7 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
     /** An old {@code why.json} has only the parts of the sentence. */
     private static String sentenceOfOlder(JsonNode why) {
         String step = why.path("step").asString("");
-        return "At %.3f s%s, %d of %d futures fail; a moment before, %d.".formatted(
+        return "At %.3f s%s, %d of %d continuations fail; a moment before, %d.".formatted(
                 why.path("after").path("nanos").asLong() / 1e9, step.isEmpty() ? "" : ", when " + step,
                 why.path("after").path("failures").asInt(), why.path("futures").asInt(),
                 why.path("before").path("failures").asInt());

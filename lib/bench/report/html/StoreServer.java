@@ -133,7 +133,7 @@ public final class StoreServer implements AutoCloseable {
     private void sendFile(HttpExchange exchange, String name) throws IOException {
         Optional<Path> found = find(name);
         if (found.isEmpty()) {
-            send(exchange, 404, "text/plain", "There is no such file in the store.");
+            send(exchange, 404, "text/plain", "There is no such file in the results folder.");
         } else if (Files.isDirectory(found.get())) {
             send(exchange, 200, "text/html", folderPage(found.get()));
         } else {

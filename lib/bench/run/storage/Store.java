@@ -214,7 +214,7 @@ public final class Store {
             if (Edn.read(text) instanceof Map<?, ?> map) {
                 return new EdnMap(map);
             }
-            throw new IllegalArgumentException("it is no EDN map");
+            throw new IllegalArgumentException("it is not an EDN map");
         } catch (IllegalArgumentException e) {
             throw new LenientText.Unreadable(file, 0, e.getMessage());
         }
@@ -236,7 +236,7 @@ public final class Store {
         return switch (e) {
             case AccessDeniedException denied -> denied.getFile() + ": permission denied";
             case FileAlreadyExistsException present -> present.getFile()
-                    + (Files.isDirectory(Path.of(present.getFile())) ? " exists already" : " is no folder");
+                    + (Files.isDirectory(Path.of(present.getFile())) ? " exists already" : " is not a folder");
             case NoSuchFileException missing -> "there is no " + (Files.isDirectory(Path.of(missing.getFile())
                     .toAbsolutePath().getParent()) ? "file " : "folder for ") + missing.getFile();
             default -> e.getMessage() == null ? e.toString() : e.getMessage();

@@ -71,7 +71,7 @@ public final class SeedPool implements AutoCloseable {
         switch (trouble) {
             case null -> { }
             case IOException e -> throw e;
-            case Throwable e -> throw new IllegalStateException("a worker broke", e);
+            case Throwable e -> throw new IllegalStateException("a worker failed", e);
         }
     }
 

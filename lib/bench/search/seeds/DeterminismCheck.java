@@ -22,8 +22,8 @@ public record DeterminismCheck(List<String> first, List<String> second) {
     private static List<String> history(Supplier<SeedPool> pools, long seed) throws IOException, InterruptedException {
         try (SeedPool pool = pools.get()) {
             Path run = pool.store(seed).filter(folder -> Files.exists(folder.resolve("results.edn")))
-                    .orElseThrow(() -> new BuildException("--check-determinism: the test broke, so there is nothing to "
-                            + "compare. Run it without this option to see why"));
+                    .orElseThrow(() -> new BuildException("--check-determinism: the test was aborted, so there is "
+                            + "nothing to compare. Run it without this option to see why"));
             return Files.readAllLines(run.resolve("history.edn"));
         }
     }

@@ -210,7 +210,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
     /** Such as {@code a value lost}. */
     private static String noun(Reason reason) {
         if (reason.anomalies().isEmpty()) {
-            return reason.ending() == Status.BROKEN ? "a test that broke" : reason.ending().toString();
+            return reason.ending() == Status.BROKEN ? "an aborted test" : reason.ending().toString();
         }
         return reason.ending() == Status.UNKNOWN ? "no verdict" : Anomaly.named(reason.anomalies().getFirst()).noun();
     }

@@ -74,8 +74,8 @@ public record Ranges(Sizes ends, String container, String item) {
             case KEY_WRITES -> container + "s of " + Nouns.count(size, item);
             case BACKLOG -> Nouns.count(size, "write") + " on one node during a partition";
             case KEYS -> Nouns.count(size, "key");
-            case TXN_LENGTH -> "transactions of " + Nouns.count(size, "step");
-            case SERVICE_LATENCY -> "stores that answer after " + size + " ms";
+            case TXN_LENGTH -> "transactions of " + Nouns.count(size, "micro-operation");
+            case SERVICE_LATENCY -> "services that answer after " + size + " ms";
         };
     }
 
@@ -83,7 +83,7 @@ public record Ranges(Sizes ends, String container, String item) {
         return switch (dimension) {
             case OVERLAP -> (size < NUMERALS.size() ? NUMERALS.get(size) : size) + " clients on one node";
             case KEY_WRITES -> "a " + container + " of " + Nouns.count(size, item);
-            case TXN_LENGTH -> "a transaction of " + Nouns.count(size, "step");
+            case TXN_LENGTH -> "a transaction of " + Nouns.count(size, "micro-operation");
             case BACKLOG, KEYS, SERVICE_LATENCY -> ofRuns(dimension, size);
         };
     }

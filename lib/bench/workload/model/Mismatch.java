@@ -39,7 +39,7 @@ record Mismatch(List<Exchange> causes, Exchange firstTry, Exchange lastTry, Expe
     }
 
     Violation warning() {
-        return violation("odd-reply", "bent the protocol in its reply to", List.of());
+        return violation("odd-reply", "deviated from the protocol in its reply to", List.of());
     }
 
     private Violation violation(String anomaly, String verb, List<Exchange> before) {
@@ -48,7 +48,7 @@ record Mismatch(List<Exchange> causes, Exchange firstTry, Exchange lastTry, Expe
         List<Op> proof = Stream.concat(shown.stream(), Stream.of(firstTry, lastTry)).map(Exchange::end).distinct()
                 .toList();
         return new Violation(anomaly, List.of(), proof, clients -> {
-            List<String> lines = new ArrayList<>(List.of("%s %s %s, with no fault and no other request under way."
+            List<String> lines = new ArrayList<>(List.of("%s %s %s, with no fault and no other request in flight."
                     .formatted(lastTry.node(), verb, Json.write(lastTry.request().type()))));
             String repeated = waitedNanos == 0 ? ""
                     : (clients.areTraced() ? ", after tries for " : ", repeated for ") + Times.seconds(waitedNanos);

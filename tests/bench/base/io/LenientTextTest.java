@@ -71,17 +71,17 @@ class LenientTextTest {
     /** A parser's own words are for those who wrote it. */
     @ParameterizedTest
     @CsvSource(delimiter = '>', quoteCharacter = '`', textBlock = """
-            {\\n  shell: 1}        > line 2: here stands shell: 1} where a name in double quotes belongs
-            {"a": 1\\n "b": 2}      > line 2: here stands "b": 2} where a comma or a closing bracket belongs
-            {"a" 1}                > line 1: here stands 1} where a colon belongs
-            {"a": [1, yes]}        > line 1: here stands yes]} where a value, such as a text in double quotes, belongs
-            {"a": "x\\n}             > line 1: the line ends where a closing " belongs
-            {"a": "x               > line 1: the text ends where a closing " belongs
-            {"a                    > line 1: the text ends where a closing " belongs
-            {"a": "C:\\\\Users"}     > line 1: here stands Users"} where a second backslash belongs
-            {"a": {\\n              > line 2: the text ends where a closing } belongs
-            {"a": [\\n1\\n           > line 3: the text ends where a closing ] belongs
-            {"a": 1}}              > line 1: here stands } where nothing more belongs
+            {\\n  shell: 1}        > line 2: found shell: 1} where a name in double quotes is expected
+            {"a": 1\\n "b": 2}      > line 2: found "b": 2} where a comma or a closing bracket is expected
+            {"a" 1}                > line 1: found 1} where a colon is expected
+            {"a": [1, yes]}        > line 1: found yes]} where a value, such as a quoted string, is expected
+            {"a": "x\\n}             > line 1: the line ends where a closing " is expected
+            {"a": "x               > line 1: the text ends where a closing " is expected
+            {"a                    > line 1: the text ends where a closing " is expected
+            {"a": "C:\\\\Users"}     > line 1: found Users"} where a second backslash is expected
+            {"a": {\\n              > line 2: the text ends where a closing } is expected
+            {"a": [\\n1\\n           > line 3: the text ends where a closing ] is expected
+            {"a": 1}}              > line 1: found } where nothing more is expected
             """)
     void aMistakeInJsonIsToldInPlainWords(String json, String reason) {
         String text = json.translateEscapes();
@@ -98,7 +98,7 @@ class LenientTextTest {
             −1                | '−1' begins with a typographic dash, as on web pages: type -1
             --rate\u00a05    | '--rate 5' has a no-break space in it, which a shell treats as a letter: type
             ec\u200bho       | 'echo' has a zero width space in it, which a shell treats as a letter: delete it
-            `5\r`            | '5' ends with a carriage return, because its file has the line ends of Windows
+            `5\r`            | '5' ends with a carriage return, because its file has Windows line endings
             ` `               | One argument is only a space
             `\u00a0`         | One argument is only a space
             """)

@@ -65,9 +65,9 @@ class ComparisonTest {
     @Test
     void onOneHistoryVerdictAndAnomaliesMustBeTheSame() {
         Judgement judge = run("invalid", "G1a");
-        assertEquals(List.of("of the same history, Maelstrom says invalid: G1a and the bench invalid: G1a, G1c"),
+        assertEquals(List.of("for the same history, Maelstrom says invalid: G1a and the bench invalid: G1a, G1c"),
                 comparison(judge, run("invalid", "G1a", "G1c"), judge).disagreements());
-        assertEquals(List.of("of the same history, Maelstrom says invalid: G1a and the bench valid"),
+        assertEquals(List.of("for the same history, Maelstrom says invalid: G1a and the bench valid"),
                 comparison(judge, run("valid"), judge).disagreements());
     }
 

@@ -68,7 +68,7 @@ class IdeTest {
         Path script = folder.resolve("echo.java");
         Files.writeString(script, Files.readString(script).replaceAll("(?m)^//(" + formatted + ")", "// $1"));
         String error = MaelstromCommand.run(folder, "challenge", "1", "echo.java").err();
-        assertTrue(error.contains("\"// " + named + "\" has a blank"), error);
+        assertTrue(error.contains("\"// " + named + "\" has a space"), error);
     }
 
     @Test

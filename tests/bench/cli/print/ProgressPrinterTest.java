@@ -21,7 +21,7 @@ class ProgressPrinterTest {
         printer.on(new TestEvent.Idle());
 
         String line = err.toString().lines().findFirst().orElseThrow();
-        assertEquals("the search has made 1,200 randomized runs", line.replaceFirst(" +\\d+ s  ", ""));
+        assertEquals("the search has completed 1,200 randomized runs", line.replaceFirst(" +\\d+ s  ", ""));
         assertTrue((line + "\n").matches(Shell.Result.PROGRESS_LINE), "tests that compare output must skip it");
     }
 }

@@ -46,7 +46,7 @@ class WatchCommandTest {
             terminal.press("h");
             terminal.await("Fix the first error");
             terminal.press("p");
-            terminal.await("This run is of an earlier version");
+            terminal.await("This run is from an earlier save");
             Files.delete(file);
             terminal.await("echo.java is missing");
             terminal.press("s");

@@ -181,7 +181,7 @@ class WatchTest {
         Shell.assumeThereIs("cc");
         save("node.py", "def (\n");
         try (Terminal terminal = watch("-w echo --bin 'python3 node.py' --node-count 1 --time-limit 1")) {
-            terminal.await("The test broke");
+            terminal.await("The test was aborted");
             save("node.py", Python.ECHO);
             terminal.await("Engine: sim");
         }

@@ -102,9 +102,9 @@ class ParityCheckTest {
     @CsvSource(delimiter = '|', textBlock = """
             SCRIPT   | if (shared) throw null;       | 0   | not as a process, a node logs: node.java:4
             SCRIPT   | if (shared) return null;      | 0   | not as a process, a node never succeeds with echo
-            SCRIPT   | if (!shared) return "wrong";  | 1   | not in the bench's JVM, a node wrongly answers echo
+            SCRIPT   | if (!shared) return "wrong";  | 1   | not in-process, a node wrongly answers echo
             ORDINARY | if (shared) return "wrong";   | 0   | not as a process, a node wrongly answers echo
-            ORDINARY | if (!shared) throw null;      | 255 | not in the bench's JVM, a node logs: Exception in thread
+            ORDINARY | if (!shared) throw null;      | 255 | not in-process, a node logs: Exception in thread
             """)
     void theVerdictIsThatOfProcesses(Form form, String handler, int status, String reason) throws IOException {
         write(form, "", handler);

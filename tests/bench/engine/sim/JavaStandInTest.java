@@ -75,7 +75,7 @@ class JavaStandInTest {
             java -Dpid=$$ Main               | -Dpid differs between two starts
             ID=$$ java Main                  | ID differs between two starts
             true && echo starting; java Main | printed to stdout
-            false && java Main               | does not get there
+            false && java Main               | does not reach that line
             $OWN_JDK/bin/java Main           | a JDK of its own
             java -jar missing.jar            | neither a main class nor a jar
             """)

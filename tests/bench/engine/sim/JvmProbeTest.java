@@ -87,7 +87,7 @@ class JvmProbeTest {
 
     private static void assertOnce(String printed, String... parts) {
         Stream.of(parts).forEach(part -> assertEquals(2, printed.split(Pattern.quote(part), -1).length, printed));
-        assertFalse(printed.contains("The test broke"), printed);
+        assertFalse(printed.contains("The test was aborted"), printed);
     }
 
     private void assertInOneJvm(String bin) {

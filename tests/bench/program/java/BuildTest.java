@@ -147,7 +147,7 @@ class BuildTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             [jbang] Resolving …\\n[jbang] [ERROR] Could not resolve a:b:1          | JBang: Could not resolve a:b:1
             Picked up JAVA_TOOL_OPTIONS: -D\\n[jbang] [ERROR] Could not resolve a:b:1 | JBang: Could not resolve a:b:1
-            [jbang] [ERROR] Could not read artifact descriptor for a:b:jar:1 | JBang: .*jar:1 \\(is there this version.*
+            [jbang] [ERROR] Could not read artifact descriptor for a:b:jar:1 | JBang: .*jar:1 \\(does this version.*
             [jbang] Resolving …                                              | JBang ended with status 3
             """)
     void whenJBangFailsItsReasonIsTheMessage(String said, String reason) throws IOException {

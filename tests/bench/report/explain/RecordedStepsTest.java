@@ -123,7 +123,7 @@ class RecordedStepsTest {
                     none[IO.readln().length()]++;
                 }
                 """, "test -w unique-ids --nodes n0 --seed 1v4\n----\n2 s  n0 generate nil");
-        String field = screen.get(row("| int[] none", row("has broken the test", -1)));
+        String field = screen.get(row("| int[] none", row("aborts the test", -1)));
         assertTrue(field.matches(" +1 +1 \\|.*"), String.join("\n", screen));
     }
 

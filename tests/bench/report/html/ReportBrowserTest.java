@@ -623,7 +623,7 @@ class ReportBrowserTest {
                         pens.overlay.arc = (x, y) => dots.push([rowAt(y), millisAt(x)]);
                         overlay.drawSpread(pens.overlay, "7");
                         return dots;"""));
-        assertEquals(List.of("missing at n2", "n2 crashed before it got it"), texts("#slow li"));
+        assertEquals(List.of("missing at n2", "n2 crashed before the value arrived"), texts("#slow li"));
         assertEquals("2 hops from n0 to n2: it waited 298 ms, and travelled 2 ms", text("#slow summary"));
         assertEquals(List.of("0.300 99 1 n0 → n1 gossip", "0.500 199 1 n1 → n2 gossip"), rows("#slow details"));
         assertEquals(List.of("clients work 1,004 100 % 335", "n2 1,000 100 % 333", "n0 3 0.3 % 1", "n1 1 0.1 % 0.333"),

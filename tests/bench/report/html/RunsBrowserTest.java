@@ -142,7 +142,7 @@ class RunsBrowserTest {
                 "2", HOSTILE, Optional.of(folder.resolve("store/unique-ids/20260101T100000.000")), Set.of(),
                 List.of()))).write(folder);
         waitFor("#people", HOSTILE);
-        assertEquals("name passed 1 2 why the first one fails\n" + HOSTILE + " 1 ✓ ✗ 2: " + HOSTILE, text("#people"));
+        assertEquals("name passed 1 2 first failure\n" + HOSTILE + " 1 ✓ ✗ 2: " + HOSTILE, text("#people"));
         assertEquals(List.of(), browser.findElements(By.tagName("img")), "names stay text");
     }
 }

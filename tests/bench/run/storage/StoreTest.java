@@ -105,7 +105,7 @@ class StoreTest {
     @Test
     void theReasonWhyAFileCannotBeUsedIsSaidInWords() {
         assertEquals("gone: permission denied", Store.reason(new AccessDeniedException("gone")));
-        assertEquals("gone is no folder", Store.reason(new FileAlreadyExistsException("gone")));
+        assertEquals("gone is not a folder", Store.reason(new FileAlreadyExistsException("gone")));
         assertEquals("there is no file gone", Store.reason(new NoSuchFileException("gone")));
         assertEquals("gone: quota exceeded", Store.reason(new FileSystemException("gone", null, "quota exceeded")));
         assertEquals("No space left on device", Store.reason(new IOException("No space left on device")));

@@ -33,25 +33,25 @@ class ThreadRacesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            counter_in_an_array           | thread is held up
-            counter_through_references    | thread is held up
+            counter_in_an_array           | thread is stalled
+            counter_through_references    | thread is stalled
             gossip_clears_too_much        | .unsent: −
-            gossip_copies_and_clears      | thread is held up
+            gossip_copies_and_clears      | thread is stalled
             gossip_dies_of_a_race         | It ended a periodic task
-            ids_read_after_increment      | thread is held up
-            ids_under_a_read_lock         | thread is held up
-            log_created_twice             | thread is held up
-            log_entry_escapes             | thread is held up
+            ids_read_after_increment      | thread is stalled
+            ids_under_a_read_lock         | thread is stalled
+            log_created_twice             | thread is stalled
+            log_entry_escapes             | thread is stalled
             set_copied_by_reference       | ConcurrentModificationException
-            set_copied_on_write           | thread is held up
-            set_created_lazily            | thread is held up
+            set_copied_on_write           | thread is stalled
+            set_created_lazily            | thread is stalled
             set_deadlocks_in_a_vector     | Deadlock:
             set_deadlocks_in_its_log      | Deadlock:
             set_escapes_its_lock          | ConcurrentModificationException
-            set_in_a_rewritten_file       | thread is held up
-            set_in_lazy_buckets           | thread is held up
+            set_in_a_rewritten_file       | thread is stalled
+            set_in_lazy_buckets           | thread is stalled
             set_iterated_without_its_lock | future keeps the exception
-            set_retried_wrongly           | thread is held up
+            set_retried_wrongly           | thread is stalled
             set_with_a_lost_wakeup        | At the end
             set_with_two_monitors         | Deadlock:
             """)

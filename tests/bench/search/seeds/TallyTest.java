@@ -24,7 +24,7 @@ class TallyTest {
                     | 997 valid, 3 invalid (a value lost: seeds 17, 203 and 655)
             broken  | 3 invalid: lost; 5 unknown: unknown; 7 broken; 9 invalid: G1c \
                     | 996 valid, 2 invalid (a value lost: seed 3; G1c: seed 9), 1 unknown (no verdict: seed 5), \
-            1 broken (a test that broke: seed 7)
+            1 broken (an aborted test: seed 7)
             invalid | 1 invalid: lost; 2 unknown            | 998 valid, 1 invalid (a value lost: seed 1), \
             1 unknown (unknown: seed 2)
             """)

@@ -55,7 +55,7 @@ final class StepText {
                         whose(replayed) + " thread " + describe(turn);
                 case Entry.Runs(Turn turn) -> commonClient(fold) + describe(turn);
                 case Entry.Waits(WaitGraph.Chain chain) -> waitingClient(replayed) + of(chain).ofStep();
-                case Entry.Stalls(Stall stall) -> String.format(Locale.ROOT, "%s %s is held up for %.2f ms",
+                case Entry.Stalls(Stall stall) -> String.format(Locale.ROOT, "%s %s is stalled for %.2f ms",
                         whose(replayed), stall.stack().getFirst().file().endsWith(".go") ? "goroutine" : "thread",
                         (stall.endNanos() - stall.beginNanos()) / 1e6);
             };
@@ -64,8 +64,8 @@ final class StepText {
                     + fault.end.map(end -> ", until " + Times.exact(end.nanos())).orElse("");
             case Entry.NodeChange change -> switch (change.event.state()) {
                 case STARTED -> "restarts";
-                case DEAF -> "is no longer heard";
-                default -> "has broken the test";
+                case DEAF -> "goes deaf";
+                default -> "aborts the test";
             };
             case Entry.Operation end when end.isTimeout() -> "gives up: no reply from " + end.dest;
             case Entry.Operation it -> "%s on %s: %s %s%s".formatted(it.op.type().label(), it.dest, it.op.f(),
@@ -119,7 +119,7 @@ final class StepText {
                     : "throws " + it.type() + result);
         }
         return HelperLine.parse(log.line()).filter(line -> line.code().matches("handler|misuse"))
-                .map(_ -> "the helper logs a mistake");
+                .map(_ -> "the helper warns of misuse");
     }
 
     private String describe(Turn turn) {

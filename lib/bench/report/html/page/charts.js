@@ -167,7 +167,7 @@ class Charts {
       times: chances.map(chance => Math.max(0, chance.nanos) / NANOS_PER_SECOND),
       series: [{
         values: chances.map(chance => 100 * chance.failures / futures),
-        look: {label: "futures that fail", stroke: Style.fail, points: {show: true, size: 6}},
+        look: {label: "continuations that fail", stroke: Style.fail, points: {show: true, size: 6}},
       }],
     };
   }

@@ -3,7 +3,7 @@
 // The top of the page: the verdict, the figures, what went wrong, and what to do next. It is there before the journal
 // is unpacked.
 
-const BADGES = {valid: "✓ valid", invalid: "✗ invalid", unknown: "? unknown", broken: "✗ broke"};
+const BADGES = {valid: "✓ valid", invalid: "✗ invalid", unknown: "? unknown", broken: "✗ aborted"};
 
 const HEAD = JSON.parse(byId("head").textContent);
 

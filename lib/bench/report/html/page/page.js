@@ -95,8 +95,8 @@ class Page {
     byId("shown").replaceChildren(`${seconds(from)} to ${seconds(to)}: ${plural(visible, "message")}`
         + (this.filter.none ? "" : " that pass the filter") + "."
         + (drawn === visible ? "" : " Too many to draw. Zoom in to see them all"
-            + (drawn === 0 ? "." : `; shown are ${figure(drawn)} of those between nodes, and bars below the lines for `
-                + "the number of all.")),
+            + (drawn === 0 ? "." : `; ${figure(drawn)} of those between nodes are shown, and the bars below the lines `
+                + "count all messages.")),
     element("span", {class: "screen"}, isPart ? " Press 0 for the whole run." : ""));
   }
 

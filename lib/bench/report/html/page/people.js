@@ -13,7 +13,7 @@ function showPeople(table) {
     return;
   }
   const {levels, people} = table;
-  const head = ["name", "passed", ...levels, "why the first one fails"];
+  const head = ["name", "passed", ...levels, "first failure"];
   byId("people").replaceChildren(
       element("thead", {}, element("tr", {}, ...head.map(name => element("th", {scope: "col"}, name)))),
       element("tbody", {}, ...people.map(person => personRow(person, levels))));

@@ -8,7 +8,7 @@ const MOST_ROWS = 300;
 const LONGEST_STORY = 200;
 const LONGEST_NAME = 60;
 const VERDICTS = {
-  valid: "✓ valid", invalid: "✗ invalid", unknown: "? unknown", broken: "✗ broken", unfinished: "… unfinished",
+  valid: "✓ valid", invalid: "✗ invalid", unknown: "? unknown", broken: "✗ aborted", unfinished: "… unfinished",
 };
 
 let store = {levels: [], runs: [], table: null};
@@ -69,10 +69,11 @@ async function showPair() {
 /** Whether the last change has helped. Only figures of valid runs say anything of it. */
 function answer(before, now) {
   const [was, is] = [before.verdict === "valid", now.verdict === "valid"];
+  const word = ({verdict}) => verdict === "broken" ? "aborted" : verdict;
   return is && was ? "Both runs are valid, so their metrics can be compared."
-      : is ? `It is valid now. The run before was ${before.verdict}.`
-      : was ? `It is ${now.verdict} now. The run before was valid.`
-      : `It is still ${now.verdict}. The run before: ${shorten(before.story ?? before.verdict, LONGEST_STORY)}`;
+      : is ? `It is valid now. The run before was ${word(before)}.`
+      : was ? `It is ${word(now)} now. The run before was valid.`
+      : `It is still ${word(now)}. The run before: ${shorten(before.story ?? word(before), LONGEST_STORY)}`;
 }
 
 /** A text that leads to the report of a run, if it has one. */

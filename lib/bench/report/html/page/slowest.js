@@ -59,9 +59,9 @@ function whyMissing(run, knowledge, {value, target, lost}, link) {
   const messages = lost.map(id => run.messagesById.get(id)).map(message => link(message, describe(message)));
   const state = run.stateOf(target, run.end);
   if (ENDED.has(state)) {
-    return [`${target} ${state === "crashed" ? "crashed" : "was killed"} before it got it`, ...messages];
+    return [`${target} ${state === "crashed" ? "crashed" : "was killed"} before the value arrived`, ...messages];
   }
-  return messages.length > 0 ? messages : [`no message with it arrived at ${target}, or was lost on its way there`];
+  return messages.length > 0 ? messages : [`no message with the value reached ${target}, or was lost on its way there`];
 }
 
 function slowestOperations(run, link) {

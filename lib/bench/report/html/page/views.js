@@ -45,7 +45,7 @@ class Views {
         rows.push([row.name, `${begun.length - lacks.length} of ${begun.length}`, strip(has), rest]);
       }
     });
-    return table("Values that each node had been told by then", ["node", "has", "oldest … newest", ""], rows, [1]);
+    return table("Values that each node had received by then", ["node", "has", "oldest … newest", ""], rows, [1]);
   }
 
   /** For all other workloads: what each node heard last, and when it was told the filter's value. */
@@ -58,7 +58,7 @@ class Views {
         last === undefined ? "–" : `${seconds(last.time)}: ${last.of.type} from ${senderOf(last.of)}`];
     });
     return table(wanted ? `When each node first heard of ${shorten(filter.value, 20)}` : "What each node received last",
-        ["node", "received", wanted ? "first told" : "last"], rows, [1]);
+        ["node", "received", wanted ? "first received" : "last"], rows, [1]);
   }
 }
 
