@@ -80,10 +80,10 @@ public final class InvariantChecker implements Journal {
     }
 
     private Violation violation(Condition condition, Turn turn, String details) {
-        String claim = "A handler of %s at %s violated the invariant: %s".formatted(turn.node,
+        String claim = "Node %s at %s violated the invariant: %s".formatted(turn.node,
                 Times.seconds(turn.nanos), condition.name());
         Stream<String> firstSent = turn.sent.stream().filter(send -> send.src().equals(turn.node)).limit(1)
-                .map(send -> "That handler sent to %s: %s".formatted(send.dest(), Phrases.plain(send.body())));
+                .map(send -> "It had just sent to %s: %s".formatted(send.dest(), Phrases.plain(send.body())));
         List<String> lines = Stream.of(Stream.of(claim), details.lines(), firstSent).flatMap(part -> part).toList();
         return new Violation(BROKEN_INVARIANT, List.copyOf(turn.sent), lastOperation, _ -> lines);
     }

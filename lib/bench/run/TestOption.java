@@ -80,7 +80,7 @@ public final class TestOption<T> {
             range(INT, 1, 1_000_000), null, "How many keys to use at a time.");
 
     public static final TestOption<Integer> MAX_TXN_LENGTH = new TestOption<>("--max-txn-length", "INT",
-            range(INT, 1, 1000), 4, "The maximum number of operations in one transaction. Default: {}.");
+            range(INT, 1, 1000), 4, "The maximum number of micro-operations in a transaction. Default: {}.");
 
     public static final TestOption<Integer> MAX_WRITES_PER_KEY = new TestOption<>("--max-writes-per-key", "INT",
             range(INT, 1, 1_000_000), 16, "The maximum number of writes to one key. Default: {}.");

@@ -27,7 +27,7 @@ public final class WhyText {
         if (answer.isCertainFromTheStart()) {
             return "Every continuation fails: no fault is needed, and no message has to be late.";
         } else if (after.failures() == answer.before().failures()) {
-            return "No single event decides it: there is no moment after which the run fails more often.";
+            return "No single step decides it: there is no moment after which the run fails more often.";
         }
         String step = steps.at(after.nanos()).isEmpty() ? "the run began"
                 : describe(telling(steps.at(after.nanos())), steps);

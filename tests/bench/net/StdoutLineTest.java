@@ -26,11 +26,11 @@ class StdoutLineTest {
     @CsvSource(delimiter = '|', quoteCharacter = '\0', textBlock = """
             {                           | the start of a message on stdout without its end (a message is one line)
             {"src": "n0", "dest": "c    | the start of a message on stdout without its end (a message is one line)
-            {'src': 'n0', 'dest': 'c0'} | a line on stdout that is not JSON (which has double quotes)
+            {'src': 'n0', 'dest': 'c0'} | a line on stdout that is not JSON (JSON needs double quotes)
             {"src": "n0", "{"src": "n0" | a line on stdout that is not JSON (do two threads print at once?)
             {"src": "say "hi"", "dest"  | a line on stdout that is not JSON (from its character 15 on)
             got a request               | a line on stdout that is not JSON (diagnostics belong on stderr)
-            \uFEFF{"src": "n0"}         | a line on stdout that is not JSON (which begins without a byte-order mark)
+            \uFEFF{"src": "n0"}         | a line on stdout that is not JSON (remove its byte-order mark)
             """)
     void whatIsNotJsonIsToldByWhatItLooksLike(String line, String mistake) {
         assertEquals("it printed " + mistake, StdoutLine.parse(line).mistake().toString());

@@ -52,7 +52,7 @@ public final class KafkaChecker implements Checker {
         }
         if (provesNothing(history, evidence)) {
             findings.put(Violation.NOTHING_TO_JUDGE, new Finding(Keyword.map("count", 1, "errs", true), Violation.of(
-                    Violation.NOTHING_TO_JUDGE, "There is nothing to judge: no poll returned a message.")));
+                    Violation.NOTHING_TO_JUDGE, "There is nothing to check: no poll returned a message.")));
         }
         return verdict(history, RealtimeLag.worst(evidence), findings);
     }

@@ -164,7 +164,7 @@ public final class Summary {
     }
 
     String verdict(RunResult run) {
-        return run.isRunaway() ? out.bad("✗ The nodes never come to rest") : verdict(run.reason());
+        return run.isRunaway() ? out.bad("✗ The nodes exceeded the work budget") : verdict(run.reason());
     }
 
     /** Such as {@code ✗ Invalid: lost}, in the names of the anomalies. */

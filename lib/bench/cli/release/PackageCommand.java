@@ -49,7 +49,7 @@ public final class PackageCommand extends Subcommand {
             List<String> processors = new ShimBuild(context(), cli.engines.builder().cache()).pack(work.resolve(name)
                     .resolve("lib/bench"));
             context().err().println("Virtual time for programs without a C compiler: "
-                    + (processors.isEmpty() ? "none, because this machine has no C compiler"
+                    + (processors.isEmpty() ? "none, because building it needs Linux and a C compiler"
                             : String.join(", ", processors)));
             if (!(Platform.IS_WINDOWS ? zip(work, name, archive) : tar(work, name, archive))) {
                 Files.deleteIfExists(archive); // a part of it looks like the whole

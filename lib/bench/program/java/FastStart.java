@@ -170,8 +170,7 @@ public final class FastStart {
             String reason = makeArchive(archive, checksum);
             if (reason != null) {
                 context.activities().note("maelstrom: cannot prepare a fast start: " + reason
-                        + ". Nodes take twice as long to start; "
-                        + "the next run tries again.");
+                        + ". Nodes start more slowly; the next run tries again.");
                 return List.of();
             }
         }
