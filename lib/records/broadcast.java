@@ -27,8 +27,8 @@
 //
 // What it costs. In each T of 3d, clients ask for 40 operations, and some 14 of the 24 leaves get new values. So the
 // leaves send 14 messages and the hub 24: 0.95 for each operation. A run counts a little more, because news that comes
-// up just before a flush goes in a message of its own. If no leaf held its news, 3d would cost a fifth more, and 3e
-// twice as much. ../docs/benchmarks.md has the results.
+// up just before a flush goes in a message of its own. Holding the news saves messages at both levels.
+// ../docs/benchmarks.md has the results.
 //
 // A value takes up to T and two hops of 100 ms. Reads miss it for one hop less, 500 ms at most: Maelstrom has one queue
 // for each node, so a read waits behind a flush that is on its way. When messages are late, the hub flushes sooner, by

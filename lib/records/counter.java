@@ -28,7 +28,7 @@
 // The late store then fails, because it is a compare-and-set from the old version.
 //
 // What it costs. A refresh is 2 messages for each key: with 3 nodes 18 messages in 3.5 s, however many adds there are.
-// That is 0.078 per operation in the simulator. Partitions do not cut nodes off from seq-kv.
+// ../docs/benchmarks.md has the results. Partitions do not cut nodes off from seq-kv.
 //
 // What is left out. A killed node loses the adds since its last refresh. To lose none, it would have to store each add
 // before it answers.

@@ -24,8 +24,8 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 // Why it is right. A node's offsets for a key only grow, and its peers get its news in order (../Replica.java). So once
 // n1 tells a node of a message at 7, or that it goes on at 7, that node has all that n1 will ever put below 7.
 //
-// What it costs. Each of two nodes sends a message every 60 ms, and none when idle: 0.034 for each operation in the
-// simulator. The other node shows a message within 60 ms and a hop. The node that took it needs twice that: it must
+// What it costs. Each of two nodes sends a message every 60 ms, and none when idle; ../docs/benchmarks.md has the
+// results. The other node shows a message within 60 ms and a hop. The node that took it needs twice that: it must
 // hear what the other one gave up. While a node is cut off or dead, sends go on, but readers see nothing new. A message
 // may come before one that was acknowledged earlier, on another node.
 //

@@ -26,8 +26,8 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 // transactions, calls it causal-cerone. 6b and 6c ask for less: read-uncommitted and read-committed.
 // ../docs/consistency.md says which models are stronger, and why a node that answers at once cannot keep them.
 //
-// What it costs. A node sends about one message every 0.5 s, and none when idle: with two nodes 4 a second, 0.004 for
-// each operation in the simulator. A transaction waits for nobody. With two nodes, the other one sees it within half a
+// What it costs. A node sends about one message every 0.5 s, and none when idle; ../docs/benchmarks.md has the
+// results. A transaction waits for nobody. With two nodes, the other one sees it within half a
 // second and a hop. With more, a node tells one at a time, but news also travels through others. A node keeps the
 // registers in memory and, while a peer is unreachable, all transactions that the peer has missed.
 //

@@ -18,7 +18,7 @@ class RecordsTest extends ScriptPromise {
         super("lib/records/broadcast", "lib/records/counter", "lib/records/kafka", "lib/records/txn");
     }
 
-    /** The figures in lib/records/README.md, and some room. The scripts for 3d and 3e take a period in ms. */
+    /** The figures in lib/docs/benchmarks.md, and some room. The scripts for 3d and 3e take a period in ms. */
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"3d, 480, 0.97", "3e, 1740, 0.38", "4, , 0.1", "5c, , 0.05", "6c, , 0.01"})
