@@ -6,8 +6,6 @@
 // checkout (at most 1.05). It needs Linux and GNU time.
 //
 //     lib/bin/jbang tests/benchmarks/JdkCalls.java OTHER_CHECKOUT [seeds, 3 by default]
-//
-// With one seed, on two slow x64 cores, the script takes about 1.1 times its twin's CPU time, and gets as many runs.
 
 static final Pattern RUNS = Pattern.compile("(\\d+) randomized runs");
 static final String SCRIPT = """

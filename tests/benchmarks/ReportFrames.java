@@ -12,8 +12,6 @@ import org.openqa.selenium.chrome.ChromeDriver;
 // messages of gossip, of which the page leaves out a part.
 //
 //     lib/bin/jbang tests/benchmarks/ReportFrames.java [report.html …]
-//
-// On two slow x64 cores, a frame takes at most 50 ms.
 
 static final int REPEATS = 3;
 static final int STEPS = 60;

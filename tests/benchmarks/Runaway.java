@@ -5,16 +5,6 @@
 // the same node passes without that bug. The goal is at most 2. It needs Linux, GNU time, Go and Python.
 //
 //     lib/bin/jbang tests/benchmarks/Runaway.java [seeds, 3 by default]
-//
-// With 2 seeds, on two slow x64 cores:
-//
-//     node          storm at 3b  timer leak at 4
-//     traffic.java          0.3              0.7
-//     traffic.go            0.2              0.7
-//     traffic.py            0.2              1.2
-//
-// A leak takes longer if a partition lasts for the whole run, and several times as long if only a randomized run shows
-// it.
 
 static final List<String> NODES = List.of("traffic.java", "traffic.go", "traffic.py");
 static final int VALID = 0;

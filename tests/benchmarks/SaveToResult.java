@@ -10,9 +10,6 @@
 // With --saves, it shows what a long session costs: the worker's heap and threads, store/, and CPU time while idle.
 //
 //     lib/bin/jbang tests/benchmarks/SaveToResult.java --saves 200 3c broadcast.java [a script in its place]
-//
-// In those 200 saves on two slow x64 cores, the heap after a full collection stays between 23 and 44 MB without a
-// trend, and store/ at 4.6 MB. The idle loop uses 0.1 % of a core.
 
 static final int SAMPLES = 5;
 static final Duration IDLE = Duration.ofSeconds(10);

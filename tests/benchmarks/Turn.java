@@ -8,14 +8,9 @@
 //     lib/bin/jbang tests/benchmarks/Turn.java [the checkout to measure, this one by default]
 //
 // A process takes a turn for each message that it receives, and each time a timer wakes it. No turn can cost less than
-// the round trip between two processes on one core. For a node in C with one thread, on two slow x64 cores:
+// the round trip between two processes on one core.
 //
-//     step                                     CPU time (µs)  ratio
-//     a bare round trip through pipes                    7.6    1.0
-//     a turn for a timer                                28.1    3.7
-//     a turn that sends or receives a message           49.3    6.5
-//
-// The last row includes parsing, the network, the journal and the report. Before a process waits, it makes up to five
+// A message also costs parsing, the network, the journal and the report. Before a process waits, it makes up to five
 // system calls to find threads, child processes and output that have bypassed virtual time, and to count its unread
 // input. Each further thread that continues costs a context switch.
 
