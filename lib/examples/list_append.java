@@ -16,7 +16,7 @@
 // transaction gets its place in this order between its request and its reply. Together, this is strict serializability.
 // If a reply of lin-kv is lost, the node tries the same key again. It then finds its own batch there, or another's.
 //
-// What it costs: 6.0 messages for each transaction, in the simulator and on Maelstrom: 2 to create a key, and then 4
+// What it costs: 6.0 messages for each transaction, with the command above: 2 to create a key, and then 4
 // for the other node. A transaction that only reads costs the same.
 //
 // What is left out: nothing shortens the log. A node that restarts reads all of it, at two messages a batch or a little

@@ -17,9 +17,9 @@
 // before them. A change is answered when it is committed. A node that knows that it has the newest state (see Leases)
 // answers reads from memory; other reads go through the log, too. (The paper: Ongaro and Ousterhout, 2014.)
 //
-// What it costs, in the simulator and on Maelstrom: 1.3 messages for each operation; 94 % to 99 % are answered (a node
-// that is cut off cannot answer); the median latency is 1 and 7 ms, and a change takes up to 250 ms. What is left out:
-// a log on disk, snapshots, new nodes.
+// What it costs: 1.3 messages for each operation, with the command above. A node that is cut off cannot answer.
+//
+// What is left out: a log on disk, snapshots, new nodes.
 
 record RequestVote(long term, int logSize, long lastTerm) {}
 record Vote(long term) {}
