@@ -4,8 +4,9 @@ import module java.base;
 
 /**
  * The values of {@code --sim-version}, each with the rules that it adds to the version before it. A seed must keep its
- * run, and all these rows are released, so none may change. Whatever changes a history or a search, or adds a check,
- * needs a new rule in a new row.
+ * run, and all these rows are released, so none may change. Whatever changes the history, the search or the verdict of
+ * an existing command needs a new rule in a new row. A check that the user must ask for, a warning and better shrinking
+ * change none of these, so they need no new row.
  */
 public enum SimVersion {
     V1,
