@@ -18,7 +18,8 @@ final class Releases {
             new Release("7b68b538", 1),
             new Release("d6180f2c", 1),
             new Release("db319b3d", 2),
-            new Release("ec4c7c62", 3));
+            new Release("ec4c7c62", 3),
+            new Release("f79d5ab8", 4));
 
     private Releases() {
     }

@@ -19,7 +19,8 @@ class SimVersionTest {
     private static final String IDS = "test -w unique-ids --node-count 2 --time-limit 2 --rate 50 --bin BUGGY";
     private static final Map<String, String> FILES = Map.of("ECHO", "echo.java", "BROADCAST", "broadcast.java",
             "BUGGY", "tests/broken/ids_by_counting.java", "SOAK_1", "tests/compatibility/d6180f2c_soak.jsonl",
-            "SOAK_2", "tests/compatibility/db319b3d_soak.jsonl", "SOAK_3", "tests/compatibility/ec4c7c62_soak.jsonl");
+            "SOAK_2", "tests/compatibility/db319b3d_soak.jsonl", "SOAK_3", "tests/compatibility/ec4c7c62_soak.jsonl",
+            "SOAK_4", "tests/compatibility/f79d5ab8_soak.jsonl");
 
     @TempDir
     private Path folder;
@@ -171,7 +172,7 @@ class SimVersionTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @ValueSource(ints = {1, 2, 3, 4})
     void aReleasedSoakGoesOnWithItsOwnRuns(int version) throws IOException {
         Files.copy(file("SOAK_" + version), folder.resolve("old"));
         Shell.Result continued = run(0, "soak 3c 4 --runs 11 --out old");
