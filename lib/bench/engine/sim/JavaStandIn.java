@@ -22,9 +22,15 @@ import bench.program.shell.StartScriptReader.Refused;
  */
 public final class JavaStandIn {
 
-    /** Records its call, and copies stdin to stdout, which shows whether the script has used either. */
+    /**
+     * Records its call, and copies stdin to stdout, which shows whether the script has used either. The real Java
+     * answers a question for the version.
+     */
     private static final String STAND_IN = """
             #!/bin/sh
+            for arg; do
+              case $arg in -version | --version) exec %s "$@" ;; -*) ;; *) break ;; esac
+            done
             set -- %s "$@"
             /usr/bin/env -0 > "$1/environment"
             printf '%%s\\0' "$(pwd -P)" "$0" "$@" > "$1/call"
@@ -34,6 +40,8 @@ public final class JavaStandIn {
             """;
     /** The line that is in stdin from the start, which a script must not take, and the one that the stand-in adds. */
     private static final String COPIED = "\nmessage\n";
+    /** A process that is just starting or ending shows no arguments. */
+    private static final Predicate<String> NO_VERSION_QUERY = line -> line.contains(" ") && !line.endsWith("-version");
     private static final String OWN_JDK = "chooses a JDK of its own";
 
     /** A script that is idle for so long waits for something other than the stand-in. */
@@ -80,6 +88,9 @@ public final class JavaStandIn {
     private static StartScript compareTwoStarts(LaunchSpec script, OnlyStartsJava text) {
         try {
             Call call = callOf(script);
+            for (String name : text.varying()) {
+                require(!call.environment.containsKey(name), name + " " + StartScriptReader.VARIES);
+            }
             Call second = callOf(script);
             require(call.equals(second), call.differenceFrom(second) + " differs between two starts");
             Optional<JavaCommand> command = JavaCommand.ofCall(call.args, call.environment, call.folder);
@@ -103,7 +114,7 @@ public final class JavaStandIn {
 
     private static Call callOf(LaunchSpec script) throws IOException, InterruptedException {
         try (TemporaryFolder folder = TemporaryFolder.create("maelstrom-java-")) {
-            return new JavaStandIn(folder.path()).run(script);
+            return new JavaStandIn(folder.path().toRealPath()).run(script);
         }
     }
 
@@ -120,24 +131,32 @@ public final class JavaStandIn {
         return recordedCall();
     }
 
-    /** Puts the stand-in first on the PATH, and into a JAVA_HOME whose other files are those of the real one. */
+    /** Puts a stand-in first on the PATH, and one into JAVA_HOME. A script may follow the first to find its JDK. */
     private void install(Map<String, String> environment) throws IOException {
         Path java = Files.createDirectory(folder.resolve("path")).resolve("java");
-        Files.writeString(java, STAND_IN.formatted(ShellWords.join(List.of(folder.toString()))));
-        Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwx------"));
-        require(Files.isExecutable(java), "the bench cannot try that: no program may run in " + folder.getParent());
+        Path installed = InstalledJava.onPath("java", environment, folder).orElse(folder.resolve("missing/bin/java"));
+        Path jdk = installed.toFile().getCanonicalFile().toPath().resolveSibling("..").normalize();
+        Files.createSymbolicLink(java, copyOfJdk("jdk", jdk.toString(), installed).resolve("bin/java"));
         String prefix = java.getParent() + File.pathSeparator;
         environment.computeIfPresent("PATH", (_, path) -> prefix + path);
         originals.put(prefix, "");
         originals.put(java.toString(), "java");
         if (environment.get("JAVA_HOME") instanceof String real && !real.isEmpty()) {
-            Path home = folder.resolve("jdk");
-            Files.createSymbolicLink(Files.createDirectories(home.resolve("bin")).resolve("java"), java);
-            linkMissing(home, Path.of(real));
-            linkMissing(home.resolve("bin"), Path.of(real, "bin"));
-            environment.put("JAVA_HOME", home.toString());
-            originals.put(home.toString(), real);
+            environment.put("JAVA_HOME", copyOfJdk("home", real, Path.of(real, "bin/java")).toString());
         }
+    }
+
+    /** Makes a JDK that has a stand-in for this Java, and links to the other files of the real one. */
+    private Path copyOfJdk(String name, String real, Path java) throws IOException {
+        Path home = folder.resolve(name);
+        Path standIn = Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("java"), STAND_IN
+                .formatted(ShellWords.join(List.of(java.toString())), ShellWords.join(List.of(folder.toString()))));
+        Files.setPosixFilePermissions(standIn, PosixFilePermissions.fromString("rwx------"));
+        require(Files.isExecutable(standIn), "the bench cannot try that: no program may run in " + folder.getParent());
+        linkMissing(home, Path.of(real));
+        linkMissing(home.resolve("bin"), Path.of(real, "bin"));
+        originals.put(home.toString(), real);
+        return home;
     }
 
     private static void linkMissing(Path copy, Path original) throws IOException {
@@ -167,7 +186,8 @@ public final class JavaStandIn {
     /** A script that chooses its own JDK gets past the stand-in, and its node may never end. */
     private static boolean runsRealJava(Process process) {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                .flatMap(each -> each.info().command().stream()).map(Path::of).anyMatch(JavaCommand::isJava);
+                .map(ProcessHandle::info).filter(info -> info.commandLine().filter(NO_VERSION_QUERY).isPresent())
+                .flatMap(info -> info.command().stream()).map(Path::of).anyMatch(JavaCommand::isJava);
     }
 
     private Call recordedCall() throws IOException {

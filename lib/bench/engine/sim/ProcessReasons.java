@@ -7,6 +7,7 @@ import bench.engine.sim.StartScript.RunsForEachNode;
 import bench.node.LaunchSpec;
 import bench.program.ShellWords;
 import bench.program.java.JavaCommand;
+import bench.program.shell.StartScriptReader;
 import bench.rules.Rule;
 import bench.rules.SimVersion;
 
@@ -52,7 +53,9 @@ public final class ProcessReasons {
             wrapper += "With --sim-version %d, a shell script that does nothing else runs in-process. "
                     .formatted(SimVersion.LATEST);
         }
-        if (args.size() > MAX_ARGUMENTS || args.stream().anyMatch(arg -> arg.endsWith(".java"))) {
+        if (wrapper.contains(StartScriptReader.VARIES)) { // the arguments of one start would be wrong for the next
+            return wrapper + "To run in-process, let Java read the clock or draw the number";
+        } else if (args.size() > MAX_ARGUMENTS || args.stream().anyMatch(arg -> arg.endsWith(".java"))) {
             return wrapper + forms;
         }
         List<String> absolute = args.stream()

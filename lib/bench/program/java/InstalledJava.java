@@ -18,9 +18,14 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
 
     /** @param name a path, or a name to look for on the command's PATH */
     public static InstalledJava find(String name, JavaCommand command) {
-        return new InstalledJava(Stream.of(command.environment().getOrDefault("PATH", "").split(File.pathSeparator))
-                .map(folder -> command.folder().orElseThrow().resolve(folder, name))
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).findFirst(), command);
+        return new InstalledJava(onPath(name, command.environment(), command.folder().orElseThrow()), command);
+    }
+
+    /** The file that a shell with this environment and this working folder starts. */
+    public static Optional<Path> onPath(String name, Map<String, String> environment, Path folder) {
+        return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
+                .map(entry -> folder.resolve(entry, name))
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();
     }
 
     /** Present if it is missing, or too old for the main class. */

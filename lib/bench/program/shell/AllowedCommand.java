@@ -11,10 +11,16 @@ enum AllowedCommand {
     DIRNAME("dirname", ""),
     REALPATH("readlink|realpath", "-.*"),
     WHICH("which|type", "-[pP]"),
-    READER("basename|ls|cat|head|tail|grep|cut|tr|expr|uname|cygpath|java_home", "-.*"),
+    READER("basename|ls|cat|head|tail|grep|cut|tr|expr|uname|cygpath|java_home|nproc|whoami|id|wc|paste", "-.*"),
     JAVA_CONFIG("java-config", "--j(re|dk)-home"),
     FIND("find", "-(L|i?name|path|type|m(in|ax)depth|not|o|print|quit)"),
     SORT("sort", "-[nrV]+"),
+    GIT("git", "-.*", "(-C \\S+ )?rev-parse .*"),
+    /** Options, {@code s/pattern/replacement/flags}, and files. The flags {@code w} and {@code e} write and execute. */
+    SED("sed", "-[nEr]*e?", "(-\\w+ )*(s([^\\w\\s])(\\\\\\S|\\[[^]\\s]*]|(?!\\3)\\S)*+\\3(\\\\\\S|(?!\\3)\\S)*+\\3"
+            + "[gpiI\\d]*(;_*|;? (-e )?))+(?<= )(?<! -e )([^-\\s]\\S* )*"),
+    /** Only as queries: a limit that a script sets would not hold for in-process nodes. */
+    LIMIT("umask|ulimit", "-\\w+", "(-\\w+ )*"),
 
     // Setting variables.
     DECLARE("export|readonly|local|declare", "-[agrx]+"),
@@ -23,7 +29,6 @@ enum AllowedCommand {
     // Checking and complaining.
     SILENT(":|true|false|test|\\[|hash|set|shopt|shift", "-.*"),
     ECHO("echo|printf", "-(?!v).*"),
-    /** Only in a message, or in the name of a log. Elsewhere, two starts within a second would hide that it varies. */
     DATE("date", "-u|-R|-I\\w*"),
     EXIT("exit", "-\\d+"),
     RETURN("return", ""),
@@ -41,10 +46,23 @@ enum AllowedCommand {
 
     private final Pattern names;
     private final Pattern options;
+    private final String form;
 
     AllowedCommand(String names, String options) {
+        this(names, options, ".*");
+    }
+
+    AllowedCommand(String names, String options, String form) {
         this.names = Pattern.compile(names);
         this.options = Pattern.compile("--|" + options, Pattern.DOTALL);
+        this.form = form;
+    }
+
+    /** Matches the arguments as one line. A blank follows each, and an underscore stands for a blank inside one. */
+    static boolean haveForm(List<Values> args, String form) {
+        return args.stream().map(arg -> arg.map(value -> Values.fields(value.replaceAll("\\s", "_"))
+                .map(field -> field + " ").collect(Collectors.joining())))
+                .reduce(Values.EMPTY, Values::concat).matches("(?s)" + form);
     }
 
     static Optional<AllowedCommand> named(String name) {
@@ -54,8 +72,8 @@ enum AllowedCommand {
     /** Whether all options are allowed. If it runs another command, only those before that command are its own. */
     boolean allows(List<Values> args) {
         boolean runsAnother = this == SOURCE || this == SHELL || this == EXEC || this == PREFIX;
-        return args.stream().limit(runsAnother ? args.size() - operands(args).size() + 1 : args.size())
-                .flatMap(arg -> arg.all().stream())
+        int own = runsAnother ? args.size() - operands(args).size() + 1 : args.size();
+        return haveForm(args, form) && args.stream().limit(own).flatMap(arg -> arg.all().stream())
                 .flatMap(value -> Values.fields(value).limit(runsAnother ? 1 : Long.MAX_VALUE))
                 .allMatch(field -> !field.startsWith("-") || options.matcher(field).matches());
     }

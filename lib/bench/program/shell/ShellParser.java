@@ -73,7 +73,7 @@ final class ShellParser {
             return new FunctionDefinition(in.group(1), command());
         }
         List<Redirection> redirections = new ArrayList<>();
-        Command command = in.accept("\\(|" + keyword("\\{|if|while|until|for|case|\\[\\["))
+        Command command = in.accept(WordParser.ARITHMETIC + "|\\(|" + keyword("\\{|if|while|until|for|case|\\[\\["))
                 ? compound(in.group(0)) : simple(redirections);
         addRedirections(redirections);
         return redirections.isEmpty() ? command : new Redirected(line, command, redirections);
@@ -92,6 +92,7 @@ final class ShellParser {
 
     private Command compound(String opening) {
         return switch (opening) {
+            case "((" -> new Simple(in.line(), List.of(Word.of(new Text(":")), Word.of(words.arithmetic())));
             case "(" -> new Subshell(listUntil("\\)"));
             case "{" -> listUntil("}");
             case "if" -> ifClause();
@@ -117,8 +118,8 @@ final class ShellParser {
     }
 
     private Command forClause() {
-        Word assignment = new Word(List.of(new Text(in.skipBlanks().expect("\\w+") + "="), new Unknown()), true);
-        Command next = new Simple(in.line(), List.of(assignment));
+        Text name = new Text(in.skipBlanks().expect("\\w+") + "=");
+        Command next = new Simple(in.line(), List.of(new Word(List.of(name, new Unknown(Word.of())), true)));
         return sequence(operandsUntil(keyword("do"), "[\\s;]*"), new Loop(sequence(next, listUntil("done"))));
     }
 

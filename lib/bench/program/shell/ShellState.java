@@ -6,8 +6,8 @@ import module java.base;
 final class ShellState {
 
     /** The variables that a shell sets by itself. Any other one comes from the environment, or is empty. */
-    private static final Pattern SET_BY_SHELL = Pattern.compile("\\d+|[@*#?$!_-]|(BASH|ZSH|KSH|EPOCH|HOST|FUNC)\\w*"
-            + "|(OS|MACH)TYPE|OLDPWD|S?RANDOM|SECONDS|LINENO|E?UID|PPID|SHLVL");
+    private static final Pattern SET_BY_SHELL = Pattern.compile("\\d+|[@*#?$!_-]|(ZSH|KSH|EPOCH|HOST|FUNC)\\w*"
+            + "|BASH(?!_ENV)\\w*|(OS|MACH)TYPE|OLDPWD|S?RANDOM|SECONDS|LINENO|E?UID|PPID|SHLVL");
 
     private final Map<String, String> environment;
     /** By the name of a variable, or by a {@link Slot}. */

@@ -12,7 +12,8 @@ record ShellStreams(ShellState state) {
     private static final String NODE_STDERR = "stderr";
     private static final String SUBSTITUTION = "substitution";
     private static final String FILE = "file";
-    /** A pipe, a closed stream, or {@code /dev/null}. */
+    private static final String PIPE = "pipe";
+    /** A closed stream, or {@code /dev/null}. */
     private static final String ELSEWHERE = "elsewhere";
 
     void connectToNode() {
@@ -22,7 +23,7 @@ record ShellStreams(ShellState state) {
     }
 
     void connectToPipe(Slot stream) {
-        state.set(stream, Values.of(ELSEWHERE));
+        state.set(stream, Values.of(PIPE));
     }
 
     /** Returns whether this may open a file for writing. */
@@ -57,13 +58,14 @@ record ShellStreams(ShellState state) {
     }
 
     void printLine(Values text) {
-        if (isCaptured()) {
+        if (state.get(Slot.STDOUT).mayBe(SUBSTITUTION)) {
             state.set(Slot.CAPTURED, state.get(Slot.CAPTURED).concat(text).concat(Values.of("\n")));
         }
     }
 
-    boolean isCaptured() {
-        return state.get(Slot.STDOUT).mayBe(SUBSTITUTION);
+    /** Whether the script itself may read what is printed now. */
+    boolean isReadBack() {
+        return state.get(Slot.STDOUT).mayBe(SUBSTITUTION) || state.get(Slot.STDOUT).mayBe(PIPE);
     }
 
     boolean printsToNodeStdout() {

@@ -41,8 +41,8 @@ interface ShellSyntax {
 
     record Text(String text) implements Part { }
 
-    /** A pattern of file names, or arithmetic. */
-    record Unknown() implements Part { }
+    /** A pattern of file names, arithmetic, or the text of a file. Its inputs are expanded for their effects. */
+    record Unknown(Word inputs) implements Part { }
 
     /** Such as {@code ${name:-operand}}. The operator of a plain {@code $name} is empty. */
     record Parameter(String name, String operator, Word operand, boolean isQuoted) implements Part { }

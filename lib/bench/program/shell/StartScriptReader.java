@@ -3,6 +3,7 @@ package bench.program.shell;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.text.Printable;
+import bench.program.java.GradleStartScript;
 import bench.program.shell.ShellState.Jump;
 import bench.program.shell.ShellState.Slot;
 import bench.program.shell.ShellSyntax.Choice;
@@ -26,6 +27,7 @@ public final class StartScriptReader {
 
     /** Several times the size of a generated start script. A jar may follow the text. */
     public static final int MAX_BYTES = 65_536;
+    public static final String VARIES = "depends on the time or on a random number";
     /** Of calls of functions and scripts. Only recursion gets further. */
     private static final int MAX_DEPTH = 16;
 
@@ -33,7 +35,7 @@ public final class StartScriptReader {
     private static final Pattern FIRST_LINE = Pattern.compile("(?!#!)[^\\x00]*"
             + "|#! *(\\S*/env +(-S +)?)?(\\S*/)?(ba|da|k|z)?sh( +(-[efouvx]*|pipefail))* *");
     private static final String ASSIGNMENT = "(?s)\\w+=.*";
-    private static final String DOES_MORE = "does more than start Java";
+    private static final Runnable NOTHING = () -> { };
 
     private final String diskVariable;
     private final ShellState state;
@@ -41,15 +43,19 @@ public final class StartScriptReader {
     private final ShellStreams streams;
     private final WordExpander expander;
     private final Map<String, Set<Definition>> functions = new HashMap<>();
+    /** The variables that depend on the time or on a random number. */
+    private final Set<String> varying = new TreeSet<>(Set.of("EPOCHSECONDS", "EPOCHREALTIME", "SECONDS", "RANDOM",
+            "SRANDOM"));
     private Place place;
     private int depth;
-    private boolean isInMessage;
+    /** What follows if the command or word at hand reads the time or a random number. Two starts may not show it. */
+    private Runnable onVariation = () -> require(false, VARIES);
     private boolean mayRedirectStderr;
 
     public sealed interface Result { }
 
-    /** @param line one that starts Java, with its file and number */
-    public record OnlyStartsJava(String line, boolean mayRedirectStderr) implements Result { }
+    /** The line starts Java, which must inherit none of the varying variables. */
+    public record OnlyStartsJava(String line, boolean mayRedirectStderr, Set<String> varying) implements Result { }
 
     /** @param reason a sentence that names a line, without its full stop */
     public record Refused(String reason) implements Result { }
@@ -82,7 +88,10 @@ public final class StartScriptReader {
         this.state = new ShellState(environment);
         this.paths = new ShellPaths(state);
         this.streams = new ShellStreams(state);
-        this.expander = new WordExpander(state, command -> streams.capture(() -> follow(command)), this::use);
+        this.expander = new WordExpander(state, command -> streams.capture(() -> follow(command)), name -> {
+            use(name);
+            varyIf(varying.contains(name));
+        });
         this.place = new Place("", "", 0);
     }
 
@@ -93,6 +102,8 @@ public final class StartScriptReader {
             return reader.read(command, folder);
         } catch (InvalidPathException e) {
             return new Refused(reader.place + " names a file with letters that this locale lacks");
+        } catch (ShellScanner.SyntaxException e) {
+            return new Refused(reader.place.at(e.line) + " uses shell syntax that the bench does not read");
         } catch (Refusal refusal) {
             return new Refused(refusal.getMessage());
         }
@@ -103,7 +114,7 @@ public final class StartScriptReader {
         streams.connectToNode();
         call(command.stream().map(Values::of).toList(), this::callProgram);
         require(mayHaveStartedJava(), "never reaches a java command");
-        return new OnlyStartsJava(state.get(Slot.JAVA_AT).all().last(), mayRedirectStderr);
+        return new OnlyStartsJava(state.get(Slot.JAVA_AT).all().last(), mayRedirectStderr, varying);
     }
 
     // ---- syntax ----
@@ -134,14 +145,16 @@ public final class StartScriptReader {
         place = place.at(simple.line());
         List<Word> assignments = simple.words().stream().takeWhile(Word::isAssignment).toList();
         List<Word> words = simple.words().subList(assignments.size(), simple.words().size());
-        Runnable assignAll = () -> assignments.forEach(word -> assign(expander.expand(word)));
+        Runnable assignAll = () -> assignments.forEach(word -> assign(expandAssignment(word)));
         if (words.isEmpty()) {
             assignAll.run();
             return;
         }
-        boolean isMessage = !streams.isCaptured() && words.getFirst().parts().stream().findFirst().orElse(null)
-                instanceof Text(String name) && AllowedCommand.named(name).orElse(null) == AllowedCommand.ECHO;
-        List<Values> command = words.stream().map(word -> expand(word, isMessage)).toList();
+        AllowedCommand named = words.getFirst().parts().stream().findFirst().orElse(null) instanceof Text(String name)
+                ? AllowedCommand.named(name).orElse(null) : null;
+        Runnable ifVarying = named == AllowedCommand.ECHO && !streams.isReadBack() ? NOTHING : onVariation;
+        List<Values> command = words.stream().map(word -> named == AllowedCommand.DECLARE && word.isAssignment()
+                ? expandAssignment(word) : expand(word, ifVarying)).toList();
         place = place.at(simple.line());
         if (assignments.isEmpty()) {
             call(command, this::callFunctionOrProgram);
@@ -160,18 +173,22 @@ public final class StartScriptReader {
         state.restoring(lasts ? List.of() : Slot.STREAMS, () -> {
             for (Redirection redirection : redirected.redirections()) {
                 boolean isLog = redirection.descriptor() == 2;
-                boolean writesFile = streams.redirect(redirection, expand(redirection.target(), isLog));
-                require(!writesFile || isLog && !mayHaveStartedJava(), "writes to a file");
+                Values target = expand(redirection.target(), isLog ? NOTHING : onVariation);
+                require(!streams.redirect(redirection, target) || isLog && !mayHaveStartedJava(), "writes to a file");
             }
             follow(redirected.command());
         });
     }
 
-    private Values expand(Word word, boolean isMessage) {
-        boolean outer = isInMessage;
-        isInMessage |= isMessage;
+    private Values expandAssignment(Word word) {
+        return expand(word, () -> varying.add(((Text) word.parts().getFirst()).text().replace("=", "")));
+    }
+
+    private Values expand(Word word, Runnable ifVarying) {
+        Runnable outer = onVariation;
+        onVariation = ifVarying;
         Values values = expander.expand(word);
-        isInMessage = outer;
+        onVariation = outer;
         return values;
     }
 
@@ -186,6 +203,12 @@ public final class StartScriptReader {
 
     private void use(String variable) {
         require(!variable.equals(diskVariable), "uses the node's disk");
+    }
+
+    private void varyIf(boolean condition) {
+        if (condition) {
+            onVariation.run();
+        }
     }
 
     // ---- calls ----
@@ -225,13 +248,14 @@ public final class StartScriptReader {
             List<Runnable> callees = new ArrayList<>();
             paths.onPath(name).stream().filter(file -> !paths.isInstalled(file))
                     .forEach(own -> callees.add(() -> callProgram(own, args)));
-            require(allowed != null, DOES_MORE);
+            require(allowed != null, "calls %s, which may do more than start Java"
+                    .formatted(Values.isKnown(name) ? Printable.brief(name) : "a command that it does not name"));
             callees.add(() -> callAllowed(allowed, name, args));
             state.branch(callees, Runnable::run);
         } else if (allowed != null && paths.isInstalled(name) || allowed == AllowedCommand.JAVA && !mayBeScript(name)) {
             callAllowed(allowed, ShellPaths.basename(name), args);
         } else {
-            callScript(name, true);
+            callScript(name, Optional.empty());
         }
     }
 
@@ -244,8 +268,12 @@ public final class StartScriptReader {
         if (name.equals("command") && !args.isEmpty() && args.getFirst().is("-v")) {
             callAllowed(AllowedCommand.WHICH, "which", args.subList(1, args.size()));
             return;
+        } else if (command == AllowedCommand.JAVA && AllowedCommand.haveForm(args, "(-\\S* )*--?version .*")) {
+            callAllowed(AllowedCommand.READER, name, args);
+            return;
         }
-        require(command.allows(args), DOES_MORE);
+        String otherUse = "calls %s in a way that may do more than start Java".formatted(name);
+        require(command.allows(args), otherUse);
         require(command.mayFollowJava() || !mayHaveStartedJava(), "comes after the start of Java");
         List<Values> operands = command.operands(args);
         Values operand = operands.size() == 1 ? operands.getFirst() : Values.UNKNOWN;
@@ -257,10 +285,13 @@ public final class StartScriptReader {
             case REALPATH -> streams.printLine(name.equals("realpath") || args.size() > 1 ? paths.normalized(operand)
                     : Values.UNKNOWN);
             case WHICH -> streams.printLine(operand.map(each -> Values.ANY + "/" + ShellPaths.basename(each)));
-            case READER, JAVA_CONFIG, FIND, SORT -> streams.printLine(Values.UNKNOWN);
-            case ECHO -> echo(name.equals("echo") && args.size() == 1 ? operand : Values.UNKNOWN);
+            case READER, JAVA_CONFIG, FIND, SORT, GIT, SED, LIMIT -> streams.printLine(Values.UNKNOWN);
+            case ECHO -> {
+                varyIf(streams.isReadBack() && name.equals("printf") && AllowedCommand.haveForm(args, ".*%.*\\)T.*"));
+                echo(name.equals("echo") && args.size() == 1 ? operand : Values.UNKNOWN);
+            }
             case DATE -> {
-                require(isInMessage, "depends on the time");
+                varyIf(streams.isReadBack());
                 streams.printLine(Values.UNKNOWN);
             }
             case DECLARE -> operands.forEach(each -> assign(each.flatMap(this::declared)));
@@ -268,11 +299,11 @@ public final class StartScriptReader {
             case EXIT -> state.jump(Jump.EXIT);
             case RETURN -> state.jump(Jump.RETURN);
             case CONTINUE -> state.jump(Jump.CONTINUE);
-            case MKDIR -> require(args.stream().anyMatch(arg -> arg.is("-p")), DOES_MORE);
-            case SOURCE -> call(operands, (script, _) -> state.until(Jump.RETURN, () -> source(script, false)));
+            case MKDIR -> require(args.stream().anyMatch(arg -> arg.is("-p")), otherUse);
+            case SOURCE -> call(operands, (script, _) -> sourceHere(script));
             case SHELL -> {
-                require(!operands.isEmpty(), DOES_MORE);
-                call(operands, (script, _) -> callScript(script, false));
+                require(!operands.isEmpty(), otherUse);
+                call(operands, (script, _) -> callScript(script, Optional.of(name)));
             }
             case EXEC -> call(operands, (program, rest) -> {
                 callProgram(program, rest);
@@ -317,38 +348,57 @@ public final class StartScriptReader {
 
     // ---- scripts ----
 
-    /** @param isExecuted whether the script's first line chooses its interpreter */
-    private void callScript(String name, boolean isExecuted) {
+    /** @param shell empty if the script's first line chooses it */
+    private void callScript(String name, Optional<String> shell) {
         state.inOtherShell(() -> {
             state.set("0", Values.of(name));
-            source(name, isExecuted);
+            source(name, firstLine -> {
+                require(shell.isPresent() || FIRST_LINE.matcher(firstLine).matches(),
+                        "runs something other than a plain shell script");
+                if (shell.orElse(firstLine).matches("bash|#!.*\\bbash\\b.*") && !state.get("BASH_ENV").is("")) {
+                    state.branch(state.get("BASH_ENV").all(), this::sourceBashEnv);
+                }
+            });
         });
     }
 
+    /** Before each script, Bash expands the value of {@code BASH_ENV}, and sources that file. */
+    private void sourceBashEnv(String value) {
+        Word word = new WordParser(new ShellScanner(value.replaceFirst("^~/", "\\$HOME/"), 0)).quotedUntil("\\z");
+        state.branch(paths.absolute(expander.expand(word)).all(), this::sourceHere);
+    }
+
+    private void sourceHere(String name) {
+        state.until(Jump.RETURN, () -> source(name, _ -> { }));
+    }
+
     /** A file that is missing does nothing, and no allowed command can write it. */
-    private void source(String name, boolean isExecuted) {
+    private void source(String name, Consumer<String> onFirstLine) {
         Set<String> files = new TreeSet<>(paths.absolute(Values.of(name)).all());
         files.addAll(name.contains("/") ? List.of() : paths.onPath(name));
+        require(files.stream().allMatch(Values::isKnown), "runs a file whose name the script does not show");
+        require(name.contains("/") || state.get("PATH").all().stream().allMatch(Values::isKnown)
+                || files.stream().map(File::new).anyMatch(File::exists), "needs a PATH that the script does not show");
         state.branch(files, file -> {
-            require(Values.isKnown(file), "runs a file whose name the script does not show");
             if (Files.exists(Path.of(file))) {
-                require(Files.isRegularFile(Path.of(file)) && Files.isReadable(Path.of(file)), DOES_MORE);
+                require(Files.isRegularFile(Path.of(file)) && Files.isReadable(Path.of(file)),
+                        "runs something that is no readable file");
                 String text = LenientText.headOrEmpty(Path.of(file), MAX_BYTES);
-                require(!isExecuted || FIRST_LINE.matcher(text.split("\n", 2)[0]).matches(),
-                        "runs something other than a plain shell script");
+                onFirstLine.accept(text.split("\n", 2)[0]);
                 enter(new Place(file, text, 1), this::followFile);
             }
         });
     }
 
     private void followFile() {
+        if (GradleStartScript.lineOfStart(place.text()).orElse(null) instanceof Integer line) {
+            place = place.at(line); // it needs eval, but is known to do nothing else
+            startJava();
+            return;
+        }
         ShellParser parser = new ShellParser(new ShellScanner(place.text(), 1));
-        try {
-            while (state.isReachable() && parser.hasNext()) {
-                follow(parser.next());
-            }
-        } catch (ShellScanner.SyntaxException e) {
-            throw new Refusal(place.at(e.line), "uses more shell syntax than is needed to start Java");
+        while (state.isReachable() && parser.hasNext()) {
+            follow(parser.next());
         }
         require(!state.isReachable() || new File(place.file()).length() <= MAX_BYTES, "is followed by too much text");
     }

@@ -26,7 +26,7 @@ record WordExpander(ShellState state, Function<Command, Values> outputOf, Consum
         for (Part part : word.parts()) {
             result = result.concat(switch (part) {
                 case Text(String text) -> Values.of(text);
-                case Unknown _ -> Values.UNKNOWN;
+                case Unknown(Word inputs) -> expand(inputs, false).flatMap(_ -> Values.UNKNOWN);
                 case Parameter parameter -> splitIf(splits && !parameter.isQuoted(), valuesOf(parameter));
                 case Substitution(Command command, boolean isQuoted) -> splitIf(splits && !isQuoted,
                         outputOf.apply(command).map(output -> output.replaceFirst("\n+\\z", "")));

@@ -14,6 +14,9 @@ record WordParser(ShellScanner in) {
     /** The characters that end a word, for a character class. */
     static final String DELIMITERS = " \\t\\n|&;<>()";
 
+    /** Two parentheses may also open two subshells, but those rarely close together on the same line. */
+    static final String ARITHMETIC = "\\(\\((?=[^;\\n]*\\)\\))";
+
     private static final String WORD_CHARACTER = "[^" + DELIMITERS + "]";
 
     boolean hasNext() {
@@ -53,6 +56,21 @@ record WordParser(ShellScanner in) {
         return new Word(parts, false);
     }
 
+    /** Parses arithmetic up to its closing parentheses. It may compare, but has no {@code =} that assigns. */
+    Part arithmetic() {
+        List<Part> inputs = new ArrayList<>();
+        for (int depth = 0; depth > 0 || !in.accept("\\)\\)"); ) {
+            if (in.accept("[A-Za-z_]\\w*")) {
+                inputs.add(variable(in.group(0), true));
+            } else if (in.sees("[$`]")) {
+                inputs.add(expansionOrText(true));
+            } else if (!in.accept("\\d\\w*|[<>=!]=|[\\s\"\\[\\]*/%+<>!&|?:-]")) {
+                depth += in.expect("[()]").equals("(") ? 1 : -1;
+            }
+        }
+        return new Unknown(new Word(inputs, false));
+    }
+
     private void addUnquoted(List<Part> parts) {
         if (in.accept("'([^']*)'")) {
             parts.add(new Text(in.group(1)));
@@ -63,7 +81,7 @@ record WordParser(ShellScanner in) {
         } else if (parts.isEmpty() && in.accept("~(?=/)")) {
             parts.add(variable("HOME", true));
         } else if (in.accept("[*?{~]|\\[(?!\\s)|\\$'(?:[^'\\\\]|\\\\.)*+'")) {
-            parts.add(new Unknown());
+            parts.add(new Unknown(Word.of()));
         } else {
             parts.add(expansionOrText(false));
         }
@@ -75,8 +93,12 @@ record WordParser(ShellScanner in) {
 
     private Part expansionOrText(boolean isQuoted) {
         int line = in.line();
-        if (in.accept("\\$\\(\\([\\w\\s$*/%+-]*\\)\\)")) {
-            return new Unknown();
+        if (in.accept("\\$" + ARITHMETIC)) {
+            return arithmetic();
+        } else if (in.accept("\\$\\( *<(?![<(&])")) {
+            Word file = next();
+            in.skipBlanks().expect("\\)");
+            return new Unknown(file);
         } else if (in.accept("\\$\\(")) {
             return new Substitution(new ShellParser(in).listUntil("\\)"), isQuoted);
         } else if (in.accept("`((?:[^`\\\\]|\\\\.)*+)`")) {
@@ -92,7 +114,7 @@ record WordParser(ShellScanner in) {
 
     private Part inBraces(boolean isQuoted) {
         if (in.accept("#\\w+(?:\\[[@*]])?}")) { // a length
-            return new Unknown();
+            return new Unknown(Word.of());
         }
         in.expect("(\\w+|[@*#?$])(\\[[0@*]])?(:?[-=+?]|%/\\*(?=})|[%#/:^,]|(?=}))");
         String name = in.group(1);

@@ -43,6 +43,16 @@ class StartScriptReaderTest {
             . "$(dirname "$0")/settings.sh"¶[ -f missing.sh ] && . ./missing.sh¶exec "$VM" -jar node.jar
             cd "$(dirname "$(readlink -f "$0")")" && exec ./start.sh Main
             sh -e "$(cd "$(dirname "$0")"; pwd)/start.sh" Main
+            root=$(git -C "$(dirname "$0")" rev-parse --show-toplevel)¶exec java -jar "$root/node.jar"
+            java -Dthreads=$(( $(nproc) * (1 + 1) )) -Duser="$(whoami):$(id -u)" Main
+            [ "$(ls lib | wc -l)" -gt 0 ] && java -cp "$(ls lib/*.jar | paste -sd: -)" Main
+            java -version 2>&1 | grep -q 25 || exit¶major=$("$JAVA_HOME/bin/java" -Xint --version | head -1)¶java Main
+            java -cp "$(< classpath.txt)" Main
+            if (( $# > 1 || ${#1} <= 2 )); then exit 1; fi¶java Main
+            [ "$(ulimit -n)" -gt 99 ] && [ "$(umask)" = 0022 ] && java Main
+            at=$(echo "$0" | sed 's/[^/]*$//')¶v=$(sed -n -e 's|^v = ||p' -e 's/"//g; s/a/b/' f)¶java -jar "$at$v.jar"
+            began=$SECONDS; log=$(date +%s).$RANDOM¶printf '%(%T)T %s' -1 $began >&2¶java Main 2>> "$log"
+            PATH=$(pwd)/$(uname):$PATH; cd "$(dirname "$0")"¶. settings.sh¶$VM Main
             exec java -jar "$0"¶PK\0(('
             """;
 
@@ -89,10 +99,33 @@ class StartScriptReaderTest {
             "$(dirname "$0")/start.sh" Main¶rm -f node.pid
             exec 2> log; java Main¶echo ended >&2
             ¶"$(dirname "$0")/prepare.py"¶java Main
+            ¶git pull¶java Main
+            ¶git -c core.pager=x rev-parse HEAD¶java Main
+            ¶sed -i s/a/b/ f¶java Main
+            ¶sed s/a/b/ f -i¶java Main
+            ¶x=$(sed 's/a/b/w copy' f)¶java Main
+            ¶x=$(sed -e s/a/b/ -e 'w copy' f)¶java Main
+            ¶x=$(sed 's/a/b/;w copy' f)¶java Main
+            ¶x=$(sed s/a/b/ge f)¶java Main
+            ¶ulimit -n 64¶java Main
+            ¶umask 077¶java Main
+            ¶(( $(touch x) > 1 ))¶java Main
+            ¶(( n = 1 ))¶java Main
+            ¶x=$(< "$(touch x)")¶java Main
+            ¶java Main "$EPOCHSECONDS"
+            ¶java -Dshard=$((RANDOM % 2)) Main
+            ¶java Main $(printf '%(%s)T')
+            ¶java Main $(echo $RANDOM | cut -c1)
+            now=${EPOCHREALTIME%.*}; id=n$now¶java Main $id
+            ¶if [ $RANDOM -gt 9 ]; then mode=a; fi¶java Main $mode
+            for each in tools; do PATH=$each:$PATH; done¶source setup.sh¶java Main
             """;
 
     @TempDir
     Path folder;
+
+    private final Map<String, String> environment =
+            new HashMap<>(Map.of("PATH", System.getenv("PATH"), "JAVA_HOME", System.getProperty("java.home")));
 
     static Stream<String> admitted() {
         return ADMITTED.lines();
@@ -111,8 +144,7 @@ class StartScriptReaderTest {
 
     private StartScriptReader.Result read(String script) throws IOException {
         Path file = Files.writeString(folder.resolve("run.sh"), script.replace('¶', '\n'));
-        return StartScriptReader.read(List.of(file.toString()), folder.getRoot(),
-                Map.of("PATH", System.getenv("PATH"), "JAVA_HOME", System.getProperty("java.home")), LaunchSpec.DISK);
+        return StartScriptReader.read(List.of(file.toString()), folder.getRoot(), environment, LaunchSpec.DISK);
     }
 
     private void assertRefused(String script, String place) throws IOException {
@@ -139,6 +171,18 @@ class StartScriptReaderTest {
     void anotherScriptIsReadToo(String call) throws IOException {
         Shell.program(folder.resolve("java"), "touch x");
         assertRefused("cd \"$(dirname \"$0\")\"¶" + call + "¶java Main", "java:2");
+    }
+
+    @Test
+    void onlyBashReadsTheFileOfBashEnv() throws IOException {
+        environment.putAll(Map.of("HOME", folder.toString(), "BASH_ENV", "$HOME/first"));
+        assertInstanceOf(OnlyStartsJava.class, read("#!/bin/bash¶java Main"));
+        Files.writeString(folder.resolve("first"), "VM=java\n");
+        assertInstanceOf(OnlyStartsJava.class, read("#!/usr/bin/env bash¶$VM Main"));
+        Files.writeString(folder.resolve("first"), "touch x\n");
+        assertInstanceOf(OnlyStartsJava.class, read("#!/bin/sh¶java Main"));
+        assertRefused("#!/bin/bash¶java Main", "first:1");
+        assertRefused("#!/bin/sh¶bash \"$HOME/start.sh\" Main", "first:1");
     }
 
     /** Whatever a typing error makes of a script, the reader ends, and without an exception. */
