@@ -57,6 +57,12 @@ record CallStack(ThreadedProgram program) {
         return place(thrown.getStackTrace()).map(" at "::concat).orElse("");
     }
 
+    /** The configuration file of a logging library, if the current thread runs in such a library. */
+    Optional<String> logConfiguration() {
+        return program.logConfiguration().filter(_ -> Stream.of(new Throwable().getStackTrace())
+                .takeWhile(frame -> !isOwn(frame)).anyMatch(frame -> frame.getClassName().matches("(?i).*log.*")));
+    }
+
     /** What the program has called last, such as {@code CompletableFuture.get}. */
     String lastCall(StackTraceElement[] trace) {
         StackTraceElement callee = Stream.of(trace).takeWhile(frame -> !isOwn(frame)).toList().getLast();

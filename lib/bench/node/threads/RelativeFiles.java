@@ -60,7 +60,9 @@ public final class RelativeFiles {
     /** Returns this Path, File or name, or stops the node if it would reach another file than its process. */
     public static Object use(Object file) {
         if (isElsewhere(file)) {
-            Hooks.unsupported("the relative file name \"" + file + "\"");
+            String log = ThreadedNode.current().stack.logConfiguration()
+                    .map(" for a log that %s configures (to run in-process, log to stderr)"::formatted).orElse("");
+            Hooks.unsupported("the relative file name \"" + file + "\"" + log);
         }
         return file;
     }

@@ -18,6 +18,8 @@ import bench.rules.Rule;
  * loads it for itself, unless no class has static state: then the JVM has to warm them up only once.
  */
 public final class ThreadedProgram implements NodeFactory {
+    private static final Pattern LOG_CONFIGURATION = Pattern.compile("[^/]*log[^/]*\\.(xml|properties|json|ya?ml)");
+
     private final Command command;
     private final Set<Rule> rules;
     private final URLClassLoader files;
@@ -27,6 +29,7 @@ public final class ThreadedProgram implements NodeFactory {
     private final Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
     private final Optional<ClassLoader> commonLoader;
     private final LeftoverFiles leftovers = new LeftoverFiles();
+    private volatile Optional<String> logConfiguration = Optional.empty();
 
     /** What {@code java} would be given, and the folder in which it would start. */
     public record Command(List<Path> classpath, String mainClass, List<String> args, JavaOptions options,
@@ -110,6 +113,11 @@ public final class ThreadedProgram implements NodeFactory {
         return libraries;
     }
 
+    /** The resource that a node has last looked up, of those that are named like a logging library's configuration. */
+    Optional<String> logConfiguration() {
+        return logConfiguration;
+    }
+
     ClassLoader loaderForNode() {
         return commonLoader.orElseGet(Loader::new);
     }
@@ -135,7 +143,11 @@ public final class ThreadedProgram implements NodeFactory {
 
         @Override
         public URL findResource(String name) {
-            return files.findResource(name);
+            URL found = files.findResource(name);
+            if (found != null && LOG_CONFIGURATION.matcher(name).matches()) {
+                logConfiguration = Optional.of(name);
+            }
+            return found;
         }
 
         @Override

@@ -23,7 +23,7 @@ class RelativeFilesTest {
     private Path folder;
 
     /** An echo node that begins with a statement. The loop has a counter of the bench among its variables. */
-    private NodeFactory build(String statement) throws IOException {
+    private NodeFactory build(String statement, Path... libraries) throws IOException {
         Scripts.compile(List.of(Files.writeString(folder.resolve("Scratch.java"), """
                 interface Opener { Object open(String name) throws IOException; }
                 void main() throws Exception {
@@ -36,7 +36,7 @@ class RelativeFilesTest {
                     }
                 }
                 """.formatted(name, statement))), folder);
-        return new SampleProgram("Scratch", List.of(folder)).load();
+        return new SampleProgram("Scratch", Stream.concat(Stream.of(folder), Stream.of(libraries)).toList()).load();
     }
 
     @ParameterizedTest
@@ -57,6 +57,31 @@ class RelativeFilesTest {
                 .failure().reason();
         assertTrue(reason.contains("relative file name \"" + name + "\" at Scratch.java:4"), reason);
         assertFalse(Files.exists(Path.of(name)));
+    }
+
+    @Test
+    void aLibrarysLogFileIsTracedToItsConfiguration(@TempDir Path library) throws IOException {
+        Files.writeString(folder.resolve("our-logger.properties"), name);
+        Scripts.compile(List.of(Files.writeString(library.resolve("OurLogger.java"), """
+                import module java.base;
+                class OurLogger {
+                    static final InputStream SETTINGS = OurLogger.class.getResourceAsStream("/our-logger.properties");
+                    static {
+                        try {
+                            new FileWriter(new String(SETTINGS.readAllBytes()));
+                        } catch (IOException e) {
+                            throw new UncheckedIOException(e);
+                        }
+                    }
+                }
+                """)), library);
+        try (FileSystem jar = FileSystems.newFileSystem(library.resolve("logger.jar"), Map.of("create", true))) {
+            Files.copy(library.resolve("OurLogger.class"), jar.getPath("OurLogger.class"));
+        }
+        NodeFactory program = build("Class.forName(\"OurLogger\");", library.resolve("logger.jar"));
+        String reason = assertThrows(SimulationAbortedException.class, () -> new SampleRun(0).finish(program, "any"))
+                .failure().firstClause();
+        assertTrue(reason.contains("our-logger.properties") && reason.contains("log to stderr"), reason);
     }
 
     @ParameterizedTest
