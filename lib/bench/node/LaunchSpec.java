@@ -44,6 +44,10 @@ public record LaunchSpec(List<String> words, Path folder, Map<String, String> en
         return new LaunchSpec(others, folder, environment);
     }
 
+    public static boolean isShell(String command) {
+        return command.matches("(.*/)?(ba|da|k|z|fi)?sh");
+    }
+
     public Path program() {
         return Path.of(words.getFirst());
     }

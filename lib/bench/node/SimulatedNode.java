@@ -40,8 +40,16 @@ public abstract class SimulatedNode implements Node {
     protected record Arrival(Message message, long nanos) {
     }
 
-    /** What a node is doing, in words; whether it waits; and how much it has computed since some moment. */
-    public record Activity(String what, boolean waits, Duration processor) {
+    /**
+     * What a node is doing, in words; whether it waits; and how much it has computed since some moment.
+     *
+     * @param isOfScript whether this is the work of its start script
+     */
+    public record Activity(String what, boolean waits, Duration processor, boolean isOfScript) {
+
+        public Activity(String what, boolean waits, Duration processor) {
+            this(what, waits, processor, false);
+        }
     }
 
     protected SimulatedNode(EventLoop loop) {

@@ -173,6 +173,8 @@ public final class Simulator {
         private static final Duration LONGEST_TICK = Duration.ofSeconds(1);
         /** The innermost frame is often in a small function that the loop calls. */
         private static final int SHOWN_FRAMES = 3;
+        /** A start script may compile its node, so it gets a minute where a node gets ten seconds. */
+        private static final int SCRIPT_FACTOR = 6;
 
         private final SimulatedLauncher launcher;
         private final BusyLineSampler sampler;
@@ -192,7 +194,8 @@ public final class Simulator {
             /** Whether the node is still in the same turn. */
             private boolean continues(Sight before) {
                 return before != null && node.equals(before.node) && events == before.events
-                        && activity.waits() == before.activity.waits();
+                        && activity.waits() == before.activity.waits()
+                        && activity.isOfScript() == before.activity.isOfScript();
             }
         }
 
@@ -217,7 +220,7 @@ public final class Simulator {
                 } else if (launcher.longTurns.knownEnd(launcher).orElse(null) instanceof NodeFailure known) {
                     stop(now.node);
                     return Optional.of(known);
-                } else if (now.time.minus(first.time).compareTo(patience) >= 0 || deadlock(now).isPresent()) {
+                } else if (now.time.minus(first.time).compareTo(limit(now)) >= 0 || deadlock(now).isPresent()) {
                     return Optional.of(failure(now, stop(now.node)));
                 }
                 long before = second;
@@ -227,6 +230,10 @@ public final class Simulator {
                 }
             }
             return Optional.empty();
+        }
+
+        private Duration limit(Sight sight) {
+            return sight.activity.isOfScript() ? patience.multipliedBy(SCRIPT_FACTOR) : patience;
         }
 
         private boolean endsWithin(Duration tick, Thread simulator) throws InterruptedException {
@@ -277,6 +284,9 @@ public final class Simulator {
             if (activity.waits()) {
                 return new NodeFailure(NodeFailure.Kind.STUCK, sight.node,
                         Type.ENDLESS_WAIT.with(what, nodes.get(sight.node).placesToWait()));
+            } else if (activity.isOfScript()) {
+                return new NodeFailure(NodeFailure.Kind.LOOP, sight.node,
+                        Type.SLOW_SCRIPT.with(limit(sight).toSeconds(), what));
             }
             return new NodeFailure(NodeFailure.Kind.LOOP, sight.node, Type.LONG_TURN.with(patience.toSeconds(), what))
                     .withLoopingTurn(sight.node + " " + what);

@@ -16,7 +16,7 @@ record OwnLaunchers(Context context) {
     boolean precede(LaunchSpec node, LaunchSpec command, List<LaunchSpec> replaced) {
         List<Path> own = command.words().stream().map(command.folder()::resolve).filter(Files::isRegularFile)
                 .filter(file -> !WatchedFiles.isInstalled(file, context)).toList();
-        boolean isForShell = ShellScripts.isShell(command.words().getFirst()); // then a script needs no #!
+        boolean isForShell = LaunchSpec.isShell(command.words().getFirst()); // then a script needs no #!
         return own.stream().anyMatch(file -> isForShell || ShellScripts.hasShebang(file))
                 || replaced.stream().anyMatch(launcher -> runsOwnCode(launcher, node, own));
     }

@@ -3,12 +3,12 @@ package bench.engine.sim;
 import module java.base;
 import bench.base.io.LenientText;
 import bench.base.os.Platform;
+import bench.node.LaunchSpec;
 import bench.program.shell.StartScriptReader;
 
 /** Recognizes shell scripts, and those that mention Java. */
 public final class ShellScripts {
 
-    private static final Pattern SHELL = Pattern.compile("(.*/)?(ba|da|k|z|fi)?sh");
     private static final Pattern SHEBANG = Pattern.compile("(?s)#!\\s*\\S*?(env\\s+)?(\\S*/)?(ba|da|k|z|fi)?sh\\b.*");
     private static final int FIRST_LINE = 100;
 
@@ -18,10 +18,6 @@ public final class ShellScripts {
     private static final Pattern PATH = Pattern.compile("(?<![\\w$])[\\w./-]+|/[\\w./-]+");
 
     private ShellScripts() {
-    }
-
-    static boolean isShell(String command) {
-        return SHELL.matcher(command).matches();
     }
 
     static boolean hasShebang(Path file) {
@@ -37,7 +33,7 @@ public final class ShellScripts {
     }
 
     static Stream<Path> in(List<String> command, Path folder) {
-        boolean isForShell = isShell(command.getFirst()); // then a script needs no #!
+        boolean isForShell = LaunchSpec.isShell(command.getFirst()); // then a script needs no #!
         return Platform.IS_WINDOWS ? Stream.empty() : command.stream().skip(isForShell ? 1 : 0).map(folder::resolve)
                 .filter(file -> isForShell ? Files.isRegularFile(file) : isScript(file));
     }

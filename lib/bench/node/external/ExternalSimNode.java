@@ -289,6 +289,10 @@ public final class ExternalSimNode extends SimulatedNode {
         if (!computes && offspring.mayBeBuilding() && program.descendants().anyMatch(watchdogsLooks::computes)) {
             return null; // "make run" compiles first
         }
+        if (computes && !output.hasSpoken()
+                && process.scriptAtWork(!handling.isEmpty()).orElse(null) instanceof String work) {
+            return new Activity(work, false, watchdogsLooks.processorTime(program), true);
+        }
         return new Activity(handling.isEmpty() ? "before its first message"
                 : "while it handles " + Printable.brief(handling), !computes,
                 watchdogsLooks.processorTime(program));

@@ -54,6 +54,11 @@ public interface SteppedProcess {
         return List.of();
     }
 
+    /** The start script and what it is doing, if that still runs and no message has been read. */
+    default Optional<String> scriptAtWork(boolean wasSentMessage) {
+        return Optional.empty();
+    }
+
     /** See {@link bench.node.SimulatedNode#interrupt}. */
     default List<Frame> interrupt() throws InterruptedException {
         return List.of();

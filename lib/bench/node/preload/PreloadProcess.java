@@ -3,6 +3,7 @@ package bench.node.preload;
 import module java.base;
 import bench.base.os.Children;
 import bench.base.os.CpuActivityProbe;
+import bench.base.text.Printable;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
 import bench.node.SimulationAbortedException;
@@ -89,6 +90,7 @@ public final class PreloadProcess implements SteppedProcess {
         environment.put("VIRTUAL_TIME_SOCKET", server.path().toString());
         environment.put("VIRTUAL_TIME_NODE", "%020d".formatted(number)); // of one length, because addresses follow it
         environment.put("VIRTUAL_TIME_SEED", "%20s".formatted(Long.toUnsignedString(around.random().seed())));
+        environment.put("VIRTUAL_TIME_START", "%20s".formatted(Long.toUnsignedString(startNanos - startLagNanos)));
         environment.put("VIRTUAL_TIME_PID", " ".repeat(10));
         calmGo(environment);
         hook.accept(environment);
@@ -295,6 +297,23 @@ public final class PreloadProcess implements SteppedProcess {
     public List<LaunchSpec> replaced() {
         List<LaunchSpec> all = List.copyOf(launches.getOrDefault(program().pid(), List.of()));
         return all.isEmpty() ? all : all.subList(0, all.size() - 1);
+    }
+
+    @Override
+    public Optional<String> scriptAtWork(boolean wasSentMessage) {
+        if (!(launchOf(process.pid()).orElse(null) instanceof LaunchSpec shell)
+                || !LaunchSpec.isShell(shell.words().getFirst())
+                || wasSentMessage && !ProcessPipes.hasUnreadInput(process.pid())) {
+            return Optional.empty();
+        }
+        return Optional.of(brief(shell.words().subList(1, shell.words().size())) + answering()
+                .filter(other -> !other.equals(shell)).map(other -> " waits for " + brief(other.words()))
+                .orElse(" is still computing"));
+    }
+
+    /** A command without the folders of its files. */
+    private static String brief(List<String> words) {
+        return Printable.brief(String.join(" ", words).replaceAll("(?<!\\S)/\\S*/", ""));
     }
 
     /** Empty if the process has ended, or may not be looked at. */

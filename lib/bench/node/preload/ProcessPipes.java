@@ -30,6 +30,15 @@ final class ProcessPipes {
         return isPipe(stdout) && !isOpenHere(stdout);
     }
 
+    /** Whether the pipe that is its stdin is known to hold bytes. */
+    static boolean hasUnreadInput(long pid) {
+        try (InputStream pipe = new FileInputStream("/proc/" + pid + "/fd/0")) {
+            return pipe.available() > 0;
+        } catch (IOException e) {
+            return false; // it has ended, or may not be looked at
+        }
+    }
+
     /**
      * Opens a pipe that the process has open. Unlike opening a named pipe, this never waits for the other end.
      *

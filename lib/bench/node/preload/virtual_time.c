@@ -253,9 +253,12 @@ static int isStarter(const char *program) {
  * and Go looks for the vDSO behind them.)
  */
 static int isChosen(const char *program) {
-    char *variable = getenv("VIRTUAL_TIME_PID");
+    char *variable = getenv("VIRTUAL_TIME_PID"), *start = getenv("VIRTUAL_TIME_START");
     if (!variable) return 0;
-    if (isStarter(program)) return isStartedByNode = 1, 0; /* unless it reads the messages itself */
+    if (isStarter(program)) {
+        if (*variable == ' ' && start) scriptOffset = WALL_EPOCH + (int64_t) numberIn(start) - date();
+        return isStartedByNode = 1, 0; /* unless it reads the messages itself */
+    }
     size_t room = strlen(variable) + 1;
     if (*variable == ' ') {
         int length = snprintf(variable, room, "%d", pid);

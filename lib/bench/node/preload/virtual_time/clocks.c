@@ -35,10 +35,18 @@ int clock_gettime(clockid_t clock, struct timespec *time) {
     return 0;
 }
 
-int gettimeofday(struct timeval *time, void *zone) {
-    (void) zone;
+/* A start script runs in real time, but its date begins at the node's. Otherwise two restarts could share a second. */
+static int64_t scriptOffset;
+
+static int64_t date(void) {
     struct timespec exact;
     clock_gettime(CLOCK_REALTIME, &exact);
+    return nanos(&exact) + scriptOffset;
+}
+
+int gettimeofday(struct timeval *time, void *zone) {
+    (void) zone;
+    struct timespec exact = timeOf(date());
     *time = (struct timeval) {exact.tv_sec, exact.tv_nsec / 1000};
     return 0;
 }
@@ -48,8 +56,7 @@ int timespec_get(struct timespec *time, int base) {
 }
 
 time_t time(time_t *seconds) {
-    struct timespec exact;
-    clock_gettime(CLOCK_REALTIME, &exact);
+    struct timespec exact = timeOf(date());
     if (seconds) *seconds = exact.tv_sec;
     return exact.tv_sec;
 }
