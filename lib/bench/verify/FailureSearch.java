@@ -68,7 +68,7 @@ final class FailureSearch {
         if (!runs.parity.admits(failure.result())) {
             return state.after(Outcome.DIFFERS);
         }
-        engine.fallbacks(request.withOptions(failure.result().test())).forEach(runs::notice);
+        runs.noticeFallbacks(engine, request.withOptions(failure.result().test()));
         return state.with(search.withRemembered(Optional.of(leading.get().finding())).withFailure(failure))
                 .after(Outcome.FOUND);
     }
@@ -133,12 +133,11 @@ final class FailureSearch {
 
     /** Each call closes its pool, also that of a head start, so that the threads give their cores back. */
     private SearchResult play(TestState state, Part part) throws InterruptedException {
-        engine.fallbacks(request).forEach(runs::notice);
         SearchProgress progress = (done, _) -> runs.listener.on(new TestEvent.Searching(done));
         progress.update(state.search().runs(), 0);
         try (SimulationPool pool = headStart.flatMap(HeadStart::takePool).orElseGet(this::newPool)) {
             SwarmResult played = part.play(pool, progress);
-            engine.fallbacks(request).forEach(runs::notice); // some runs may have needed processes
+            runs.noticeFallbacks(engine, request);
             return state.search().withSwarm(played);
         } finally {
             runs.listener.on(new TestEvent.Idle());

@@ -40,6 +40,7 @@ final class PlanRunner {
     Ending run() throws IOException, InterruptedException {
         runs.listener.on(new TestEvent.Built(plan));
         plan.omissions(Finding.Kind.FALLBACK).forEach(runs::noticeOnceStarted);
+        runs.noticeFallbacks(plan.steps().getFirst().engine(), plan.request());
         TestState state = new TestState(runs.withoutRun(), SearchResult.empty(plan.seed(), 0), Optional.empty(),
                 Optional.empty());
         try {

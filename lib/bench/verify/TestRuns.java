@@ -65,6 +65,13 @@ final class TestRuns {
         }
     }
 
+    /** Tells the simulator's fallbacks, as far as they are known. Each run can add one, by needing processes. */
+    void noticeFallbacks(Engine engine, Request request) {
+        if (engine.isRepeatable()) {
+            engine.fallbacks(request).forEach(this::notice);
+        }
+    }
+
     /** A program that cannot start on any engine is not told that it lacks virtual time. */
     void noticeOnceStarted(Finding fallback) {
         if (fallback.is(Code.REAL_TIME) || fallback.is(Code.UPSTREAM_ALONE)) {
@@ -77,6 +84,12 @@ final class TestRuns {
     /** Does something as soon as the nodes of a run have started, perhaps on the thread of that run. */
     void onceStarted(Runnable action) {
         untilStarted.add(action);
+    }
+
+    private void noteStart(Event event) {
+        if (event instanceof Event.Operation) {
+            nodesHaveStarted();
+        }
     }
 
     private void nodesHaveStarted() {
@@ -143,10 +156,8 @@ final class TestRuns {
         }
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers");
                 var _ = context.activities().begin("running the quiet run")) {
-            RunResult run = engine.run(request, scratch.path(), Engine.Observer.NONE);
-            if (run.operations() > 0) {
-                nodesHaveStarted();
-            }
+            RunResult run = engine.run(request, scratch.path(), (_, event) -> noteStart(event));
+            noticeFallbacks(engine, request);
             return RunReport.of(run, test.request(), context);
         }
     }
@@ -173,9 +184,7 @@ final class TestRuns {
         RunResult run = engine.run(request, context.absoluteFolder(), new Engine.Observer() {
             @Override
             public void record(long nanos, Event event) {
-                if (event instanceof Event.Operation) {
-                    nodesHaveStarted();
-                }
+                noteStart(event);
                 if (isLogged) {
                     listener.on(new TestEvent.Recorded(nanos, event));
                 }
@@ -192,9 +201,7 @@ final class TestRuns {
             }
         });
         listener.on(new TestEvent.Idle());
-        if (engine.isRepeatable()) {
-            engine.fallbacks(request).forEach(this::notice); // the run may have needed processes
-        }
+        noticeFallbacks(engine, request);
         if (run.ending().isJudged()) { // upstream Maelstrom tells no events
             nodesHaveStarted();
         }

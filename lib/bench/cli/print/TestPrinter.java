@@ -117,6 +117,9 @@ public final class TestPrinter implements TestListener {
         } else {
             release();
             new Summary(context).unchecked(result.findings());
+            if (result.isValid() && test.steps().size() > 1) { // with one run, the note is still in sight
+                result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
+            }
         }
         closingLine(result.ending(), result.run().flatMap(RunResult::upstream).isPresent());
         if (spec.testCount() > 1) {
@@ -269,6 +272,8 @@ public final class TestPrinter implements TestListener {
                 isShrunk = true;
                 pending = Optional.of(shrunk.replay());
             }
+            case TestEvent.Noticed(Finding finding) when finding.kind() == Finding.Kind.FALLBACK ->
+                    new FindingPrinter(console).printAlone(FindingText.of(finding));
             case TestEvent.Noticed(Finding finding) -> {
                 new FindingPrinter(out).printAlone(FindingText.of(finding));
                 if (held.isHolding() && finding.severity() == Finding.Severity.NOTE) {

@@ -73,11 +73,14 @@ class JvmProbeTest {
         }
     }
 
+    private Shell shell() {
+        return Shell.in(folder).with("PATH", String.join(File.pathSeparator, folder.resolve("path").toString(),
+                Path.of(JAVA).getParent().toString(), System.getenv("PATH")));
+    }
+
     /** What a test prints, without its line breaks. */
     private String test(int status, String bin, String options) {
-        Shell shell = Shell.in(folder).with("PATH", String.join(File.pathSeparator, folder.resolve("path").toString(),
-                Path.of(JAVA).getParent().toString(), System.getenv("PATH")));
-        Shell.Result run = MaelstromCommand.run(shell, Stream.concat(
+        Shell.Result run = MaelstromCommand.run(shell(), Stream.concat(
                 Stream.of("test", "--bin", bin.replace("JAVA", JAVA)),
                 Stream.of(("-w echo --node-count 1 --time-limit 2 --engine sim " + options).split(" ")))
                 .toArray(String[]::new));
@@ -200,6 +203,37 @@ class JvmProbeTest {
         assertOnce(test(0, "./run.sh", "--once"), PROCESSES, "run.sh:3 (touch settings)");
     }
 
+    @Tag("slow")
+    @Test
+    void aFallbackIsToldBeforeTheFirstRunAndAgainWithThePass() throws IOException {
+        Shell.assumeThereIs("cc");
+        build("");
+        Shell.program(folder.resolve("run.sh"), "cd \"$(dirname \"$0\")\"; touch built; java -jar thin.jar");
+        String printed = MaelstromCommand.run(shell(), "challenge", "1", "./run.sh", "--once", "--engine", "sim").out();
+        assertTrue(printed.matches("(?s).*touch built.*Quiet run.*Valid.*touch built.*"), printed);
+    }
+
+    @Tag("slow")
+    @Test
+    void aScriptReadsTheDateOfItsNode() throws IOException {
+        Shell.assumeThereIs("cc");
+        Shell.assumeThereIs("bash");
+        build("if (Math.abs(System.currentTimeMillis() / 1000 - Long.parseLong(args[0])) > 3600) System.exit(1);");
+        Files.writeString(folder.resolve("run.sh"), "java -jar thin.jar $(printf '%(%s)T' -1)");
+        assertOnce(test(0, "bash run.sh", "--once"), PROCESSES, "let Java read the clock");
+    }
+
+    @Tag("slow")
+    @Test
+    void aSlowScriptIsNamedAndItsNodeIsNotBlamed() throws IOException {
+        Shell.assumeThereIs("cc");
+        Shell.program(folder.resolve("run.sh"), "touch built; while :; do :; done; java -jar thin.jar");
+        String printed = MaelstromCommand.runImpatiently(Shell.in(folder), "test", "-w", "echo", "--bin", "./run.sh",
+                "--engine", "sim").err().replaceAll("\\s+", " ");
+        assertTrue(printed.contains("the start script run.sh is still computing") && !printed.contains("does it loop"),
+                printed);
+    }
+
     @Test
     void headlessModeNeedsNoProcesses() throws IOException {
         build("");
@@ -258,13 +292,13 @@ class JvmProbeTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"--once", "--other-runs 2 --search-seed 1", "--seeds 1..2v4"})
-    void aRunThatGetsFurtherThanTheTrialIsMadeAgainOnProcesses(String options) throws IOException {
+    @CsvSource({"--once, 1", "--other-runs 2 --search-seed 1, 2", "--seeds 1..2v4, 1"})
+    void aRunThatGetsFurtherThanTheTrialIsMadeAgainOnProcesses(String options, int notes) throws IOException {
         Shell.assumeThereIs("cc");
         build("if (count == 30) " + SOCKET);
         String printed = test(0, "thin.jar", "--rate 50 " + options);
-        assertOnce(printed, "Socket at Echo.java:7");
-        assertFalse(printed.contains(PROCESSES), printed);
+        assertEquals(notes + 1, printed.split("Socket at Echo.java:7", -1).length, printed);
+        assertFalse(printed.contains(PROCESSES) || printed.contains("The test was aborted"), printed);
     }
 
     @Tag("slow")
