@@ -3,6 +3,7 @@ package bench.program;
 import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
+import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.base.os.Capability;
 import bench.base.os.Platform;
@@ -53,7 +54,7 @@ public sealed interface Program {
      */
     static List<Path> allIn(Path folder) throws IOException {
         List<Path> programs = new ArrayList<>();
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, file -> !FileTree.isFinderFile(file))) {
             for (Path file : files) {
                 if (GoSource.of(file, List.of()).isPresent() || Files.isRegularFile(file)
                         && (file.toString().endsWith(".java") || Files.isExecutable(file)

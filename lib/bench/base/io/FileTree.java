@@ -23,9 +23,16 @@ public final class FileTree {
                 : children(path).mapToLong(FileTree::size).sum();
     }
 
-    /** What is directly in a folder; nothing if the folder is missing or cannot be read. */
+    /** What is directly in a folder, without Finder's files; nothing if the folder is missing or cannot be read. */
     public static Stream<Path> children(Path folder) {
-        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath);
+        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath)
+                .filter(file -> !isFinderFile(file));
+    }
+
+    /** Whether macOS has added this file: for a folder that Finder shows, or for the attributes of another file. */
+    public static boolean isFinderFile(Path file) {
+        String name = file.toFile().getName();
+        return name.equals(".DS_Store") || name.startsWith("._");
     }
 
     /** Also true if the size of the disk is not known, as in some containers. */

@@ -1,6 +1,7 @@
 package bench.course.grade;
 
 import module java.base;
+import bench.base.io.FileTree;
 import bench.program.Cache;
 import bench.run.storage.OwnedRun;
 
@@ -28,7 +29,9 @@ final class ContentHash {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                files.add(file);
+                if (!FileTree.isFinderFile(file)) {
+                    files.add(file);
+                }
                 return files.size() > MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
             }
 

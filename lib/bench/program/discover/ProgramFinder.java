@@ -2,6 +2,7 @@ package bench.program.discover;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.program.ExecDiagnostics;
 import bench.program.Program;
@@ -138,7 +139,9 @@ public final class ProgramFinder {
 
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                files.add(file);
+                if (!FileTree.isFinderFile(file)) {
+                    files.add(file);
+                }
                 return files.size() < MAX_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
             }
 

@@ -111,7 +111,8 @@ public final class OwnedRun {
     /** Without a manifest, only the name of a file can tell. */
     private static boolean isUnchanged(Path folder, Path file, Set<String> manifest) throws IOException {
         Path name = folder.relativize(file);
-        if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) || REWRITTEN.matches(name)) {
+        if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) || REWRITTEN.matches(name)
+                || FileTree.isFinderFile(file)) {
             return true;
         } else if (!manifest.isEmpty()) {
             return manifest.contains(entry(folder, file));

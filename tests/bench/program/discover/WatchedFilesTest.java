@@ -36,7 +36,8 @@ class WatchedFilesTest {
 
     @Test
     void aCommandWithoutAFileHasTheSourcesWhereItIsStarted() throws IOException {
-        write("node/__main__.py", "lib.py", "state.json", "store/echo/old.py", ".venv/lib/a.py", "target/b.py");
+        write("node/__main__.py", "lib.py", "state.json", "store/echo/old.py", ".venv/lib/a.py", "target/b.py",
+                "._lib.py");
         assertEquals(List.of("lib.py", "node/__main__.py"), files("sh -m node"));
         assertEquals(List.of("lib.py", "node/__main__.py"), files("DEBUG=1 sh -m node"));
     }
