@@ -13,8 +13,9 @@ import picocli.CommandLine;
 
 /** {@code maelstrom completion}: prints what makes a shell complete the words of this command. */
 @Command(name = "completion", description = {"Prints a shell completion script for maelstrom.",
-    "  bash, zsh:  source <(maelstrom completion bash)",
-    "  fish:       maelstrom completion fish | source"})
+    "  bash:  eval \"$(maelstrom completion bash)\"", // bash 3.2, which a Mac has, cannot source a pipe
+    "  zsh:   source <(maelstrom completion zsh)",
+    "  fish:  maelstrom completion fish | source"})
 public final class CompletionCommand extends Subcommand {
 
     @Parameters(paramLabel = "SHELL", description = "bash, zsh, or fish.")
