@@ -77,9 +77,10 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
         return place < 0 ? CAUSES.size() : place;
     }
 
-    public String describe() {
-        return meaning == null ? name
-                : Character.toUpperCase(meaning.charAt(0)) + meaning.substring(1) + " (" + name + ")";
+    /** @param prefix comes before its meaning, and may be empty */
+    public String describe(String prefix) {
+        String text = prefix + meaning;
+        return meaning == null ? name : Character.toUpperCase(text.charAt(0)) + text.substring(1) + " (" + name + ")";
     }
 
     /**

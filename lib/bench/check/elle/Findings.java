@@ -94,11 +94,19 @@ final class Findings {
             Example first = examples.get(anomaly).getFirst();
             return new Violation(anomaly, List.of(), first.operations(), clients -> {
                 List<String> lines = new ArrayList<>(first.proof().lines(clients));
-                String claim = Anomaly.named(anomaly).describe() + forbiddenBy(anomaly, models);
+                boolean isWriteSkew = anomaly.startsWith("G2-item") && writeDifferentKeys(first.operations());
+                String claim = Anomaly.named(anomaly).describe(isWriteSkew ? "write skew: " : "")
+                        + forbiddenBy(anomaly, models);
                 lines.addFirst(claim + (clients.areTraced() ? "." : ": " + lines.removeFirst()));
                 return lines;
             }, new Violation.Others(counts.get(anomaly) - 1, "case of " + anomaly, List.of()));
         }).toList();
+    }
+
+    private static boolean writeDifferentKeys(List<Op> txns) {
+        List<Object> keys = txns.stream().flatMap(txn ->
+                Mop.all(txn.value()).stream().filter(mop -> !mop.isRead()).map(Mop::key).distinct()).toList();
+        return new HashSet<>(keys).size() == keys.size();
     }
 
     private static String forbiddenBy(String anomaly, List<String> models) {
