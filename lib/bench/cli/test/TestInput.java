@@ -16,6 +16,7 @@ import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.Scenario;
+import bench.scenario.SeedText;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 import bench.workload.Workloads;
@@ -54,7 +55,7 @@ final class TestInput {
         String doubts = validation.notes(bin, flags.test.rangeOfNodes(), stray, typed);
         Program program = Program.parse(bin, validation.context());
         String sources = addDefaults(program, validation);
-        return doubts + sources + flags.ignored.note()
+        return doubts + sources + noteOnBareSeed() + flags.ignored.note()
                 + StaleBinary.warning(program.file(), validation.context()).map("Note: %s\n"::formatted).orElse("");
     }
 
@@ -102,7 +103,19 @@ final class TestInput {
         return flags.test.over(defaults).has(option);
     }
 
-    boolean namesSimVersion() {
+    /** Somebody who picks a seed would not notice that it selects version 1. */
+    private String noteOnBareSeed() {
+        if (!flags.test.given().contains(TestOption.SEED) || namesSimVersion()) {
+            return "";
+        }
+        TestOptions test = flags.test.over(defaults);
+        boolean limitsLatency = test.has(TestOption.MAX_MEDIAN) || test.has(TestOption.MAX_LATENCY);
+        return "Note: --seed %d means version 1 of the simulator%s. For the latest, write --seed %s.\n".formatted(
+                test.seed(), limitsLatency ? ", whose simultaneous starts can distort latencies" : "",
+                SeedText.of(test.withLatestSimVersion()));
+    }
+
+    private boolean namesSimVersion() {
         return flags.test.given().contains(TestOption.SIM_VERSION) || givenInFile.contains(TestOption.SIM_VERSION);
     }
 

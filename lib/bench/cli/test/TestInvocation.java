@@ -23,9 +23,7 @@ import bench.engine.EngineKind;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.TestOption;
-import bench.run.TestOptions;
 import bench.scenario.Scenario;
-import bench.scenario.SeedText;
 import bench.verify.TestPlan;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -132,7 +130,6 @@ final class TestInvocation {
             return Status.VALID.status();
         }
         TestResult result = new FailingRun(service, failing.get()).explain();
-        noteLockstep(test.spec().options());
         input.flags.output.publish(context, result);
         return result.ending().status();
     }
@@ -156,19 +153,8 @@ final class TestInvocation {
                 Levels.conclude(context, level, Program.parse(spec.bin(), context).file(), result));
         if (input.has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
             new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
-        } else if (result.ranOn(EngineKind.SIM)) {
-            noteLockstep(spec.options());
         }
         input.flags.output.publish(context, result);
-    }
-
-    /** Somebody who tunes latency with a fixed seed would not notice that the seed selects version 1. */
-    private void noteLockstep(TestOptions test) {
-        boolean limitsLatency = test.has(TestOption.MAX_MEDIAN) || test.has(TestOption.MAX_LATENCY);
-        if (limitsLatency && input.has(TestOption.SEED) && !input.namesSimVersion() && !test.hasPlan()) {
-            context.err().println("Note: with --seed alone, all nodes start in the same instant, which can distort "
-                    + "latencies. --seed " + SeedText.of(test.withLatestSimVersion()) + " staggers their starts.");
-        }
     }
 
     private void announce(String notes) {
