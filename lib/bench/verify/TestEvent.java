@@ -72,6 +72,9 @@ public sealed interface TestEvent {
     /** The run has its verdict. A long one takes a while until its {@link RunEnded}. */
     record Explaining(RunResult run) implements Progress { }
 
+    /** The official run has passed, and its cost is counted before the search goes on. */
+    record Profiling() implements Progress { }
+
     record Searching(long runs) implements Progress { }
 
     record Shrinking(long operations, int runs) implements Progress { }

@@ -216,13 +216,14 @@ final class TestRuns {
         boolean getsReplay = engine.isRepeatable() && (!getsShrunk || test.request().has(RunFlag.JSON_RESULT));
         RunReport report = (getsReplay ? withStepsOfPass(explain(run)) : explainWithoutReplay(run))
                 .atLevel(test.spec().level().filter(_ -> !run.test().isQuietRun())).storeResults();
+        boolean precedesSearch = engine.isRepeatable() && run.ending() == Status.VALID && test.has(Step.Kind.SEARCH);
+        if (precedesSearch) {
+            listener.on(new TestEvent.Profiling());
+            report.profile().get(); // it replays the nodes, and only those with a head start can run side by side
+            listener.on(new TestEvent.Idle());
+        }
         listener.on(new TestEvent.RunEnded(engine, report, getsShrunk));
-        if (getsShrunk) {
-            storePageInBackground(report);
-        } else if (engine.isRepeatable() && run.ending() == Status.VALID && test.has(Step.Kind.SEARCH)) {
-            try (var _ = context.activities().begin("profiling the run")) {
-                report.profile().get(); // it replays the nodes, and only those with a head start can run side by side
-            }
+        if (getsShrunk || precedesSearch) {
             storePageInBackground(report);
         } else {
             storePage(report); // last, so that the verdict does not wait for it

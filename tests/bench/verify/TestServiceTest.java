@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.Context;
 import bench.check.Status;
+import bench.cli.print.Standing;
 import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.engine.RunFlag;
@@ -52,6 +53,17 @@ class TestServiceTest {
         assertEquals(Status.VALID, result.ending());
         assertEquals(Optional.of(new TestResult.Search(1, 2)), result.search());
         assertEquals(2, ((TestEvent.Searched) events.getLast()).result().runs());
+    }
+
+    @Test
+    void thePassIsKnownWhileItsRunIsProfiled() throws Exception {
+        service.run(CORRECT, events::add);
+        Standing standing = Standing.BEFORE_OFFICIAL_RUN;
+        for (TestEvent event : events.subList(0, events.indexOf(new TestEvent.Profiling()))) {
+            assertFalse(event instanceof TestEvent.RunEnded, "its summary may wait for the profile");
+            standing = standing.after(event);
+        }
+        assertEquals(Standing.PASSED_OFFICIAL_RUN, standing);
     }
 
     @Tag("slow")

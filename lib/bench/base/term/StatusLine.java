@@ -24,7 +24,9 @@ public class StatusLine {
         }
     }
 
+    /** The next text is shown however soon it comes. */
     public void clear() {
+        lastNanos = 0;
         if (out.isTerminal()) {
             out.print("\r\033[K");
             out.flush();

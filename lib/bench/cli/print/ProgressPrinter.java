@@ -41,6 +41,7 @@ public final class ProgressPrinter implements TestListener {
         standing = standing.after(event);
         switch (event) {
             case TestEvent.Running running -> running(running);
+            case TestEvent.Profiling _ -> show(standing.and("profiling the run"), standing.and("profiling the run"));
             case TestEvent.Searching(long runs) -> searching(Nouns.count(runs, "randomized run"));
             case TestEvent.Shrinking(long operations, int runs) ->
                     shrinking(Nouns.count(operations, "operation"), runs);

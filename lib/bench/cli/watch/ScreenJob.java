@@ -105,6 +105,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
                 case TestEvent.Built _, TestEvent.Restart _ -> tell("testing");
                 case TestEvent.RunBegan began ->
                         tell(began.request().options().isQuietRun() ? "quiet run" : "official run");
+                case TestEvent.Profiling _ -> tell("profiling the run");
                 case TestEvent.Searching(long runs) -> tell("searching (" + Nouns.count(runs, "run") + ")");
                 case TestEvent.ShrinkingBegan _ -> tell("shrinking");
                 case TestEvent.Explaining(RunResult run) -> run.describeExceededLimit().ifPresentOrElse(limit -> {
