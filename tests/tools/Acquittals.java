@@ -12,7 +12,8 @@ import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 
 // Gives each correct node the quiet run of its level, and a whole search with each of the first seeds, one by default.
-// No run may fail. For each that does, this prints the command that repeats it, and exits with 1.
+// No run may fail, or warn of an exception that only its wording excuses. For each that does, this prints the command
+// that repeats it, and exits with 1.
 //
 //     lib/bin/jbang tests/tools/Run.java Acquittals [--sim-version N] [--seeds N] [runs] [folders and files ...]
 //
@@ -68,7 +69,8 @@ synchronized BuiltNode build(NodeAtLevel node) throws IOException {
 boolean report(NodeAtLevel node, Results all) throws IOException {
     List<SwarmResult> results = all.searches();
     long failed = results.stream()
-            .filter(result -> result.showsBug() || result.warning().isPresent() || result.valid() == 0).count();
+            .filter(result -> result.showsBug() || result.warning().isPresent() || result.excused().isPresent()
+                    || result.valid() == 0).count();
     IO.println("| %s | %s | %d | %d/%d |".formatted(node.file(), node.level(),
             results.stream().mapToInt(SwarmResult::played).sum(), failed, seeds));
     for (SwarmResult result : results) {
@@ -92,6 +94,10 @@ SwarmResult search(BuiltNode node, TestOptions official) throws InterruptedExcep
 void printFailures(NodeAtLevel node, SwarmResult result) throws IOException {
     for (SwarmResult.Failure failure : Stream.concat(result.failures().stream(), result.warning().stream()).toList()) {
         printFailure(node, failure.run().result());
+    }
+    if (result.excused().isPresent()) {
+        IO.println("Only its wording excuses an exception in this run:");
+        printFailure(node, result.excused().get());
     }
     if (result.valid() == 0) {
         IO.println("No run of this search was valid.");

@@ -21,6 +21,7 @@ public enum Code {
     FAILED_ASSERTION(Kind.EXCEPTION, Severity.WARNING),
     UNCAUGHT_TIMEOUT(Kind.EXCEPTION, Severity.WARNING),
     UNHANDLED_MESSAGE(Kind.EXCEPTION, Severity.WARNING),
+    EXCUSED_EXCEPTION(Kind.EXCEPTION, Severity.WARNING),
 
     // From a replay.
     DEADLOCK(Kind.HANG, Severity.ERROR),

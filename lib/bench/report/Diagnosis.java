@@ -34,6 +34,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         } else if (run.ending() == Status.BROKEN) { // upstream Maelstrom has left only logs
             incidents().forEach(incident -> all.add(incident.with(Severity.ERROR)));
         }
+        all.addAll(run.findings(Kind.EXCEPTION));
         all.addAll(run.findings(Kind.CAVEAT));
         all.sort(Finding.BY_RANK);
         if (!all.isEmpty()) {

@@ -1,9 +1,12 @@
 package bench.run;
 
 import module java.base;
+import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.check.Violation;
 import bench.check.liveness.Coordination;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.Attribution;
 import bench.history.BodyMemo;
 import bench.history.Cause;
@@ -25,7 +28,8 @@ import bench.workload.larger.Dimension;
 /**
  * Fails a request that a bug in its handler has cost its reply. {@link LostReplies} says which exceptions cost one, and
  * this class excuses those that a correct node may throw, too. Nodes wrap timeouts and error replies in exceptions of
- * their own, so one is excused if its node may have given up. A handler that has not waited has no such excuse.
+ * their own, so one is excused if its node may have given up. A handler that has not waited has no such excuse. If
+ * only its words excuse an exception, and the journal shows nothing that could have timed out, there is a warning.
  */
 final class HandlerChecker implements Journal {
 
@@ -52,17 +56,26 @@ final class HandlerChecker implements Journal {
     private final Map<Cause, Suspect> races = new HashMap<>();
     private final SequencedMap<Cause, Violation> lostToRaces = new LinkedHashMap<>();
     private Optional<Violation> violation = Optional.empty();
+    private Optional<Supplier<Finding>> warning = Optional.empty();
 
     private final Set<Long> errorsUnderWay = new HashSet<>();
     private final BodyMemo<Boolean> isErrorBody = new BodyMemo<>(send -> Header.isError(send.body()));
     private final Map<String, Long> lastErrorNanos = new HashMap<>();
+    /** The requests of nodes that have no reply yet, and the replies in flight, each with the node that has asked. */
+    private final Map<Long, String> awaited = new HashMap<>();
+    private final Map<String, Long> lastReplyNanos = new HashMap<>();
     private final Set<String> servingNodes = new HashSet<>();
     private final Set<String> nodesWithLosses = new HashSet<>();
     private boolean hasHadFault;
     private boolean hasHadOutage;
 
-    /** @param followsArrival if so, it has no excuse, but counts only against the request that has just arrived */
-    private record Suspect(Occurrence at, Thrown thrown, boolean followsArrival) {
+    /**
+     * @param logged          has the frames of the exception once the log below it has been read
+     * @param followsArrival  if so, it has no excuse, but counts only against the request that has just arrived
+     * @param mayHaveTimedOut whether the journal shows any reason for a timeout
+     */
+    private record Suspect(Occurrence at, Thrown thrown, Supplier<Thrown> logged, boolean followsArrival,
+                           boolean mayHaveTimedOut) {
         boolean isAccidental() {
             return ACCIDENTAL.matcher(thrown.text()).find();
         }
@@ -91,12 +104,19 @@ final class HandlerChecker implements Journal {
         hasHadFault |= event instanceof Event.Lost || event instanceof Event.Fault;
         switch (event) {
             case Event.Send send -> noteSend(send);
-            case Event.Recv(long id, _, String dest) when errorsUnderWay.remove(id) -> lastErrorNanos.put(dest, nanos);
+            case Event.Recv(long id, _, String dest) -> {
+                if (errorsUnderWay.remove(id)) {
+                    lastErrorNanos.put(dest, nanos);
+                }
+                if (awaited.remove(id, dest)) {
+                    lastReplyNanos.put(dest, nanos);
+                }
+            }
             case Event.Lost lost when Message.isBetweenServers(lost.src(), lost.dest()) ->
                     nodesWithLosses.addAll(List.of(lost.src(), lost.dest()));
             case Event.NodeChange change -> hasHadOutage |= change.state() != Event.State.STARTED;
             case Event.Log log when checksAll || log.thrown().isPresent() ->
-                    reader.read(nanos, log, _ -> { }).ifPresent(thrown -> noteException(nanos, log, thrown.get()));
+                    reader.read(nanos, log, _ -> { }).ifPresent(thrown -> noteException(nanos, log, thrown));
             case Event.Operation end when !end.op().isInvoke() -> noteEnd(end.op(), end.node());
             default -> { }
         }
@@ -110,16 +130,31 @@ final class HandlerChecker implements Journal {
         }
         if (!Message.isClient(send.dest())) {
             races.remove(send.attribution().task());
+            noteCall(send);
         } else if (!isError) {
             races.keySet().removeIf(task -> replies.answers(send, task));
         }
     }
 
-    private void noteException(long nanos, Event.Log log, Thrown thrown) {
+    private void noteCall(Event.Send send) {
+        if (send.request().isPresent()) {
+            awaited.remove(send.request().getAsLong());
+            awaited.put(send.id(), send.dest());
+        } else if (checksAll && !Message.isClient(send.src()) && send.body().contains("\"msg_id\"")) {
+            awaited.put(send.id(), send.src());
+        }
+    }
+
+    private void noteException(long nanos, Event.Log log, Supplier<Thrown> logged) {
+        Thrown thrown = logged.get();
         Attribution by = replies.complete(nanos, log.node(), log.attribution());
         Occurrence at = new Occurrence(log.node(), nanos, by,
                 thrown.fate() == Thrown.Fate.PRINTED ? Occurrence.Effect.PRINTED : Occurrence.Effect.ENDED_TASK);
-        Suspect suspect = new Suspect(at, thrown, replies.followsArrival(at));
+        long sinceNanos = replies.waitingSinceNanos(nanos);
+        boolean hasWaitedLong = nanos - sinceNanos >= SHORT_TIMEOUT_NANOS;
+        boolean hasHadTrouble = hasHadFault || lastErrorNanos.getOrDefault(log.node(), -1L) >= sinceNanos;
+        Suspect suspect = new Suspect(at, thrown, logged, replies.followsArrival(at), hasWaitedLong || hasHadTrouble
+                || lastReplyNanos.getOrDefault(log.node(), -1L) >= sinceNanos || awaited.containsValue(log.node()));
         if (checksRaces && thrown.fate().isHidden() && thrown.type().equals(RACE)
                 && replies.isWaiting(log.attribution().task())) {
             races.put(by.task(), suspect);
@@ -129,9 +164,7 @@ final class HandlerChecker implements Journal {
         if (!checksAll || !mayEndHandler || thrown.rpcError().isPresent() || mayLackLeader) {
             return;
         }
-        long sinceNanos = replies.waitingSinceNanos(nanos);
-        boolean mayHaveGivenUp = hasHadFault || lastErrorNanos.getOrDefault(log.node(), -1L) >= sinceNanos
-                || !suspect.isAccidental() && nanos - sinceNanos >= SHORT_TIMEOUT_NANOS;
+        boolean mayHaveGivenUp = hasHadTrouble || hasWaitedLong && !suspect.isAccidental();
         if (!mayHaveGivenUp || suspect.followsArrival) {
             suspects.add(suspect);
         } else if (!suspect.soundsExpected()) { // an earlier exception may have come from a timer, as a request arrived
@@ -146,6 +179,8 @@ final class HandlerChecker implements Journal {
             violation = end.error() instanceof OpError.Malformed ? Optional.of(failureOf(end, Phrases.because(end)))
                     : suspects.stream().filter(it -> isToBlame(it, end)).findFirst().map(it -> failureOf(end,
                             ", because %s threw %s".formatted(it.at.node(), Phrases.plain(it.thrown.text()))));
+            warning = warning.or(() -> suspects.stream().filter(it -> !it.mayHaveTimedOut && hasCost(it, end))
+                    .findFirst().map(it -> () -> warningOf(it, end)));
         }
         boolean mayHaveRetried = hasHadOutage || nodesWithLosses.contains(node);
         races.forEach((task, race) -> {
@@ -163,8 +198,19 @@ final class HandlerChecker implements Journal {
         String text = suspect.thrown.text();
         boolean soundsExpected = suspect.soundsExpected() || end.error() instanceof OpError.Reply(_, String why)
                 && !why.contains(text) && EXPECTED.matcher(why).find();
-        return replies.hasCost(suspect.at, text, end) && (!suspect.followsArrival || replies.belongsTo(suspect.at, end))
-                && (!soundsExpected || replies.cameAtOnce(suspect.at, text, end));
+        return hasCost(suspect, end) && (!soundsExpected || replies.cameAtOnce(suspect.at, text, end));
+    }
+
+    private boolean hasCost(Suspect suspect, Op end) {
+        return replies.hasCost(suspect.at, suspect.thrown.text(), end)
+                && (!suspect.followsArrival || replies.belongsTo(suspect.at, end));
+    }
+
+    private static Finding warningOf(Suspect suspect, Op end) {
+        return Finding.of(Code.EXCUSED_EXCEPTION).at(suspect.at.node(), suspect.at.nanos())
+                .withStack(suspect.logged.get().stack().stream().limit(1).toList())
+                .with("exception", suspect.thrown.text())
+                .with("request", "%s of a client at %s".formatted(end.f(), Times.seconds(suspect.at.nanos())));
     }
 
     private static Violation failureOf(Op end, String because) {
@@ -175,5 +221,10 @@ final class HandlerChecker implements Journal {
     Optional<Violation> violation() {
         lostToRaces.keySet().retainAll(races.keySet());
         return lostToRaces.isEmpty() ? violation : Optional.of(lostToRaces.firstEntry().getValue());
+    }
+
+    /** In a run without a violation, the first exception that has cost a request, and that only words excuse. */
+    Optional<Finding> warning() {
+        return warning.map(Supplier::get);
     }
 }

@@ -119,7 +119,7 @@ public final class SimulatedLauncher implements Node.Launcher {
     /** Adds to a result what only the simulator knows of its nodes. */
     RunResult complete(RunResult run) {
         RunResult checked = invariants.violation().or(() -> handlers.violation().filter(_ -> run.failure().isEmpty()))
-                .map(run::failedBy).orElse(run);
+                .map(run::failedBy).or(() -> handlers.warning().map(run::with)).orElse(run);
         return nodes.values().stream().flatMap(node -> node.unseenRaces().stream()).findFirst()
                 .map(races -> checked.with(Finding.of(races))).orElse(checked);
     }

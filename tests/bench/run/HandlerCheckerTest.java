@@ -1,12 +1,17 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** In programs without the helper, too, the words of an exception excuse it only after a wait. */
+/**
+ * In programs without the helper, too, the words of an exception excuse it only after a wait. If nothing else suggests
+ * a timeout, there is a warning.
+ */
 @Tag("slow")
 class HandlerCheckerTest {
 
@@ -35,7 +40,7 @@ class HandlerCheckerTest {
                         write = {"type": "write", "key": 1, "value": 1, "msg_id": 1}
                         print(json.dumps({"src": "n0", "dest": "lin-kv", "body": write}), flush=True)
                     if "sleeps" in habit:
-                        time.sleep(0.0001)
+                        time.sleep(0.3 if "long" in habit else 0.0001)
                     fail(request)
                 elif count:
                     reply(request, type="generate_ok", id=count)
@@ -105,35 +110,74 @@ class HandlerCheckerTest {
     @TempDir
     private Path folder;
 
-    private void assertVerdict(boolean fails, String file, String source, String habit) throws IOException {
+    /** @param outcome fails, warns or passes */
+    private void assertVerdict(String outcome, String file, String source, String habit) throws IOException {
         Files.writeString(folder.resolve(file), source).toFile().setExecutable(true);
-        Shell.Result run = MaelstromCommand.run(folder, ("test -w unique-ids --node-count 1 --concurrency 2 "
+        JsonResult run = JsonResult.run(folder, ("test -w unique-ids --node-count 1 --concurrency 2 "
                 + "--time-limit 8 --allow-slow --seed 1v4 --bin " + file + " -- " + habit).split(" "));
-        assertEquals(fails ? 1 : 0, run.status(), run::toString);
-        assertEquals(fails, run.out().contains("failed-handler"), run::toString);
+        assertEquals(outcome.equals("fails") ? 1 : 0, run.status(), run::toString);
+        assertEquals(outcome.equals("fails"), run.output().out().contains("failed-handler"), run::toString);
+        assertEquals(outcome.equals("warns"), run.codes().contains("excused-exception"), run::toString);
+        if (outcome.equals("warns") && !file.endsWith(".go")) { // that node logs no stack
+            assertTrue(run.finding("excused-exception").toString().contains(" at " + file + ":"), run::toString);
+        }
+    }
+
+    @Test
+    void aSearchWarnsOfAnExceptionThatOnlyALargerRunShows() throws IOException {
+        Files.writeString(folder.resolve("sum.java"), """
+                //JAVA 25+
+                //DEPS tools.jackson.core:jackson-databind:3.2.4
+                //SOURCES %s
+                record Add(long delta) {}
+                record AddOk() {}
+                record Read() {}
+                record ReadOk(long value) {}
+                long sum;
+                int adds;
+                void main() {
+                    Maelstrom.serve(node -> {
+                        node.on(Read.class, _ -> new ReadOk(sum));
+                        node.on(Add.class, request -> {
+                            if (++adds == 300) {
+                                node.sleep(2);
+                                throw new IllegalStateException("quota has elapsed");
+                            }
+                            sum += request.delta();
+                            return new AddOk();
+                        });
+                    });
+                }
+                """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
+        JsonResult run = JsonResult.run(folder, ("test -w g-counter --node-count 1 --time-limit 2 --rate 10 "
+                + "--require liveness,safety --search-seed 1v4 --bin sum.java").split(" "));
+        assertEquals(0, run.status(), run::toString);
+        String warning = run.finding("excused-exception").toString();
+        assertTrue(warning.contains("quota has elapsed at sum.java:16, which cost the add"), warning);
     }
 
     /** A parked request fails just as the next one arrives, which is then parked, too. */
     @ParameterizedTest
-    @CsvSource({"replies, true", "silent, true", "rewords, true", "sleeps, false", "sleeps-silent, false",
-        "sleeps-rewords, false", "parks, false", "parks-silent, false", "sends-silent, true"})
-    void python(String habit, boolean fails) throws IOException {
+    @CsvSource({"replies, fails", "silent, fails", "rewords, fails", "sleeps, warns", "sleeps-silent, warns",
+        "sleeps-rewords, warns", "parks, warns", "parks-silent, warns", "sends-silent, fails",
+        "sends-sleeps, passes", "sleeps-long, passes"})
+    void python(String habit, String outcome) throws IOException {
         Python.assumeSimulated();
-        assertVerdict(fails, "node.py", PYTHON, habit);
+        assertVerdict(outcome, "node.py", PYTHON, habit);
     }
 
     @ParameterizedTest
-    @CsvSource({"replies, true", "silent, true", "sleeps, false"})
-    void ordinaryJava(String habit, boolean fails) throws IOException {
-        assertVerdict(fails, "node.java", JAVA, habit);
+    @CsvSource({"replies, fails", "silent, fails", "sleeps, warns"})
+    void ordinaryJava(String habit, String outcome) throws IOException {
+        assertVerdict(outcome, "node.java", JAVA, habit);
     }
 
     @Tag("go")
     @ParameterizedTest
-    @CsvSource({"replies, true", "sleeps, false"})
-    void go(String habit, boolean fails) throws IOException {
+    @CsvSource({"replies, fails", "sleeps, warns"})
+    void go(String habit, String outcome) throws IOException {
         Shell.assumeThereIs("go");
         Files.writeString(folder.resolve("go.mod"), "module node\n\ngo 1.19\n");
-        assertVerdict(fails, "main.go", GO, habit);
+        assertVerdict(outcome, "main.go", GO, habit);
     }
 }

@@ -58,8 +58,8 @@ record SearchPrinter(Context context, TestSpec spec) {
         if (!reached.isEmpty()) {
             new Summary(context).figure("Reached", List.of("up to " + reached));
         }
-        result.suspect().or(result::warning)
-                .ifPresent(suspect -> out.println("Repeat      " + command(suspect.run().test())));
+        result.suspect().or(result::warning).map(suspect -> suspect.run().result()).or(result::excused)
+                .ifPresent(run -> out.println("Repeat      " + command(run.test())));
         result.evidence().map(warning -> FindingText.of(warning).label()).ifPresentOrElse(
                 why -> out.println(out.doubtful(
                         (afterOfficialRun ? "! Passed the official run, but may have a bug: " : "! ") + why)),

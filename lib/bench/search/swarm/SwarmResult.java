@@ -3,6 +3,7 @@ package bench.search.swarm;
 import module java.base;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.workload.larger.Sizes;
 
@@ -18,12 +19,13 @@ import bench.workload.larger.Sizes;
  * @param reached  the largest sizes of the valid runs
  * @param failures the runs that failed, in the order of the plan
  * @param warnings the {@link LargerRuns} that failed, if they do not decide the test
+ * @param excused  the first valid run with an exception that only its wording excuses
  * @param isChance whether a correct node can fail that often, too
  * @param shortIds evidence against the node that needs no failing run
  */
 public record SwarmResult(int played, int unjudged, int givenUp, int cutShort, int remade, int leftOut, Sizes reached,
-                          List<Failure> failures, List<Failure> warnings, boolean isChance,
-                          Optional<IdEntropyEstimator> shortIds) {
+                          List<Failure> failures, List<Failure> warnings, Optional<RunResult> excused,
+                          boolean isChance, Optional<IdEntropyEstimator> shortIds) {
 
     /**
      * @param number which run it was, from 1
@@ -68,6 +70,7 @@ public record SwarmResult(int played, int unjudged, int givenUp, int cutShort, i
                 .or(() -> warning().map(run -> Finding.of(Code.WIDE_RUN_FAILS).with("number", run.number)
                         .with("cause", run.run.result().cause())
                         .with("sizes", run.run.result().describeSizes().orElse("other sizes"))))
+                .or(() -> excused.map(run -> run.findings(Finding.Kind.EXCEPTION).getFirst()))
                 .map(finding -> showsBug() ? finding.with(Finding.Severity.ERROR) : finding);
     }
 }

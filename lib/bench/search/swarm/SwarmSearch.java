@@ -5,6 +5,7 @@ import bench.check.Status;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.engine.sim.ProcessFallback;
+import bench.finding.Finding;
 import bench.history.Journal;
 import bench.node.NodeFailure;
 import bench.rules.Rule;
@@ -48,6 +49,7 @@ public final class SwarmSearch {
     private int remade;
     private int leftOut;
     private Sizes reached = Sizes.NONE;
+    private Optional<RunResult> excused = Optional.empty();
 
     /** What ends a search before its last run. */
     public enum Until {
@@ -62,7 +64,7 @@ public final class SwarmSearch {
 
     /**
      * @param gaveUp also if only a first attempt did, and the status is that of processes
-     * @param run    is kept only if it failed
+     * @param run    is kept only if it failed, or is valid with an excused exception
      */
     private record Ended(Status status, boolean gaveUp, boolean isCutShort, Cost cost, Sizes sizes,
                          Optional<RecordedRun> run) {
@@ -191,7 +193,11 @@ public final class SwarmSearch {
         remade += ended.gaveUp() && ended.status() == Status.VALID ? 1 : 0;
         cutShort += ended.isCutShort() ? 1 : 0;
         budget.charge(kind, ended.cost());
-        reached = ended.status() == Status.VALID ? reached.max(ended.sizes()) : reached;
+        if (ended.status() == Status.VALID) {
+            reached = reached.max(ended.sizes());
+            excused = excused.or(() -> ended.run().map(RecordedRun::result));
+            return;
+        }
         if (kind.isLarger() && plan.official().required().isEmpty()) { // such a test keeps upstream's verdict
             ended.run().ifPresent(run -> warnings.add(new Failure(played, next, run)));
             return;
@@ -204,7 +210,7 @@ public final class SwarmSearch {
         boolean isChance = failures.size() == 1 && shortIds.isEmpty()
                 && canBeChance(failures.getFirst().run().result());
         return new SwarmResult(played, unjudged, givenUp, cutShort, remade, leftOut, reached, List.copyOf(failures),
-                List.copyOf(warnings), isChance, shortIds);
+                List.copyOf(warnings), excused, isChance, shortIds);
     }
 
     private Ended playOne(int index, Player player) {
@@ -247,8 +253,9 @@ public final class SwarmSearch {
 
     private Ended ended(RecordedRun run, Cost cost, Sizes sizes) {
         Status status = status(run.result(), plan.official());
+        boolean isExcused = status == Status.VALID && !run.result().findings(Finding.Kind.EXCEPTION).isEmpty();
         return new Ended(status, status == Status.UNKNOWN && run.result().failure().isPresent(), false, cost, sizes,
-                status.isFailure() ? Optional.of(run) : Optional.empty());
+                status.isFailure() || isExcused ? Optional.of(run) : Optional.empty());
     }
 
     /** Whether nodes that may be slow were stopped for their traffic. A large backlog can look like a storm. */
