@@ -34,7 +34,8 @@ public record ExpectedReplyChecker() implements Checker {
 
     private static List<String> lines(History history, Op request, Violation.Clients clients) {
         RequestExpectation question = question(request);
-        Object answer = answer(history, request);
+        Op end = history.completionOf(request);
+        Object answer = end.error() instanceof OpError.Reply ? clients.errorReply(end) : answer(history, request);
         List<String> lines = new ArrayList<>(List.of("%s asked %s, and got %s.".formatted(clients.at(request),
                 Json.write(question.body()), answer == null ? "no answer" : Json.write(answer))));
         if (!question.expectsTheSame()) {
@@ -67,7 +68,7 @@ public record ExpectedReplyChecker() implements Checker {
                 && answer(history, op) instanceof Map<?, ?> answer && !"error".equals(answer.get("type"))).findFirst();
     }
 
-    /** The body of the answer, as a node sends it; null if there was none. */
+    /** The body of the answer, as far as the history has it; null if there was none. */
     private static Object answer(History history, Op request) {
         Op end = history.completionOf(request);
         if (end.error() instanceof OpError.Reply(int code, String text)) {

@@ -72,15 +72,15 @@ public final class Phrases {
             case null -> "";
             case OpError.Timeout _ -> ", which got no answer in time";
             case OpError.Malformed(String reason) -> ", which got a malformed reply: " + plain(reason);
-            case OpError.Reply reply -> ", which got %s: %s".formatted(name(reply), plain(reply.text()));
+            case OpError.Reply reply -> ", which got " + describe(reply);
             case OpError.Other(Object error) -> ", which ended with " + brief(error);
         };
     }
 
-    /** An error by its code, such as {@code error 20}. */
-    public static String name(OpError.Reply error) {
-        return error.code() == OpError.UNKNOWN_CODE ? "an error whose code Maelstrom does not know"
-                : "error " + error.code();
+    /** An error by its code and its text, such as {@code error 20: no such key}. */
+    public static String describe(OpError.Reply error) {
+        return (error.code() == OpError.UNKNOWN_CODE ? "an error without a numeric code that Maelstrom knows"
+                : "error " + error.code()) + (error.text().isEmpty() ? "" : ": " + plain(error.text()));
     }
 
     /** A remark if both differ only in their type; otherwise empty. To Maelstrom, {@code "1"} is not 1. */

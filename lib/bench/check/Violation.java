@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Times;
 import bench.history.Event;
 import bench.history.Op;
+import bench.history.OpError;
 import bench.history.format.Json;
 
 /**
@@ -43,6 +44,17 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
         /** Whether the reader sees the operations in a trace, so that the proof need not list them. */
         default boolean areTraced() {
             return false;
+        }
+
+        /** The body of the error that ended an operation, without its ids. A history has only code and text. */
+        default Map<?, ?> errorReply(Op end) {
+            OpError.Reply error = (OpError.Reply) end.error();
+            Map<String, Object> body = new LinkedHashMap<>(Map.of("type", "error"));
+            body.put("code", error.code());
+            body.put("text", error.text());
+            body.remove("code", OpError.UNKNOWN_CODE);
+            body.remove("text", "");
+            return body;
         }
 
         /** Who did it and when: {@code n2's client at 1.2 s}. */

@@ -124,7 +124,7 @@ final class ClosingAudit {
                     answers.get(node).set(question, body);
                     proceed();
                 }
-                case RpcClient.Failure(int code, String text) -> refused("error " + code + " " + Printable.text(text));
+                case RpcClient.Failure failure -> refused(failure.describe(Printable::text));
                 case RpcClient.Silence _ -> {
                     silences++;
                     refused("no reply");

@@ -119,9 +119,9 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Netw
                 asked.next.accept(body);
             }
             case RpcClient.Reply(ObjectNode body) -> abort.accept(asked.id, Type.WRONG_TYPE.with(type, body));
-            case RpcClient.Failure(int code, String text) -> abort.accept(asked.id,
-                    (code == NOT_SUPPORTED ? Type.NOT_SUPPORTED : Type.ERROR_REPLY)
-                            .with(type, code, JSON.writeValueAsString(text)));
+            case RpcClient.Failure failure -> abort.accept(asked.id,
+                    (failure.code() == NOT_SUPPORTED ? Type.NOT_SUPPORTED : Type.ERROR_REPLY)
+                            .with(type, failure.describe(JSON::writeValueAsString)));
             case RpcClient.Silence _ when cluster.node(asked.id) != asked.node -> { } // it was killed in the meantime
             case RpcClient.Silence _ when asked.node.exit().isPresent() -> { } // which will end the test
             case RpcClient.Silence(boolean isExcused, _) when isExcused && !cluster.isDeaf(asked.id) -> // it was paused

@@ -49,14 +49,14 @@ record ProgressProbe(EventLoop loop, Workload workload, List<String> nodes, RpcC
     /** For a register, a missing key and a failed comparison are answers. */
     private boolean isServed(RpcClient.Answer answer) {
         return answer instanceof RpcClient.Reply
-                || answer instanceof RpcClient.Failure(int code, _) && RegisterCall.isOne(failed.end())
+                || answer instanceof RpcClient.Failure(int code, _, _) && RegisterCall.isOne(failed.end())
                 && (code == RegisterCall.NO_SUCH_KEY || code == RegisterCall.PRECONDITION_FAILED);
     }
 
     /** A follower may refuse a request that another node serves. */
     private String nextNode(String node, RpcClient.Answer answer) {
         boolean isFollower = workload.coordination() == Coordination.CONSENSUS
-                && answer instanceof RpcClient.Failure(int code, _) && code == UNAVAILABLE;
+                && answer instanceof RpcClient.Failure(int code, _, _) && code == UNAVAILABLE;
         return isFollower ? nodes.get((nodes.indexOf(node) + 1) % nodes.size()) : node;
     }
 

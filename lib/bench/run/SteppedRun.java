@@ -71,7 +71,7 @@ public final class SteppedRun implements AutoCloseable {
             client.rpc.call(node, body, timeout.toMillis(), answer -> {
                 switch (answer) {
                     case RpcClient.Reply reply -> record(client, node, Op.Type.OK, type, reply.body(), null);
-                    case RpcClient.Failure(int code, String text) ->
+                    case RpcClient.Failure(int code, String text, _) ->
                             record(client, node, Op.Type.INFO, type, body, new OpError.Reply(code, text));
                     case RpcClient.Silence _ -> record(client, node, Op.Type.INFO, type, body, new OpError.Timeout());
                 }

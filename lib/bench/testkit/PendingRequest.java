@@ -36,8 +36,8 @@ public final class PendingRequest {
     public JsonNode await() {
         ObjectNode reply = switch (cluster.steps().await(answer)) {
             case RpcClient.Reply(ObjectNode body) -> body;
-            case RpcClient.Failure(int code, String text) -> throw new RequestFailedException(code,
-                    "%s answered %s with error %d: %s".formatted(node, type, code, text));
+            case RpcClient.Failure failure -> throw new RequestFailedException(failure.code(),
+                    "%s answered %s with %s".formatted(node, type, failure.describe(text -> text)));
             case RpcClient.Silence _ -> throw new RequestFailedException(RequestFailedException.TIMEOUT,
                     "%s did not answer %s within %d s".formatted(node, type, TIMEOUT.toSeconds()));
         };

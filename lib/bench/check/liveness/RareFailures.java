@@ -31,10 +31,10 @@ final class RareFailures {
 
     private static Violation errorReply(List<Attempt> same) {
         Attempt first = same.getFirst();
-        String claim = "%s answered %s with %s: %s".formatted(
+        String claim = "%s answered %s with %s".formatted(
                 Nouns.list(same.stream().map(Attempt::node).distinct().toList(), 1),
                 Nouns.count(same.size(), first.end().f().equals("txn") ? "transaction" : first.kind()),
-                Phrases.name(reply(first)), Phrases.plain(reply(first).text()));
+                Phrases.describe(reply(first)));
         return new Violation("error-reply", List.of(), List.of(first.end()), _ -> List.of(claim));
     }
 

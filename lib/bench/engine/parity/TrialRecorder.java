@@ -1,6 +1,7 @@
 package bench.engine.parity;
 
 import module java.base;
+import bench.check.Violation.Clients;
 import bench.engine.parity.Symptom.Kind;
 import bench.engine.parity.Trial.Fact;
 import bench.engine.parity.Trial.Outcome;
@@ -104,7 +105,7 @@ final class TrialRecorder implements Journal {
 
     /** The request has not got its expected reply, and is the last one. */
     synchronized void rejected(Exchange exchange) {
-        String text = "answers " + type + " with " + exchange.describeReply();
+        String text = "answers " + type + " with " + exchange.describeReply(Clients.BY_PROCESS);
         if (exchange.isAnswered()) {
             add(Kind.WRONG_REPLY, type, "wrongly " + text);
         } else if (exchange.end().error() instanceof OpError.Reply(int code, String why)

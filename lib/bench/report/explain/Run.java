@@ -203,6 +203,25 @@ public final class Run {
         return sent;
     }
 
+    /** The error reply that has ended an operation, as it was sent, without its ids. Empty without a journal. */
+    Optional<Map<?, ?>> errorReply(Op end) {
+        List<String> bodies = new ArrayList<>();
+        Event.Operation last = lastOfProcess.get(end.process());
+        long beginNanos = history.invocationOf(end).time();
+        replay((nanos, event) -> {
+            if (last != null && beginNanos <= nanos && nanos <= end.time() && event instanceof Event.Send send
+                    && send.dest().equals(last.client()) && send.request().isPresent() && Header.isError(send.body())) {
+                bodies.add(send.body());
+            }
+        });
+        if (bodies.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<?, ?> body = new LinkedHashMap<>((Map<?, ?>) Json.read(Json.tree(bodies.getLast())));
+        body.keySet().removeAll(List.of("msg_id", "in_reply_to"));
+        return Optional.of(body);
+    }
+
     /**
      * When the node of an unanswered operation sent its last reply, if it has hung since: it had served clients, and
      * they then asked in vain for several things.
@@ -248,6 +267,11 @@ public final class Run {
                 String client = nodeOf(op) == null ? Clients.BY_PROCESS.of(op) : nodeOf(op) + "'s client";
                 String name = names.isEmpty() ? null : names.get(history.invocationOf(op).index());
                 return name == null ? client : name + " (" + client + ")";
+            }
+
+            @Override
+            public Map<?, ?> errorReply(Op end) {
+                return Run.this.errorReply(end).orElseGet(() -> Clients.super.errorReply(end));
             }
 
             /** An end is dated when the node replied. A node does not notice a timeout, so that has its start. */

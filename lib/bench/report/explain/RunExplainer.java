@@ -12,6 +12,7 @@ import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
+import bench.history.OpError;
 import bench.history.format.Json;
 import bench.report.cost.Profile;
 import bench.report.cost.Sample;
@@ -115,6 +116,7 @@ public final class RunExplainer {
         }
         detail.retries().map(Retries::sentences).ifPresent(facts::addAll);
         detail.failed().flatMap(this::whyNoReply).ifPresent(facts::add);
+        detail.failed().flatMap(this::missingCode).ifPresent(facts::add);
         if (detail.failed().isEmpty() && !finding.operations().isEmpty()) {
             run.silence().filter(_ -> detail.needsOthers()).ifPresent(facts::add);
             run.leftOver().filter(_ -> !violation.anomaly().equals("left-over"))
@@ -146,6 +148,15 @@ public final class RunExplainer {
                 .or(() -> strayReply(run.exchange(end)))
                 .or(() -> run.hungSince(end).stream().mapToObj(nanos -> node + " last replied to a client at "
                         + Times.seconds(nanos) + ".").findFirst());
+    }
+
+    /** A history has one code for all errors that Maelstrom does not know, so only the journal tells. */
+    private Optional<String> missingCode(Op end) {
+        if (!(end.error() instanceof OpError.Reply(int code, _)) || code != OpError.UNKNOWN_CODE) {
+            return Optional.empty();
+        }
+        return run.errorReply(end).filter(body -> !(body.get("code") instanceof Long)).map(body ->
+                "The reply was %s, but an error needs a whole number in \"code\".".formatted(Phrases.brief(body)));
     }
 
     private static Optional<String> strayReply(List<Event.Send> exchange) {

@@ -1,6 +1,7 @@
 package bench.run.client;
 
 import module java.base;
+import bench.check.Phrases;
 import bench.finding.Code;
 import bench.finding.Mistake;
 import bench.history.OpError;
@@ -35,7 +36,13 @@ public final class RpcClient {
     public record Reply(ObjectNode body) implements Answer {
     }
 
-    public record Failure(int code, String text) implements Answer {
+    public record Failure(int code, String text, ObjectNode body) implements Answer {
+
+        /** Such as {@code error 20: no such key}. Without a numeric code, it quotes the whole reply. */
+        public String describe(UnaryOperator<String> quote) {
+            return body.path("code").isIntegralNumber() ? "error " + body.get("code") + ": " + quote.apply(text)
+                    : Phrases.plain(body.toString()) + ", an error without a whole number in \"code\"";
+        }
 
         /** Whether the code says that the operation certainly did not happen. Source: Maelstrom's list of errors. */
         boolean definite() {
@@ -118,8 +125,8 @@ public final class RpcClient {
         Code offence = offence(body);
         if (offence == null) {
             answered.set(lastMsgId);
-            answer(type(body).equals("error") ? new Failure(code(body.path("code")), body.path("text").asString(""))
-                    : new Reply(body));
+            answer(type(body).equals("error")
+                    ? new Failure(code(body.path("code")), body.path("text").asString(""), body) : new Reply(body));
         } else {
             heardSinceRequest = true;
             conduct.note(message.src(), offence, type(body), loop.now(), body.toString());

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.check.Phrases;
 import bench.check.RequestExpectation;
+import bench.check.Violation.Clients;
 import bench.check.linear.RegisterCall;
 import bench.history.Op;
 import bench.history.OpError;
@@ -50,7 +51,10 @@ public record Exchange(Request request, Op end) {
         return node() + ": " + describe(request.body());
     }
 
-    public String describeReply() {
+    public String describeReply(Clients clients) {
+        if (end.error() instanceof OpError.Reply) {
+            return describe(clients.errorReply(end));
+        }
         return end.error() instanceof OpError.Timeout ? "nothing" : describe(reply());
     }
 

@@ -56,11 +56,12 @@ record Mismatch(List<Exchange> causes, Exchange firstTry, Exchange lastTry, Expe
                 if (hidden > 0) {
                     lines.add("  … " + Nouns.count(hidden, "earlier change"));
                 }
-                shown.forEach(change -> lines.add("  " + change.describeRequest() + " → " + change.describeReply()));
+                shown.forEach(change ->
+                        lines.add("  " + change.describeRequest() + " → " + change.describeReply(clients)));
                 lines.add("  " + lastTry.describeRequest() + repeated);
             }
             lines.add("  expected: " + expected.describe(lastTry));
-            lines.add("  got:      " + lastTry.describeReply() + (clients.areTraced() ? repeated : ""));
+            lines.add("  got:      " + lastTry.describeReply(clients) + (clients.areTraced() ? repeated : ""));
             return lines;
         });
     }

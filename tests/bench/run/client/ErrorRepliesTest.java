@@ -71,7 +71,8 @@ class ErrorRepliesTest {
     @Test
     void severalNodesAreOneLineAndAnUnknownCodeIsCalledSo() {
         assertSaid("txn-rw-register", "0 txn\n0 txn -1 oops\n1 txn -1 oops",
-                "n0 and 1 more answered 2 transactions with an error whose code Maelstrom does not know: oops");
+                "n0 and 1 more answered 2 transactions with an error without a numeric code that Maelstrom knows: "
+                        + "oops");
     }
 
     @Test
