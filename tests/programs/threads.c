@@ -171,12 +171,29 @@ static void *freeSignalStack(void *unused) {
     return unused;
 }
 
+static pthread_mutex_t contended = PTHREAD_MUTEX_INITIALIZER;
+
+static void *spinOnMutex(void *unused) {
+    while (pthread_mutex_trylock(&contended));
+    return unused;
+}
+
+static void holdWhileAnotherSpins(void) {
+    pthread_t thread;
+    pthread_mutex_lock(&contended);
+    pthread_create(&thread, 0, spinOnMutex, 0);
+    thrd_sleep(&(struct timespec) {0, 50000000}, 0);
+    pthread_mutex_unlock(&contended);
+    CHECK("pthread_mutex_trylock", !pthread_join(thread, 0));
+}
+
 int main(void) {
     waitAsInC11();
     waitForLocks();
     joinInTime();
     waitForLent();
     cancelThreads();
+    holdWhileAnotherSpins();
     pthread_t thread;
     pthread_create(&thread, 0, freeSignalStack, 0);
     pthread_join(thread, 0);

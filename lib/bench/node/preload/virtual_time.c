@@ -109,6 +109,9 @@
 /* A busy loop is a program that asks for something, or reads the clock, more often than this without ever waiting. */
 #define MOST_CLOCK_READS 1000
 
+/* A thread that fails to get a mutex this often in one turn spins on it. Locks that spin only at first stop sooner. */
+#define MAX_FAILED_LOCKS 100000
+
 /* A busy loop goes on in steps of this length, so that it ends soon, and the rest of the world keeps up with it. */
 #define BUSY_STEP (SECOND / 100)
 
@@ -165,6 +168,7 @@ static __thread Thread *me;
 static __thread int isKnown; /* also while `me` is not set */
 static int64_t steps;  /* grows with each answer, and when a thread goes on: only then can files become ready */
 static int calls;      /* of the current turn */
+static int failedLocks; /* of the current turn: tries of a mutex that another thread holds */
 static int vainCalls;  /* in a row: questions such as "is there input?" whose answer was no */
 static int clockReads; /* since all threads waited */
 static int clockCost = CLOCK_COST;

@@ -145,6 +145,13 @@ int pthread_mutex_lock(pthread_mutex_t *mutex) {
     return error;
 }
 
+/* The JVM's collector G1 tries a mutex again and again without any other call. Its holder must get a turn. */
+int pthread_mutex_trylock(pthread_mutex_t *mutex) {
+    int error = LIBC(pthread_mutex_trylock)(mutex);
+    if (error == EBUSY && isSimulated() && ++failedLocks > MAX_FAILED_LOCKS) block(0, 0, 0, now + BUSY_STEP);
+    return error;
+}
+
 int pthread_mutex_unlock(pthread_mutex_t *mutex) {
     int error = LIBC(pthread_mutex_unlock)(mutex);
     if (isSimulated()) wake(mutex, 1, ~0u);

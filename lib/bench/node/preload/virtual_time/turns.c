@@ -35,7 +35,7 @@ static void waitForTurn(void) {
 
 /* Gives the turn to the next thread that can go on, beginning behind the current one. Returns when it is back. */
 static void passTurn(void) {
-    calls = 0;
+    calls = failedLocks = 0;
     while (1) {
         int64_t until = fireTimers();
         queueBlockedSignals();
