@@ -17,7 +17,7 @@ enum AllowedCommand {
     SORT("sort", "-[nrV]+"),
     GIT("git", "-.*", "(-C \\S+ )?rev-parse .*"),
     /** Options, {@code s/pattern/replacement/flags}, and files. The flags {@code w} and {@code e} write and execute. */
-    SED("sed", "-[nEr]*e?", "(-\\w+ )*(s([^\\w\\s])(\\\\\\S|\\[[^]\\s]*]|(?!\\3)\\S)*+\\3(\\\\\\S|(?!\\3)\\S)*+\\3"
+    SED("sed", "-[nEr]*e?", "(-\\w+ )*(\\d*s([^\\w\\s])(\\\\\\S|\\[[^]\\s]*]|(?!\\3)\\S)*+\\3(\\\\\\S|(?!\\3)\\S)*+\\3"
             + "[gpiI\\d]*(;_*|;? (-e )?))+(?<= )(?<! -e )([^-\\s]\\S* )*"),
     /** Only as queries: a limit that a script sets would not hold for in-process nodes. */
     LIMIT("umask|ulimit", "-\\w+", "(-\\w+ )*"),

@@ -16,6 +16,10 @@ record ShellPaths(ShellState state) {
         return name.substring(name.lastIndexOf('/') + 1);
     }
 
+    static String workTree(String folder) {
+        return new File(folder, ".git").exists() ? folder : folder.equals("/") ? "" : workTree(dirname(folder));
+    }
+
     Values absolute(Values names) {
         return names.flatMap(name -> name.startsWith("/") ? Values.of(name)
                 : state.get(Slot.FOLDER).concat(Values.of("/" + name)));

@@ -152,9 +152,9 @@ public final class StartScriptReader {
         }
         AllowedCommand named = words.getFirst().parts().stream().findFirst().orElse(null) instanceof Text(String name)
                 ? AllowedCommand.named(name).orElse(null) : null;
-        Runnable ifVarying = named == AllowedCommand.ECHO && !streams.isReadBack() ? NOTHING : onVariation;
+        boolean isForLog = named == AllowedCommand.MKDIR || named == AllowedCommand.ECHO && !streams.isReadBack();
         List<Values> command = words.stream().map(word -> named == AllowedCommand.DECLARE && word.isAssignment()
-                ? expandAssignment(word) : expand(word, ifVarying)).toList();
+                ? expandAssignment(word) : expand(word, isForLog ? NOTHING : onVariation)).toList();
         place = place.at(simple.line());
         if (assignments.isEmpty()) {
             call(command, this::callFunctionOrProgram);
@@ -285,7 +285,10 @@ public final class StartScriptReader {
             case REALPATH -> streams.printLine(name.equals("realpath") || args.size() > 1 ? paths.normalized(operand)
                     : Values.UNKNOWN);
             case WHICH -> streams.printLine(operand.map(each -> Values.ANY + "/" + ShellPaths.basename(each)));
-            case READER, JAVA_CONFIG, FIND, SORT, GIT, SED, LIMIT -> streams.printLine(Values.UNKNOWN);
+            case READER, JAVA_CONFIG, FIND, SORT, SED, LIMIT -> streams.printLine(Values.UNKNOWN);
+            case GIT -> streams.printLine(!args.getLast().is("--show-toplevel") ? Values.UNKNOWN
+                    : paths.normalized(args.getFirst().is("-C") ? args.get(1) : Values.of("."))
+                            .mapKnown(ShellPaths::workTree));
             case ECHO -> {
                 varyIf(streams.isReadBack() && name.equals("printf") && AllowedCommand.haveForm(args, ".*%.*\\)T.*"));
                 echo(name.equals("echo") && args.size() == 1 ? operand : Values.UNKNOWN);
@@ -391,12 +394,7 @@ public final class StartScriptReader {
     }
 
     private void followFile() {
-        if (GradleStartScript.lineOfStart(place.text()).orElse(null) instanceof Integer line) {
-            place = place.at(line); // it needs eval, but is known to do nothing else
-            startJava();
-            return;
-        }
-        ShellParser parser = new ShellParser(new ShellScanner(place.text(), 1));
+        ShellParser parser = new ShellParser(new ShellScanner(GradleStartScript.simplified(place.text()), 1));
         while (state.isReachable() && parser.hasNext()) {
             follow(parser.next());
         }

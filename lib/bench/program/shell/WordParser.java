@@ -64,7 +64,7 @@ record WordParser(ShellScanner in) {
                 inputs.add(variable(in.group(0), true));
             } else if (in.sees("[$`]")) {
                 inputs.add(expansionOrText(true));
-            } else if (!in.accept("\\d\\w*|[<>=!]=|[\\s\"\\[\\]*/%+<>!&|?:-]")) {
+            } else if (!in.accept("\\d\\w*#?|[<>=!]=|[\\s\"\\[\\]*/%+<>!&|?:-]")) {
                 depth += in.expect("[()]").equals("(") ? 1 : -1;
             }
         }

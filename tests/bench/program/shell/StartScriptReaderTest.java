@@ -44,6 +44,8 @@ class StartScriptReaderTest {
             cd "$(dirname "$(readlink -f "$0")")" && exec ./start.sh Main
             sh -e "$(cd "$(dirname "$0")"; pwd)/start.sh" Main
             root=$(git -C "$(dirname "$0")" rev-parse --show-toplevel)¶exec java -jar "$root/node.jar"
+            cd "$(git -C "$(dirname "$0")/lib" rev-parse --show-toplevel)"¶exec ./start.sh Main
+            logs=logs/$(date +%F); mkdir -p "$logs"¶(( 10#$1 < 9 )) && java Main 2>> "$logs/node"
             java -Dthreads=$(( $(nproc) * (1 + 1) )) -Duser="$(whoami):$(id -u)" Main
             [ "$(ls lib | wc -l)" -gt 0 ] && java -cp "$(ls lib/*.jar | paste -sd: -)" Main
             java -version 2>&1 | grep -q 25 || exit¶major=$("$JAVA_HOME/bin/java" -Xint --version | head -1)¶java Main
@@ -137,6 +139,7 @@ class StartScriptReaderTest {
 
     @BeforeEach
     void writeOtherScripts() throws IOException {
+        Files.createDirectory(folder.resolve(".git"));
         Files.writeString(folder.resolve("settings.sh"), "VM=java\n");
         Files.writeString(folder.resolve("prepare.py"), "#!/usr/bin/env python3\n");
         Shell.program(folder.resolve("start.sh"), "exec java \"$@\"");
