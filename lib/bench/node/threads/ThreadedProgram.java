@@ -18,7 +18,7 @@ import bench.rules.Rule;
  * loads it for itself, unless no class has static state: then the JVM has to warm them up only once.
  */
 public final class ThreadedProgram implements NodeFactory {
-    private static final Pattern LOG_CONFIGURATION = Pattern.compile("[^/]*log[^/]*\\.(xml|properties|json|ya?ml)");
+    private static final Pattern CONFIGURATION = Pattern.compile("[^/]*\\.(xml|properties|json|ya?ml)");
 
     private final Command command;
     private final Set<Rule> rules;
@@ -29,7 +29,7 @@ public final class ThreadedProgram implements NodeFactory {
     private final Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
     private final Optional<ClassLoader> commonLoader;
     private final LeftoverFiles leftovers = new LeftoverFiles();
-    private volatile Optional<String> logConfiguration = Optional.empty();
+    private volatile Optional<String> logConfiguration;
 
     /** What {@code java} would be given, and the folder in which it would start. */
     public record Command(List<Path> classpath, String mainClass, List<String> args, JavaOptions options,
@@ -45,6 +45,8 @@ public final class ThreadedProgram implements NodeFactory {
     private ThreadedProgram(Command command, Set<Rule> rules, ThreadRewriter.Part own, boolean isStateless) {
         this.command = command;
         this.rules = rules;
+        this.logConfiguration = command.options().words().stream().filter(word -> word.matches("-D.*log.*=(file:)?/.*"))
+                .map(word -> word.replaceFirst(".*/", "")).filter(CONFIGURATION.asMatchPredicate()).findFirst();
         this.files = new URLClassLoader(command.classpath().stream().map(Script::url).toArray(URL[]::new),
                 ClassLoader.getPlatformClassLoader());
         this.libraries = SharedLibraries.of(command.classpath());
@@ -113,7 +115,7 @@ public final class ThreadedProgram implements NodeFactory {
         return libraries;
     }
 
-    /** The resource that a node has last looked up, of those that are named like a logging library's configuration. */
+    /** The file that configures a logging library, as far as a property or a resource that a node has read shows. */
     Optional<String> logConfiguration() {
         return logConfiguration;
     }
@@ -144,7 +146,7 @@ public final class ThreadedProgram implements NodeFactory {
         @Override
         public URL findResource(String name) {
             URL found = files.findResource(name);
-            if (found != null && LOG_CONFIGURATION.matcher(name).matches()) {
+            if (found != null && name.contains("log") && CONFIGURATION.matcher(name).matches()) {
                 logConfiguration = Optional.of(name);
             }
             return found;
