@@ -158,6 +158,15 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
         return found;
     }
 
+    /** The fallback that is known before any process is tried, which takes long if a script builds first. */
+    public Optional<Finding> fallbackOfScript(Request request) {
+        return ProcessReasons.ofScript(request, context()).map(SimEngine::onProcesses);
+    }
+
+    private static Finding onProcesses(String reason) {
+        return Finding.of(Code.PROCESSES).with("obstacles", List.of(reason));
+    }
+
     /** Why the nodes of a Java program do not share this JVM, one reason a line. None for another language. */
     private List<String> whyProcesses(Request request, NodeRuntime runtime) {
         if (request.difference().isPresent()) {
@@ -189,8 +198,7 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
 
     /** The note for a Java program that is debugged as processes. */
     public Optional<Finding> whyNotDebuggable(Request request) {
-        return ProcessReasons.of(jvms.probe(request))
-                .map(why -> Finding.of(Code.PROCESSES).with("obstacles", List.of(why)));
+        return ProcessReasons.of(jvms.probe(request)).map(SimEngine::onProcesses);
     }
 
     /** False for a script that needs processes, and cannot have them. */

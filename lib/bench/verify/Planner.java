@@ -36,7 +36,7 @@ final class Planner {
         this.request = request;
     }
 
-    static TestPlan plan(Engines engines, TestSpec spec) throws IOException {
+    static TestPlan plan(Engines engines, TestSpec spec, TestListener listener) throws IOException {
         Request request = Request.of(spec.bin(), engines.builder(), spec.args(), spec.options()).with(spec.flags())
                 .withDifference(spec.difference());
         boolean asksForProcesses = !request.usesHelper() && spec.engine().equals(Optional.of(EngineKind.LIVE));
@@ -44,6 +44,11 @@ final class Planner {
             return new TestPlan(spec, request.forDebugger(), List.of(new Step(OFFICIAL_RUN, engines.debugged(), true)),
                     asksForProcesses ? List.of() : engines.sim().whyNotDebuggable(request).stream().toList(),
                     Optional.empty(), Optional.empty());
+        }
+        boolean beginsOnSim = spec.engine().map(EngineKind.SIM::equals)
+                .orElse(spec.policy().searches() || engines.maelstrom().isEmpty());
+        if (beginsOnSim) {
+            engines.sim().fallbackOfScript(request).map(TestEvent.Noticed::new).ifPresent(listener::on);
         }
         boolean hasDefault = spec.engine().isEmpty() && needsSimulator(spec);
         return new Planner(engines, hasDefault ? spec.withEngine(EngineKind.SIM) : spec, request).plan();

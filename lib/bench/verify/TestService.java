@@ -38,7 +38,7 @@ public record TestService(Engines engines, int cores) {
      * @throws UsageException if the engine cannot run this test
      */
     public TestPlan prepare(TestSpec spec) throws IOException {
-        return Planner.plan(engines, spec);
+        return Planner.plan(engines, spec, TestListener.NONE);
     }
 
     /** Prepares a test whose runs the caller chooses. Its nodes are processes if they differ in this JVM. */
@@ -61,7 +61,7 @@ public record TestService(Engines engines, int cores) {
 
     /** Runs a whole test. */
     public TestResult run(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
-        TestPlan plan = prepare(spec);
+        TestPlan plan = Planner.plan(engines, spec, listener);
         ParityGate parity = ParityGate.begin(engines.sim(), plan);
         PlanRunner.Ending ending;
         try (parity) {

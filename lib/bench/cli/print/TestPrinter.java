@@ -70,6 +70,8 @@ public final class TestPrinter implements TestListener {
     private Optional<RunReport> pending = Optional.empty();
     /** The findings among the held output that a failure shows, too. */
     private final List<Finding> heldNotes = new ArrayList<>();
+    /** Each is printed once, also if planning and then a run tell it, or the test restarts. */
+    private final Set<Finding> fallbacks = new HashSet<>();
     private boolean showsOnlyFailure;
 
     /**
@@ -272,8 +274,11 @@ public final class TestPrinter implements TestListener {
                 isShrunk = true;
                 pending = Optional.of(shrunk.replay());
             }
-            case TestEvent.Noticed(Finding finding) when finding.kind() == Finding.Kind.FALLBACK ->
+            case TestEvent.Noticed(Finding finding) when finding.kind() == Finding.Kind.FALLBACK -> {
+                if (fallbacks.add(finding)) {
                     new FindingPrinter(console).printAlone(FindingText.of(finding));
+                }
+            }
             case TestEvent.Noticed(Finding finding) -> {
                 new FindingPrinter(out).printAlone(FindingText.of(finding));
                 if (held.isHolding() && finding.severity() == Finding.Severity.NOTE) {

@@ -7,7 +7,6 @@ import bench.engine.sim.StartScript.RunsForEachNode;
 import bench.node.LaunchSpec;
 import bench.program.ShellWords;
 import bench.program.java.JavaCommand;
-import bench.program.shell.StartScriptReader;
 import bench.rules.Rule;
 import bench.rules.SimVersion;
 
@@ -22,13 +21,20 @@ public final class ProcessReasons {
 
     /** Empty for a program in another language. */
     public static Optional<String> of(JvmProbe.Result probed, NodeRuntime runtime, Request request, Context context) {
-        Optional<RunsForEachNode> script = request.startScript(context).filter(RunsForEachNode.class::isInstance)
-                .map(RunsForEachNode.class::cast);
-        if (probed instanceof JvmProbe.NoJavaCommand && runtime instanceof NodeRuntime.Preloaded process
+        if (ofScript(request, context).orElse(null) instanceof String reason) {
+            return Optional.of(reason);
+        } else if (probed instanceof JvmProbe.NoJavaCommand && runtime instanceof NodeRuntime.Preloaded process
                 && JavaCommand.isJava(process.answering().program())) {
-            return Optional.of(advice(request, script.map(RunsForEachNode::reason), process.answering()));
+            return Optional.of(advice(request, context, process.answering()));
         }
-        return script.isPresent() && script.get().mentionsJava() ? Optional.of(script.get().reason()) : of(probed);
+        return of(probed);
+    }
+
+    /** The reason if it is a start script of Java. The script's text shows that, before any process is tried. */
+    public static Optional<String> ofScript(Request request, Context context) {
+        return request.startScript(context).orElse(null) instanceof RunsForEachNode script && script.mentionsJava()
+                ? Optional.of(script.reason() + ". To run in-process, let the script only start java, and do the rest "
+                        + "before the test or in Java") : Optional.empty();
     }
 
     /** The reason as far as it is known without starting a process. */
@@ -41,21 +47,20 @@ public final class ProcessReasons {
         };
     }
 
-    private static String advice(Request request, Optional<String> reason, LaunchSpec java) {
+    private static String advice(Request request, Context context, LaunchSpec java) {
         Path typed = request.file();
         String forms = "To run in-process, name just a .java file or a jar, or a command such as java -cp classes Main";
         if (JavaCommand.isJava(typed)) {
             return "The java command names neither a main class nor a jar that has one. " + forms;
         }
         List<String> args = java.words().subList(1, java.words().size());
-        String wrapper = reason.orElse(typed.getFileName() + " starts Java") + ". ";
+        String wrapper = request.startScript(context).orElse(null) instanceof RunsForEachNode script
+                ? script.reason() + ". " : typed.getFileName() + " starts Java. ";
         if (!request.options().follows(Rule.START_SCRIPTS_IN_JVM)) {
             wrapper += "With --sim-version %d, a shell script that does nothing else runs in-process. "
                     .formatted(SimVersion.LATEST);
         }
-        if (wrapper.contains(StartScriptReader.VARIES)) { // the arguments of one start would be wrong for the next
-            return wrapper + "To run in-process, let Java read the clock or draw the number";
-        } else if (args.size() > MAX_ARGUMENTS || args.stream().anyMatch(arg -> arg.endsWith(".java"))) {
+        if (args.size() > MAX_ARGUMENTS || args.stream().anyMatch(arg -> arg.endsWith(".java"))) {
             return wrapper + forms;
         }
         List<String> absolute = args.stream()

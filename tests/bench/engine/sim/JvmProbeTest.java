@@ -220,7 +220,7 @@ class JvmProbeTest {
         Shell.assumeThereIs("bash");
         build("if (Math.abs(System.currentTimeMillis() / 1000 - Long.parseLong(args[0])) > 3600) System.exit(1);");
         Files.writeString(folder.resolve("run.sh"), "java -jar thin.jar $(printf '%(%s)T' -1)");
-        assertOnce(test(0, "bash run.sh", "--once"), PROCESSES, "let Java read the clock");
+        assertOnce(test(0, "bash run.sh", "--once"), PROCESSES, "depends on the time");
     }
 
     @Tag("slow")
@@ -277,7 +277,7 @@ class JvmProbeTest {
             JAVA --add-modules java.sql -jar thin.jar | --once   | the options --add-modules java.sql
             JAVA --add-modules java.sql -jar thin.jar | --debug  | the options --add-modules java.sql
             other/bin/java -jar thin.jar              | --once   | JDK in
-            ./run.sh                                  | --once   | : 'java -jar
+            ./run.sh                                  | --once   | let the script only start java
             ./run.sh                                  | --seed 1 | With --sim-version
             thin.jar socket                           | --once   | Socket at Echo.java:7
             """)
