@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.run.Plan;
@@ -389,6 +390,6 @@ class ReplicaTest {
     }
 
     private static Plan.FaultChange change(long millis, String fault, boolean begins, FaultTarget target) {
-        return new Plan.FaultChange(millis * 1_000_000, fault, begins, target);
+        return new Plan.FaultChange(millis * 1_000_000, FaultType.named(fault).orElseThrow(), begins, target);
     }
 }

@@ -1,6 +1,7 @@
 import module java.base;
 import bench.history.Cause;
 import bench.history.Event;
+import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.format.Json;
@@ -153,7 +154,7 @@ final class JournalFacts {
     }
 
     private static boolean kills(Event event, String node) {
-        return event instanceof Event.Fault fault && fault.begins() && fault.fault().equals("kill")
+        return event instanceof Event.Fault fault && fault.begins() && fault.type() == FaultType.KILL
                 && fault.target().nodes().contains(node);
     }
 

@@ -1,6 +1,8 @@
 import module java.base;
 import bench.base.text.Times;
 import bench.history.Event;
+import bench.history.FaultType;
+import bench.history.FaultType.Property;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.net.Message;
@@ -154,7 +156,7 @@ final class TraceOracle {
                                     && other.line().equals(log.line())).count(), "count: there were fewer"));
                 }
                 case Event.Fault fault -> {
-                    require(fault.begins() && step.text().startsWith(fault.fault()), "event: it is " + fault);
+                    require(fault.begins() && step.text().startsWith(fault.name()), "event: it is " + fault);
                     Optional<String> end = IntStream.range(position + 1, journal.size())
                             .filter(at -> ends(journal.event(at), fault)).mapToObj(at -> time(at)).findFirst();
                     require(find(UNTIL, step.text()).map(it -> it.group(1)).equals(end), "time: its end is " + end);
@@ -173,11 +175,11 @@ final class TraceOracle {
         }
 
         private static boolean ends(Event event, Event.Fault fault) {
-            if (!fault.fault().matches("kill|pause")) {
-                return event instanceof Event.Fault next && next.fault().equals(fault.fault());
+            if (!fault.type().has(Property.STOPS_NODE)) {
+                return event instanceof Event.Fault next && next.name().equals(fault.name());
             }
             return event instanceof Event.NodeChange change && fault.target().nodes().contains(change.node())
-                    && change.state() == (fault.fault().equals("kill") ? Event.State.STARTED : Event.State.RESUMED);
+                    && change.state() == (fault.type() == FaultType.PAUSE ? Event.State.RESUMED : Event.State.STARTED);
         }
 
         private String name(String id, Optional<Op> operation) {

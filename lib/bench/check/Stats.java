@@ -2,6 +2,7 @@ package bench.check;
 
 import module java.base;
 import bench.base.text.Nouns;
+import bench.history.Event;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
@@ -48,7 +49,7 @@ public record Stats(Set<String> exempt) implements Checker {
     private static Optional<Op> afterAllFaults(List<Op> failures, History history) {
         Op first = failures.getFirst();
         Optional<Op> lastChange = history.ops().reversed().stream().filter(op -> !op.isClient()).findFirst();
-        if (lastChange.isEmpty() || !lastChange.get().f().startsWith("stop-")) {
+        if (lastChange.isEmpty() || lastChange.get().fault().map(Event.Fault::begins).orElse(true)) {
             return Optional.empty();
         }
         return failures.stream().skip(1)

@@ -6,6 +6,7 @@ import bench.base.os.Platform;
 import bench.base.shell.Arguments;
 import bench.course.Catalogue.Challenge;
 import bench.engine.EngineKind;
+import bench.history.FaultType;
 import bench.program.ShellWords;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -58,7 +59,8 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
 
     /** What a table calls it. */
     public String title() {
-        String more = furtherFaults().isEmpty() ? "" : ", with " + String.join(", ", furtherFaults());
+        String more = furtherFaults().isEmpty() ? ""
+                : furtherFaults().stream().map(FaultType::toString).collect(Collectors.joining(", ", ", with ", ""));
         return level.level() + " " + level.name() + bin.map(", "::concat).orElse("")
                 + (faults.isEmpty() ? ", with all faults" : more)
                 + searchSeed.filter(seed -> !seed.equals(DEFAULT_SEED)).map(seed -> ", seed " + seed + "v" + simVersion)
@@ -89,9 +91,9 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
         return CommandReader.parse(level.options()).with(TestOption.SIM_VERSION, simVersion);
     }
 
-    private SequencedSet<String> furtherFaults() {
-        return Stream.of(faults.orElse("").split(",")).map(String::strip)
-                .filter(fault -> !fault.isEmpty() && !official().nemesis().contains(fault))
+    private SequencedSet<FaultType> furtherFaults() {
+        return Stream.of(faults.orElse("").split(",")).flatMap(name -> FaultType.named(name.strip()).stream())
+                .filter(fault -> !official().nemesis().contains(fault))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

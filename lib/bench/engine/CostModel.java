@@ -138,7 +138,7 @@ public enum CostModel {
 
     /** Under {@code --chaos}, most changes of the fault start a node again. Aimed ones come three times as often. */
     private static double chaoticRestarts(TestOptions test) {
-        return test.get(TestOption.CHAOS) && test.nemesis().contains("kill")
+        return test.get(TestOption.CHAOS) && test.killsNodes()
                 ? (test.get(TestOption.AIM) ? 3 : 1) * seconds(test) / test.nemesisIntervalSeconds() : 0;
     }
 

@@ -11,7 +11,8 @@ import bench.engine.jepsen.RealMaelstrom;
 import bench.engine.sim.SimulationProbe;
 import bench.finding.Code;
 import bench.finding.Finding;
-import bench.net.nemesis.Faults;
+import bench.history.FaultType;
+import bench.history.FaultType.Property;
 import bench.node.LaunchSpec;
 import bench.program.BuildMemo;
 import bench.program.Builder;
@@ -110,11 +111,11 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
         @Override
         public Optional<String> refusal(Request request) {
-            return request.options().nemesis().stream().filter(Faults.OF_CLOCKS::contains).findFirst()
-                    .map(fault -> Arguments.invalid("--nemesis", fault,
+            return request.options().nemesis().stream().filter(fault -> fault.has(Property.NEEDS_VIRTUAL_TIME))
+                    .findFirst().map(fault -> Arguments.invalid("--nemesis", fault,
                             "All processes share the clock of this machine; --engine sim gives each node its own"))
                     .or(() -> Capability.PAUSING_PROCESSES.refusal("--nemesis pause with processes")
-                            .filter(_ -> request.options().nemesis().contains("pause")));
+                            .filter(_ -> request.options().nemesis().contains(FaultType.PAUSE)));
         }
 
         @Override

@@ -10,9 +10,6 @@ import module java.base;
  */
 public record ClockStep(String node, long backMillis) implements FaultTarget {
 
-    /** The name of the fault. */
-    public static final String FAULT = "clock-back";
-
     /** Ten years. The preloaded library tells a date from a monotonic time by its size, so dates must stay large. */
     private static final long MAX_BACK_MILLIS = Duration.ofDays(3650).toMillis();
 
@@ -25,7 +22,7 @@ public record ClockStep(String node, long backMillis) implements FaultTarget {
                 return new ClockStep(node, millis);
             }
         }
-        throw new IllegalArgumentException("the fault " + FAULT + " names a node, and by how many ms its wall clock is "
+        throw new IllegalArgumentException("the fault clock-back names a node, and by how many ms its wall clock is "
                 + "set back (1 ms to 10 years), as in {\"n1\" 800}");
     }
 

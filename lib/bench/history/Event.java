@@ -1,6 +1,7 @@
 package bench.history;
 
 import module java.base;
+import bench.history.FaultType.Property;
 
 /** Something that happened in a run. Its time is passed along with it; see {@link Journal}. */
 public sealed interface Event {
@@ -78,8 +79,28 @@ public sealed interface Event {
         }
     }
 
-    /** The nemesis began a fault, such as {@code partition}, on this target, or ended it. */
-    record Fault(String fault, boolean begins, FaultTarget target) implements Event {
+    /**
+     * The nemesis began a fault on this target, or ended it.
+     *
+     * @param name that of its type, with a link if each link is a fault of its own, as in {@code hold-n0->n1}
+     */
+    record Fault(FaultType type, String name, boolean begins, FaultTarget target) implements Event {
+
+        public Fault(FaultType type, boolean begins, FaultTarget target) {
+            this(type, type.toString(), begins, target);
+        }
+
+        /** Reads a fault of a journal or a history. */
+        public static Fault named(String name, boolean begins, FaultTarget target) {
+            return new Fault(FaultType.named(name.replaceFirst("^hold-.*", "hold")).orElseThrow(
+                    () -> new IllegalArgumentException("there is no fault \"" + name + "\"")), name, begins, target);
+        }
+
+        /** Whether this change of a node ends its outage. The fault itself ends only for all nodes together. */
+        public boolean isEndedBy(NodeChange change) {
+            return type.has(Property.STOPS_NODE) && target.nodes().contains(change.node)
+                    && change.state == (type.has(Property.LOSES_MEMORY) ? State.STARTED : State.RESUMED);
+        }
     }
 
     /** A client, by its name in the network, such as {@code c7}, began or ended an operation on this node. */

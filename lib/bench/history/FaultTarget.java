@@ -1,6 +1,7 @@
 package bench.history;
 
 import module java.base;
+import bench.history.format.Edn;
 
 /** What a fault hits: the value with which it begins in a history. */
 public sealed interface FaultTarget permits Partition, Skew, ClockStep, KillPoint, FaultTarget.Nodes {
@@ -47,6 +48,11 @@ public sealed interface FaultTarget permits Partition, Skew, ClockStep, KillPoin
                 yield new Partition(partition.shape(), drops);
             }
         };
+    }
+
+    /** Its text in a scenario, which {@link FaultType#parseTarget} reads. */
+    default String write() {
+        return this instanceof Nodes(List<String> nodes) ? String.join(" ", nodes) : Edn.write(value());
     }
 
     /** The same in the notation of the history. */

@@ -49,6 +49,12 @@ public final class History {
         return clientOps.stream();
     }
 
+    /** The faults that began, once for each beginning. */
+    public Stream<FaultType> faults() {
+        return ops.stream().filter(op -> !op.isClient()).flatMap(op -> op.fault().stream())
+                .filter(Event.Fault::begins).map(Event.Fault::type);
+    }
+
     public Stream<Op> invocations() {
         return invocations.stream();
     }

@@ -34,6 +34,7 @@ public record KillPoint(String node, String place, int occurrence) implements Fa
     }
 
     /** Such as {@code n1 before send #2}. */
+    @Override
     public String write() {
         return node + " " + place + (occurrence == 1 ? "" : " #" + occurrence);
     }

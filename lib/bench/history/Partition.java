@@ -75,6 +75,7 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
     }
 
     /** The same in the notation of {@link #parse}. */
+    @Override
     public String write() {
         Set<String> right = drops.isEmpty() ? Set.of() : drops.values().iterator().next();
         Set<String> left = new LinkedHashSet<>(drops.keySet());

@@ -7,6 +7,7 @@ import static bench.base.UsageException.requireRange;
 import module java.base;
 import bench.base.UsageException;
 import bench.check.Requirement;
+import bench.history.FaultType;
 import bench.net.nemesis.Fates.Latency.Distribution;
 
 /**
@@ -25,8 +26,8 @@ record OptionType<T>(BiFunction<String, List<String>, T> parser, Function<T, Lis
     static final OptionType<Set<String>> SET =
             of((_, text) -> Collections.unmodifiableSet(new LinkedHashSet<>(split(text))),
                     names -> String.join(",", new TreeSet<>(names)));
-    static final OptionType<List<String>> FAULTS =
-            of((_, text) -> split(text).stream().distinct().toList(), names -> String.join(",", names));
+    static final OptionType<List<FaultType>> FAULTS = of(OptionType::parseFaults,
+            faults -> faults.stream().map(FaultType::toString).collect(Collectors.joining(",")));
     static final OptionType<Set<Requirement>> REQUIREMENTS = of(OptionType::parseRequirements, Requirement::join);
     static final OptionType<Distribution> DISTRIBUTION =
             of(OptionType::parseDistribution, value -> value.name().toLowerCase(Locale.ROOT));
@@ -92,6 +93,11 @@ record OptionType<T>(BiFunction<String, List<String>, T> parser, Function<T, Lis
     private static Distribution parseDistribution(String flag, String text) {
         requireOneOf(flag, text, List.of("constant", "uniform", "exponential"));
         return Distribution.valueOf(text.toUpperCase(Locale.ROOT));
+    }
+
+    private static List<FaultType> parseFaults(String flag, String text) {
+        split(text).forEach(name -> requireOneOf(flag, name, FaultType.NAMES));
+        return split(text).stream().distinct().map(name -> FaultType.named(name).orElseThrow()).toList();
     }
 
     private static Set<Requirement> parseRequirements(String flag, String text) {

@@ -3,6 +3,7 @@ package bench.run;
 import module java.base;
 import bench.check.RequestExpectation;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.history.KillPoint;
 import bench.history.Op;
 import bench.net.nemesis.CausalMishap;
@@ -33,7 +34,7 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
     }
 
     /** A fault begins on this target, or ends. */
-    public record FaultChange(long nanos, String fault, boolean begins, FaultTarget target) {
+    public record FaultChange(long nanos, FaultType fault, boolean begins, FaultTarget target) {
     }
 
     /** From here on, all that is random follows from another seed, and there are no more faults. */
@@ -61,9 +62,9 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
                 faults.stream().mapToLong(FaultChange::nanos));
     }
 
-    /** The names of the faults that are active at this time. */
-    public List<String> faultsAt(long nanos) {
-        Map<String, Boolean> isActive = new LinkedHashMap<>();
+    /** The faults that are active at this time. */
+    public List<FaultType> faultsAt(long nanos) {
+        Map<FaultType, Boolean> isActive = new LinkedHashMap<>();
         faults.stream().filter(change -> change.nanos <= nanos)
                 .forEach(change -> isActive.put(change.fault, change.begins));
         return isActive.keySet().stream().filter(isActive::get).toList();

@@ -4,6 +4,7 @@ import module java.base;
 import bench.check.Violation;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
@@ -104,7 +105,7 @@ public final class SteppedRun implements AutoCloseable {
         runNow(() -> {
             if (!bed.network.isHeld(src, dest)) {
                 bed.network.hold(src, dest);
-                bed.noteFault(new Event.Fault(holdFault(src, dest), true, FaultTarget.ALL));
+                bed.noteFault(holdFault(src, dest, true));
             }
         });
     }
@@ -114,21 +115,21 @@ public final class SteppedRun implements AutoCloseable {
             throw new IllegalStateException("the messages from " + src + " to " + dest + " are not held");
         }
         runNow(() -> {
-            bed.noteFault(new Event.Fault(holdFault(src, dest), false, FaultTarget.ALL));
+            bed.noteFault(holdFault(src, dest, false));
             bed.network.release(src, dest);
         });
     }
 
     /** Each link is a fault of its own, because it ends by itself. The name must be a keyword of EDN. */
-    private static String holdFault(String src, String dest) {
-        return "hold-" + src + "->" + dest;
+    private static Event.Fault holdFault(String src, String dest, boolean begins) {
+        return new Event.Fault(FaultType.HOLD, "hold-" + src + "->" + dest, begins, FaultTarget.ALL);
     }
 
     /** Drops the messages of this type between servers, until {@link #stopDropping}. */
     public void drop(String type) {
         runNow(() -> {
             if (!bed.network.isDropping()) {
-                bed.noteFault(new Event.Fault("drop", true, FaultTarget.ALL));
+                bed.noteFault(new Event.Fault(FaultType.DROP, true, FaultTarget.ALL));
             }
             bed.network.drop(type);
         });
@@ -138,7 +139,7 @@ public final class SteppedRun implements AutoCloseable {
         if (bed.network.isDropping()) {
             runNow(() -> {
                 bed.network.stopDropping();
-                bed.noteFault(new Event.Fault("drop", false, FaultTarget.ALL));
+                bed.noteFault(new Event.Fault(FaultType.DROP, false, FaultTarget.ALL));
             });
         }
     }
@@ -146,9 +147,9 @@ public final class SteppedRun implements AutoCloseable {
     /** Replaces the current partition. An empty one heals the network. */
     public void partition(Partition partition) {
         runNow(() -> {
-            bed.faults.end("partition");
+            bed.faults.end(FaultType.PARTITION);
             if (!partition.isEmpty()) {
-                bed.faults.begin("partition", partition);
+                bed.faults.begin(FaultType.PARTITION, partition);
             }
         });
     }
@@ -157,7 +158,7 @@ public final class SteppedRun implements AutoCloseable {
         runNow(() -> {
             if (killed.add(node)) {
                 bed.cluster.kill(node);
-                bed.noteFault(new Event.Fault("kill", true, FaultTarget.of(node)));
+                bed.noteFault(new Event.Fault(FaultType.KILL, true, FaultTarget.of(node)));
             }
         });
     }
@@ -169,7 +170,7 @@ public final class SteppedRun implements AutoCloseable {
             killed.remove(node);
             bed.restart(node);
             if (killed.isEmpty()) {
-                bed.noteFault(new Event.Fault("kill", false, FaultTarget.ALL));
+                bed.noteFault(new Event.Fault(FaultType.KILL, false, FaultTarget.ALL));
             }
         });
     }

@@ -11,8 +11,8 @@ import static bench.run.OptionType.range;
 
 import module java.base;
 import bench.check.Requirement;
+import bench.history.FaultType;
 import bench.net.nemesis.Fates.Latency.Distribution;
-import bench.net.nemesis.Faults;
 import bench.rules.SimVersion;
 import bench.workload.Broadcast.Topology;
 
@@ -55,11 +55,12 @@ public final class TestOption<T> {
     public static final TestOption<Distribution> LATENCY_DIST = new TestOption<>("--latency-dist", "TYPE",
             OptionType.DISTRIBUTION, Distribution.CONSTANT, "constant, uniform or exponential. Default: {}.");
 
-    public static final TestOption<List<String>> NEMESIS = new TestOption<>("--nemesis", "FAULTS",
-            OptionType.FAULTS.checkedBy((flag, all) -> all.forEach(fault -> requireOneOf(flag, fault, Faults.NAMES))),
-            List.of(), "Comma-separated faults to inject: partition. Extension: " + Faults.OURS + "; clock (sim), "
-                    + "which makes a node's clock leap up to a minute ahead and then run up to 10 %% fast or slow, but "
-                    + "never go back; and clock-back (sim), which sets a node's wall clock back by up to a second.");
+    public static final TestOption<List<FaultType>> NEMESIS = new TestOption<>("--nemesis", "FAULTS",
+            OptionType.FAULTS, List.of(),
+            "Comma-separated faults to inject: partition. Extension: kill, pause, loss, duplicate, reorder, "
+                    + "slow; clock (sim), which makes a node's clock leap up to a minute ahead and then run up to "
+                    + "10 %% fast or slow, but never go back; and clock-back (sim), which sets a node's wall clock "
+                    + "back by up to a second.");
 
     public static final TestOption<Double> NEMESIS_INTERVAL = new TestOption<>("--nemesis-interval", "SECONDS",
             DOUBLE.where(seconds -> seconds >= 0.01 && seconds <= 1e6, "Must be from 0.01 to 1000000"), 10.0,

@@ -5,6 +5,8 @@ import static bench.base.UsageException.requireRange;
 import module java.base;
 import bench.base.UsageException;
 import bench.check.Requirement;
+import bench.history.FaultType;
+import bench.history.FaultType.Property;
 import bench.net.nemesis.AimedFaults;
 import bench.net.nemesis.Fates.Latency;
 import bench.rules.Rule;
@@ -203,8 +205,12 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
         return new Latency(get(TestOption.LATENCY_DIST), get(TestOption.LATENCY));
     }
 
-    public SequencedSet<String> nemesis() {
+    public SequencedSet<FaultType> nemesis() {
         return new LinkedHashSet<>(get(TestOption.NEMESIS));
+    }
+
+    public boolean killsNodes() {
+        return nemesis().stream().anyMatch(fault -> fault.has(Property.LOSES_MEMORY));
     }
 
     public double nemesisIntervalSeconds() {
@@ -229,7 +235,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
 
     /** Whether {@code --aim} exists in its version, and for one of its faults. */
     public boolean canAim() {
-        return follows(Rule.AIMED_FAULTS) && !Collections.disjoint(nemesis(), AimedFaults.NAMES);
+        return follows(Rule.AIMED_FAULTS) && !Collections.disjoint(nemesis(), AimedFaults.AIMABLE);
     }
 
     public Optional<String> hotNode() {
@@ -244,7 +250,8 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
     /** The ranges of the workload, as far as this test's faults allow them. */
     public Ranges ranges() {
         Ranges all = newWorkload().ranges();
-        return nemesis().contains("partition") && get(TestOption.NODE_COUNT) > 1 ? all : all.without(Dimension.BACKLOG);
+        boolean canSeparate = nemesis().contains(FaultType.PARTITION) && get(TestOption.NODE_COUNT) > 1;
+        return canSeparate ? all : all.without(Dimension.BACKLOG);
     }
 
     public List<String> stallAt() {
@@ -267,7 +274,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
     /** Whether all messages of this scenario take the same time, unless it delays them one by one. */
     public boolean hasFixedLatency() {
         return latency().distribution() == Latency.Distribution.CONSTANT && plan.faults().stream()
-                .noneMatch(change -> change.fault().equals("reorder") || change.fault().equals("slow"));
+                .noneMatch(change -> change.fault().has(Property.CHANGES_LATENCY));
     }
 
     /** What clients do in this test, and how it is judged. */

@@ -8,6 +8,7 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.finding.Mistake;
 import bench.history.Event;
+import bench.history.FaultType;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.KillPoint;
@@ -148,7 +149,7 @@ public final class Testbed {
                 conduct, this.journal);
         this.faults = new Faults(loop, nodes(), network, fates, cluster, wallClocks, this::restart, random,
                 stress.redrawsEmptyPartitions(), this::noteFault);
-        this.plannedKills = new PlannedKills(loop, target -> faults.begin("kill", target));
+        this.plannedKills = new PlannedKills(loop, target -> faults.begin(FaultType.KILL, target));
         boolean splitsMoves = options.follows(Rule.KILL_INSIDE_MOVE);
         killSwitch().ifPresent(asked -> launcher.connect((id, place) ->
                 (splitsMoves || !place.equals(KillPoint.INSIDE_MOVE)) && asked.kills(id, place)));
@@ -158,7 +159,7 @@ public final class Testbed {
     private Optional<Node.KillSwitch> killSwitch() {
         if (options.hasPlan()) {
             return options.plan().killsInsideSteps() ? Optional.of(plannedKills) : Optional.empty();
-        } else if (options.get(TestOption.AIM) && options.nemesis().contains("kill")) {
+        } else if (options.get(TestOption.AIM) && options.nemesis().contains(FaultType.KILL)) {
             return Optional.of((id, place) -> aimed.isPresent() && aimed.get().kills(id, place));
         }
         return Optional.empty();
@@ -183,7 +184,7 @@ public final class Testbed {
 
     /** Whether a run with these options begins with a partition that separates no nodes. It draws as the run would. */
     public static boolean beginsWithEmptyPartition(TestOptions options) {
-        if (options.get(TestOption.NEMESIS).indexOf("partition") != 0 || options.stress()
+        if (options.get(TestOption.NEMESIS).indexOf(FaultType.PARTITION) != 0 || options.stress()
                 || options.has(TestOption.WRITES)) {
             return false;
         }
@@ -220,12 +221,12 @@ public final class Testbed {
     void drawFaults(long workNanos) {
         long intervalNanos = (long) (options.nemesisIntervalSeconds() * 1e9);
         boolean isChaotic = options.get(TestOption.CHAOS);
-        Set<String> timed = options.nemesis();
+        Set<FaultType> timed = options.nemesis();
         if (options.get(TestOption.AIM)) {
             aimed = Optional.of(new AimedFaults(loop, nodes(), faults, fates,
-                    AimedFaults.NAMES.stream().filter(timed::contains).toList(),
+                    AimedFaults.AIMABLE.stream().filter(timed::contains).toList(),
                     Pace.of(loop.now(), workNanos, intervalNanos, isChaotic), random));
-            timed.removeAll(AimedFaults.NAMES);
+            timed.removeAll(AimedFaults.AIMABLE);
         }
         faults.alternate(timed, intervalNanos, workNanos, isChaotic);
     }
@@ -245,15 +246,15 @@ public final class Testbed {
         if (plan.fork() != null) {
             loop.at(plan.fork().nanos(), () -> {
                 plannedKills.cancel();
-                faults.stop(Faults.NAMES);
+                faults.stop(FaultType.OF_NEMESIS);
                 fates.fork(plan.fork().seed());
                 serviceDice.reseed(plan.fork().seed());
             });
         }
     }
 
-    private void endPlanned(String fault) {
-        if (fault.equals("kill")) {
+    private void endPlanned(FaultType fault) {
+        if (fault == FaultType.KILL) {
             List<KillPoint> missed = plannedKills.killOverdue();
             if (!missed.isEmpty() && notes.stream().noneMatch(note -> note.is(Code.KILL_POINT_MISSED))) {
                 notes.add(Finding.of(Code.KILL_POINT_MISSED).at(missed.getFirst().node(), loop.now())
@@ -421,7 +422,7 @@ public final class Testbed {
     }
 
     void noteFault(Event.Fault fault) {
-        String f = (fault.begins() ? "start-" : "stop-") + fault.fault();
+        String f = (fault.begins() ? "start-" : "stop-") + fault.name();
         recorder.add(loop.now(), Op.Type.INFO, Op.NEMESIS, f, fault.target().value(), null, List.of());
         journal.record(loop.now(), fault);
     }

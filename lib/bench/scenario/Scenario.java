@@ -3,10 +3,6 @@ package bench.scenario;
 import module java.base;
 import bench.base.shell.ShellQuoting;
 import bench.check.RequestExpectation;
-import bench.history.ClockStep;
-import bench.history.KillPoint;
-import bench.history.Partition;
-import bench.history.Skew;
 import bench.history.format.Edn;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
@@ -117,14 +113,7 @@ public record Scenario(String title, List<String> command, Plan plan, String exp
     }
 
     private static String write(Plan.FaultChange change) {
-        return switch (change.fault()) {
-            case "partition" -> change.target() instanceof Partition cut ? "cut " + cut.write() : "heal";
-            case "kill" -> !change.begins() ? "restart"
-                    : "kill " + (change.target() instanceof KillPoint point ? point.write() : change.target().value());
-            case "pause" -> change.begins() ? "pause " + change.target().value() : "resume";
-            default -> (change.begins() ? "begin " : "end ") + change.fault()
-                    + (change.target() instanceof Skew || change.target() instanceof ClockStep
-                            ? " " + Edn.write(change.target().value()) : "");
-        };
+        return change.begins() ? (change.fault().beginWords + " " + change.target().write()).strip()
+                : change.fault().endWords;
     }
 }

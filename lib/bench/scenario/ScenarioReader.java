@@ -4,15 +4,11 @@ import module java.base;
 import bench.base.io.LenientText;
 import bench.base.shell.Arguments;
 import bench.base.shell.Passwords;
-import bench.history.ClockStep;
 import bench.history.FaultTarget;
-import bench.history.KillPoint;
-import bench.history.Partition;
-import bench.history.Skew;
+import bench.history.FaultType;
 import bench.history.format.Edn;
 import bench.history.format.Keyword;
 import bench.net.nemesis.Fates.Mishap;
-import bench.net.nemesis.Faults;
 import bench.run.Plan;
 import bench.run.result.Reason;
 import bench.workload.Invocation;
@@ -35,9 +31,6 @@ final class ScenarioReader {
     private static final String FLAG = ":?[a-z-]+\\?";
     private static final Pattern CALL = Pattern.compile("(\\S+)(?:\\s+(?!" + FLAG + "(?:\\s|$))(.*?))?((?:\\s+"
             + FLAG + ")*)");
-    private static final Map<String, String> BEGINNINGS = Map.of("cut", "partition", "begin", "");
-    private static final Map<String, String> ENDS = Map.of("heal", "partition", "restart", "kill",
-            "resume", "pause", "end", "");
 
     private final Object file;
     private final ScenarioValidator check;
@@ -136,14 +129,15 @@ final class ScenarioReader {
 
     private void step(long nanos, String typed, String rest) {
         String word = typed.toLowerCase(Locale.ROOT);
-        if (BEGINNINGS.containsKey(word) || Faults.NAMES.contains(word)) {
-            String[] words = (BEGINNINGS.getOrDefault(word, word) + " " + rest).strip().split("\\s+", 2);
-            String fault = known(words[0]);
-            faults.add(new Plan.FaultChange(nanos, fault, true, target(fault, words.length == 1 ? "" : words[1])));
-            check(check -> check.check(faults.getLast()));
-        } else if (ENDS.containsKey(word)) {
-            String fault = known(word.equals("end") ? rest : ENDS.get(word));
-            faults.add(new Plan.FaultChange(nanos, fault, false, FaultTarget.ALL));
+        Optional<FaultType> fault = FaultType.OF_NEMESIS.stream()
+                .filter(each -> List.of(each.toString(), each.beginWords, each.endWords).contains(word)).findFirst();
+        if (word.equals("begin")) {
+            String[] words = (rest + " ").split("\\s+", 2);
+            change(nanos, known(words[0]), true, words[1].strip());
+        } else if (word.equals("end")) {
+            change(nanos, known(rest), false, "");
+        } else if (fault.isPresent()) {
+            change(nanos, fault.get(), !word.equals(fault.get().endWords), rest);
         } else {
             for (String node : named(typed)) {
                 call(nanos, node, rest);
@@ -158,31 +152,14 @@ final class ScenarioReader {
                 : List.of(word);
     }
 
-    private static FaultTarget target(String fault, String text) {
-        if (text.isEmpty() && List.of("partition", "kill", "pause").contains(fault)) {
-            throw new IllegalArgumentException("the fault " + fault + " names nodes, as in \""
-                    + (fault.equals("partition") ? "cut n1 | n0" : fault + " n1") + "\"");
-        }
-        return switch (fault) {
-            case "partition" -> Partition.parse(text);
-            case "kill" -> text.matches("\\S+") ? FaultTarget.of(text) : KillPoint.parse(text);
-            case "pause" -> FaultTarget.of(text);
-            case "clock" -> Skew.of(text.isEmpty() ? null : Edn.read(text));
-            case ClockStep.FAULT -> ClockStep.of(text.isEmpty() ? null : Edn.read(text));
-            default -> {
-                if (!text.isEmpty()) {
-                    throw new IllegalArgumentException("the fault " + fault + " takes no value");
-                }
-                yield FaultTarget.ALL;
-            }
-        };
+    private void change(long nanos, FaultType fault, boolean begins, String target) {
+        faults.add(new Plan.FaultChange(nanos, fault, begins, begins ? fault.parseTarget(target) : FaultTarget.ALL));
+        check(check -> check.check(faults.getLast()));
     }
 
-    private static String known(String fault) {
-        if (!Faults.NAMES.contains(fault)) {
-            throw new IllegalArgumentException("there is no fault \"" + fault + "\"");
-        }
-        return fault;
+    private static FaultType known(String name) {
+        return FaultType.named(name).filter(FaultType.OF_NEMESIS::contains)
+                .orElseThrow(() -> new IllegalArgumentException("there is no fault \"" + name + "\""));
     }
 
     private void call(long nanos, String name, String rest) {

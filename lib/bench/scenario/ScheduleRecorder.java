@@ -2,6 +2,7 @@ package bench.scenario;
 
 import module java.base;
 import bench.history.Event;
+import bench.history.FaultType.Property;
 import bench.history.History;
 import bench.history.Journal;
 import bench.net.Message;
@@ -14,9 +15,6 @@ import bench.workload.Settings;
 /** Overhears a run, and makes the plan that repeats it. */
 public final class ScheduleRecorder implements Journal {
 
-    /** Faults that only lose or duplicate messages. A plan names these messages instead. */
-    private static final Set<String> OF_SINGLE_MESSAGES = Set.of("loss", "duplicate");
-
     private final List<Plan.FaultChange> faults = new ArrayList<>();
     private final List<Mishap> mishaps = new ArrayList<>();
     private final Map<String, Long> counts = new HashMap<>();
@@ -26,8 +24,8 @@ public final class ScheduleRecorder implements Journal {
     @Override
     public void record(long nanos, Event event) {
         switch (event) {
-            case Event.Fault fault when !OF_SINGLE_MESSAGES.contains(fault.fault()) ->
-                    faults.add(new Plan.FaultChange(nanos, fault.fault(), fault.begins(), fault.target()));
+            case Event.Fault fault when !fault.type().has(Property.HITS_SINGLE_MESSAGES) ->
+                    faults.add(new Plan.FaultChange(nanos, fault.type(), fault.begins(), fault.target()));
             case Event.Send(long id, String src, String dest, _, _, _, _) when Message.isBetweenServers(src, dest) ->
                     underWay.put(id, new Mishap.Loss(src, dest, counts.merge(src + " " + dest, 1L, Long::sum)));
             case Event.Lost(long id, _, _, Event.Loss why) when why == Event.Loss.LOSS ->

@@ -89,7 +89,7 @@ public final class WhyText {
                 case DEAF -> node + " went deaf";
                 case CRASHED -> node + " crashed";
             };
-            case Event.Fault(String fault, boolean begins, _) ->
+            case Event.Fault(_, String fault, boolean begins, _) ->
                     "the fault \"" + fault + "\" " + (begins ? "began" : "ended");
             case Event.Recv(long id, String src, String dest) -> "%s received from %s: %s".formatted(dest, src,
                     body(id, steps));

@@ -8,6 +8,7 @@ import bench.check.Violation;
 import bench.check.elle.CausalConsistency;
 import bench.check.elle.FinalWrites;
 import bench.check.elle.RwRegister;
+import bench.history.FaultType.Property;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
@@ -134,7 +135,7 @@ public final class ReplicaAudit {
      * that some node has not answered for, and after a kill, which may lose an acknowledged write.
      */
     public List<Violation> cycles(Map<String, List<ObjectNode>> replies) {
-        if (history.ops().stream().anyMatch(op -> op.f().equals("start-kill"))) {
+        if (history.faults().anyMatch(fault -> fault.has(Property.LOSES_MEMORY))) {
             return List.of();
         }
         Map<Object, Object> finalValues = new HashMap<>();

@@ -8,6 +8,7 @@ import bench.check.Violation;
 import bench.check.kafka.CommittedOffsetsChecker;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.net.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -78,7 +79,7 @@ class UncheckedRepliesTest {
             String[] words = event.split(" ");
             long nanos = Long.parseLong(words[0]) * SECOND;
             if (words[1].equals("fault")) {
-                checker.record(nanos, new Event.Fault("kill", true, FaultTarget.of("n0")));
+                checker.record(nanos, new Event.Fault(FaultType.KILL, true, FaultTarget.of("n0")));
                 continue;
             }
             String offsets = ",\"offsets\":" + (words[3].equals("none") ? "{}" : "{\"k\":" + words[3] + "}");

@@ -1,6 +1,8 @@
 package bench.check.liveness;
 
 import module java.base;
+import bench.history.Event;
+import bench.history.FaultType;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Partition;
@@ -8,29 +10,23 @@ import bench.history.Partition;
 /**
  * The time during which one fault was active.
  *
- * @param fault    its name, such as {@code kill}
  * @param start    the operation of the nemesis that began it
  * @param endNanos the time of the last operation, if the fault never ended
  */
-public record FaultPeriod(String fault, Op start, long endNanos) {
-
-    public static final String PARTITION = "partition";
-
-    private static final String START = "start-";
-    private static final String STOP = "stop-";
+public record FaultPeriod(FaultType fault, Op start, long endNanos) {
 
     /** All faults of a history in the order of their starts, without partitions that separate no nodes. */
     public static List<FaultPeriod> in(History history) {
-        List<Op> changes = history.ops().stream().filter(op -> !op.isClient()).toList();
+        List<Op> changes = history.ops().stream().filter(op -> op.fault().isPresent()).toList();
         Map<String, Long> nextChange = new HashMap<>();
         List<FaultPeriod> periods = new ArrayList<>();
         for (Op op : changes.reversed()) {
-            boolean starts = op.f().startsWith(START);
-            String fault = op.f().replace(starts ? START : STOP, "");
-            if (starts && !(fault.equals(PARTITION) && Partition.of(op.value()).isEmpty())) {
-                periods.add(new FaultPeriod(fault, op, nextChange.getOrDefault(fault, history.ops().getLast().time())));
+            Event.Fault fault = op.fault().orElseThrow();
+            long endNanos = nextChange.getOrDefault(fault.name(), history.ops().getLast().time());
+            if (fault.begins() && !(fault.type() == FaultType.PARTITION && Partition.of(op.value()).isEmpty())) {
+                periods.add(new FaultPeriod(fault.type(), op, endNanos));
             }
-            nextChange.put(fault, op.time());
+            nextChange.put(fault.name(), op.time());
         }
         return periods.reversed();
     }

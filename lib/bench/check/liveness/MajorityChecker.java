@@ -3,6 +3,7 @@ package bench.check.liveness;
 import module java.base;
 import bench.base.text.Nouns;
 import bench.check.Violation;
+import bench.history.FaultType;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Partition;
@@ -21,7 +22,7 @@ public final class MajorityChecker {
     /** @param nodeOf the node that an operation was sent to */
     public static Optional<Violation> in(History history, List<String> nodes, Function<Op, String> nodeOf) {
         List<FaultPeriod> faults = FaultPeriod.in(history);
-        if (!faults.stream().allMatch(each -> each.fault().equals(FaultPeriod.PARTITION))) {
+        if (!faults.stream().allMatch(each -> each.fault() == FaultType.PARTITION)) {
             return Optional.empty(); // other faults may leave no majority
         }
         List<Attempt> attempts = Attempt.in(history, nodeOf);

@@ -9,7 +9,7 @@ import bench.base.os.UserShell;
 import bench.base.shell.Arguments;
 import bench.base.shell.Passwords;
 import bench.base.text.Misspelling;
-import bench.net.nemesis.Faults;
+import bench.history.FaultType;
 import bench.program.Program;
 import bench.program.ShellWords;
 import picocli.CommandLine;
@@ -101,7 +101,8 @@ public record Validation(CommandSpec spec, Context context) {
     /** Why the value of an option goes on in the next word; empty if it does not. */
     private static Optional<String> goingOn(String value, String word) {
         boolean isNode = value.matches("\\D+\\d+") && word.matches("\\Q" + value.replaceAll("\\d", "") + "\\E\\d+");
-        if (value.endsWith(",") || word.startsWith(",") || isNode || Faults.NAMES.containsAll(List.of(value, word))) {
+        boolean isFault = FaultType.NAMES.containsAll(List.of(value, word));
+        if (value.endsWith(",") || word.startsWith(",") || isNode || isFault) {
             return Optional.of("a list has commas and no spaces, as in --nodes n0,n1,n2");
         } else if (value.matches("[0-9.]+") && word.matches("m?s|sec|seconds|min|minutes|%")) {
             return Optional.of("type the number without a unit");

@@ -19,7 +19,7 @@ import bench.cli.print.SweepPrinter;
 import bench.course.Catalogue;
 import bench.course.LevelSoak;
 import bench.finding.Finding;
-import bench.net.nemesis.Faults;
+import bench.history.FaultType;
 import bench.rules.SimVersion;
 import bench.run.result.Reason;
 import bench.search.pool.SeedPool;
@@ -154,7 +154,7 @@ public final class SoakCommand extends Subcommand {
         Optional<String> faults = Optional.of(nemesis).filter(list -> !list.equals(ALL));
         faults.stream().flatMap(list -> Stream.of(list.split(","))).map(String::strip).filter(fault -> !fault.isEmpty())
                 .forEach(fault -> requireOneOf("--nemesis", fault,
-                        Stream.concat(Faults.NAMES.stream(), Stream.of(ALL)).toList()));
+                        Stream.concat(FaultType.NAMES.stream(), Stream.of(ALL)).toList()));
         int version = Objects.requireNonNullElse(simVersion, SimVersion.LATEST);
         requireRange("--sim-version", version, 1, SimVersion.LATEST);
         Validation test = new Validation(spec.root().subcommands().get("test").getCommandSpec(), context());

@@ -8,6 +8,7 @@ import bench.finding.Mistake;
 import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
@@ -92,19 +93,17 @@ public final class JepsenJournal {
 
     /** Jepsen records each fault twice: before it is injected, and again afterwards. */
     private void faults() {
-        Set<String> begun = new HashSet<>();
+        Set<FaultType> begun = new HashSet<>();
         for (Op op : history.ops()) {
-            boolean begins = op.f().startsWith("start-");
-            String name = op.f().replaceFirst("^(start|stop)-", "");
-            if (!op.isClient() && (begins ? op.value() instanceof List : begun.remove(name))) {
-                Event.Fault fault = new Event.Fault(name, begins, begins ? FaultTarget.read(op.value())
-                        : FaultTarget.ALL);
-                events.record(op.time() + historyNanos, fault);
-                if (name.equals("partition")) {
-                    partitions.put(op.time() + historyNanos, fault.target());
+            if (op.fault().orElse(null) instanceof Event.Fault(FaultType type, _, boolean begins, _)
+                    && (begins ? op.value() instanceof List : begun.remove(type))) {
+                FaultTarget target = begins ? FaultTarget.read(op.value()) : FaultTarget.ALL;
+                events.record(op.time() + historyNanos, new Event.Fault(type, begins, target));
+                if (type == FaultType.PARTITION) {
+                    partitions.put(op.time() + historyNanos, target);
                 }
                 if (begins) {
-                    begun.add(name);
+                    begun.add(type);
                 }
             }
         }

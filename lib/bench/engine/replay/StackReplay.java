@@ -5,6 +5,7 @@ import bench.engine.sim.Player;
 import bench.history.ClockStep;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.KillPoint;
 import bench.history.Skew;
@@ -29,7 +30,7 @@ public final class StackReplay {
     private final SimulatedLauncher launcher;
     private final Map<String, NodeReplay> nodes = new LinkedHashMap<>();
     /** The journal names the target of a fault only where it begins. */
-    private final Map<String, FaultTarget> targets = new HashMap<>();
+    private final Map<FaultType, FaultTarget> targets = new HashMap<>();
 
     private StackReplay(ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks) {
         this.plan = plan;
@@ -83,7 +84,7 @@ public final class StackReplay {
     private void planKillsInsideSteps() {
         PlannedKills kills = new PlannedKills(launcher.loop, _ -> { });
         for (NodeTrace.Step step : plan.surroundings) {
-            if (step.event() instanceof Event.Fault(_, _, KillPoint point)) {
+            if (step.event() instanceof Event.Fault(_, _, _, KillPoint point)) {
                 kills.add(step.nanos(), point);
                 launcher.connect(kills);
             }
@@ -101,18 +102,24 @@ public final class StackReplay {
         switch (event) {
             case Event.NodeChange(String id, _, _) when plan.covers(id, launcher.loop.now()) -> nodes.get(id).advance();
             case Event.NodeChange start -> launcher.skip(start.node());
-            case Event.Fault fault -> setClock(fault);
+            case Event.Fault fault -> inject(fault);
             default -> throw new IllegalArgumentException(event.toString());
         }
     }
 
-    /** All other faults show in a node's own steps. */
-    private void setClock(Event.Fault fault) {
-        boolean begins = fault.begins();
-        if (begins) {
-            targets.put(fault.fault(), fault.target());
+    private void inject(Event.Fault fault) {
+        if (fault.begins()) {
+            targets.put(fault.type(), fault.target());
         }
-        FaultTarget target = targets.get(fault.fault());
+        Consumer<FaultTarget> effect = switch (fault.type()) {
+            case CLOCK, CLOCK_BACK -> target -> setClock(target, fault.begins());
+            // A node's own steps show all that these do to it.
+            case PARTITION, KILL, PAUSE, LOSS, DUPLICATE, REORDER, SLOW, HOLD, DROP -> _ -> { };
+        };
+        effect.accept(targets.get(fault.type()));
+    }
+
+    private void setClock(FaultTarget target, boolean begins) {
         if (target instanceof Skew(String id, long leapMillis, int percent) && nodes.containsKey(id)) {
             nodes.get(id).skew(begins ? nanos(leapMillis) : 0, begins ? percent : EXACT_PERCENT);
         } else if (target instanceof ClockStep(String id, long backMillis)) {

@@ -82,7 +82,7 @@ public final class JournalFile {
                         field("event", "node").field("node", node).field("state", lowerCase(state)).ifAny("why", why);
                 case Event.Log(String node, String text, Attribution by, _) ->
                         field("event", "log").field("node", node).field("line", text).attribution(by);
-                case Event.Fault(String fault, boolean begins, FaultTarget target) -> field("event", "fault")
+                case Event.Fault(_, String fault, boolean begins, FaultTarget target) -> field("event", "fault")
                         .field("fault", fault).field("state", begins ? "begin" : "end").field("value", target.value())
                         .ifAny("point", target instanceof KillPoint point ? point.write() : null);
                 case Event.Operation(Op op, String node, String client) -> operation(op, node, client);
@@ -181,7 +181,7 @@ public final class JournalFile {
             case "node" -> new Event.NodeChange(node, constant(Event.State.class, json.path("state")),
                     json.path("why").asString(null));
             case "log" -> new Event.Log(node, json.path("line").asString(), attribution(json));
-            case "fault" -> new Event.Fault(json.path("fault").asString(),
+            case "fault" -> Event.Fault.named(json.path("fault").asString(),
                     json.path("state").asString().equals("begin"), target(json));
             case "op" -> new Event.Operation(op(json), node, json.path("client").asString());
             default -> throw new IllegalArgumentException("not a line of a journal: " + json);

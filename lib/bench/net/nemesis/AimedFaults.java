@@ -3,6 +3,7 @@ package bench.net.nemesis;
 import module java.base;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.KillPoint;
 import bench.history.Partition;
@@ -18,7 +19,7 @@ import bench.net.Node;
 public final class AimedFaults implements Journal, Node.KillSwitch {
 
     /** The faults that can be aimed. */
-    public static final List<String> NAMES = List.of("partition", "kill");
+    public static final List<FaultType> AIMABLE = List.of(FaultType.PARTITION, FaultType.KILL);
 
     /** Far less than any message takes. */
     private static final long AFTERWARDS_NANOS = 1_000;
@@ -32,7 +33,7 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     private final EventLoop loop;
     private final List<String> nodes;
     private final Faults faults;
-    private final List<String> names;
+    private final List<FaultType> types;
     private final Pace pace;
     private final RandomGenerator random;
     private final Moments moments;
@@ -42,18 +43,18 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     private final Map<Long, String> typesUnderWay = new HashMap<>();
     private final Map<String, Arrival> lastArrivals = new HashMap<>();
     /** By fault, when its latest hit ends. */
-    private final Map<String, Long> endNanos = new HashMap<>();
+    private final Map<FaultType, Long> endNanos = new HashMap<>();
 
     private record Arrival(long nanos, String type) {
     }
 
-    /** @param names some of {@link #NAMES} */
-    public AimedFaults(EventLoop loop, List<String> nodes, Faults faults, Fates fates, List<String> names, Pace pace,
-                       RandomGenerator random) {
+    /** @param types some of {@link #AIMABLE} */
+    public AimedFaults(EventLoop loop, List<String> nodes, Faults faults, Fates fates, List<FaultType> types,
+                       Pace pace, RandomGenerator random) {
         this.loop = loop;
         this.nodes = nodes;
         this.faults = faults;
-        this.names = names;
+        this.types = types;
         this.pace = pace;
         this.random = random;
         this.moments = new Moments(loop, random, pace.drawMeanWait(random));
@@ -99,17 +100,17 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     /** A fault mostly hits the node whose step it is, and sometimes the other end of the message. */
     private void aim(Moments.Kind kind, String node, String other) {
         if (moments.choose(kind)) {
-            String fault = Pace.oneOf(names, random);
+            FaultType fault = Pace.oneOf(types, random);
             String victim = nodes.contains(other) && random.nextInt(4) == 0 ? other : node;
             loop.firstAt(loop.now() + AFTERWARDS_NANOS, () -> hit(fault, victim));
         }
     }
 
-    private void hit(String fault, String node) {
+    private void hit(FaultType fault, String node) {
         if (!mayBegin(fault) || faults.isDown(node)) {
             return;
         }
-        if (fault.equals("kill")) {
+        if (fault == FaultType.KILL) {
             kill(FaultTarget.of(node));
         } else {
             faults.end(fault);
@@ -132,7 +133,7 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
         String action = place + " " + Math.min(point.occurrence(), MAX_OCCURRENCE);
         boolean isFavoured = point.leavesFileEmpty()
                 || !place.equals(KillPoint.BEFORE_SEND) && places.hasPassed(id, KillPoint.BEFORE_SEND);
-        if (moments.choose(new Moments.Kind(trigger(id), action, isFavoured)) && mayBegin("kill")) {
+        if (moments.choose(new Moments.Kind(trigger(id), action, isFavoured)) && mayBegin(FaultType.KILL)) {
             loop.soon(() -> kill(point));
             return true;
         }
@@ -141,24 +142,24 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
 
     /** A node that restarts at once gets messages that were meant for its earlier life. */
     private void kill(FaultTarget target) {
-        faults.begin("kill", target);
+        faults.begin(FaultType.KILL, target);
         long downNanos = random.nextDouble() < restartsAtOnce ? AFTERWARDS_NANOS : pace.drawUsual(random);
         if (pace.isChaotic() && random.nextInt(6) == 0) { // then no peer has in its memory what this node has lost
             long delayNanos = random.nextLong(AFTERWARDS_NANOS, FEW_HOPS_NANOS);
             loop.firstAt(loop.now() + delayNanos, () -> killAll(downNanos));
         }
-        endAfter("kill", downNanos);
+        endAfter(FaultType.KILL, downNanos);
     }
 
     private void killAll(long downNanos) {
         if (!isOver()) {
             nodes.stream().filter(node -> !faults.isDown(node)).toList()
-                    .forEach(node -> faults.begin("kill", FaultTarget.of(node)));
-            endAfter("kill", downNanos);
+                    .forEach(node -> faults.begin(FaultType.KILL, FaultTarget.of(node)));
+            endAfter(FaultType.KILL, downNanos);
         }
     }
 
-    private void endAfter(String fault, long nanos) {
+    private void endAfter(FaultType fault, long nanos) {
         endNanos.put(fault, Math.min(loop.now() + nanos, pace.endNanos()));
         loop.firstAt(endNanos.get(fault), () -> {
             if (endNanos.get(fault) == loop.now()) {
@@ -167,7 +168,7 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
         });
     }
 
-    private boolean mayBegin(String fault) {
+    private boolean mayBegin(FaultType fault) {
         return !isOver() && (pace.isChaotic() || !faults.isActive(fault));
     }
 

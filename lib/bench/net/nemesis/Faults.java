@@ -4,6 +4,8 @@ import module java.base;
 import bench.history.ClockStep;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
+import bench.history.FaultType.Property;
 import bench.history.KillPoint;
 import bench.history.Partition;
 import bench.history.Skew;
@@ -11,15 +13,8 @@ import bench.net.Cluster;
 import bench.net.EventLoop;
 import bench.net.Network;
 
-/** The faults of a run, by name: what draws them, begins them and ends them. */
+/** The nemesis of a run: it draws what each {@link FaultType} hits, and begins and ends the fault. */
 public final class Faults {
-
-    /** Maelstrom 0.2.4 knows only partitions, and its main branch the first two of these. The others are our own. */
-    public static final String OURS = "kill, pause, loss, duplicate, reorder, slow";
-    /** The faults that need a clock for each node, and therefore virtual time. */
-    public static final List<String> OF_CLOCKS = List.of("clock", ClockStep.FAULT);
-    public static final List<String> NAMES =
-            Stream.concat(Stream.of(("partition, " + OURS).split(", ")), OF_CLOCKS.stream()).toList();
 
     /** The quiet period between the last fault and the final operations. */
     public static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -46,14 +41,18 @@ public final class Faults {
     private final EventLoop loop;
     private final RandomGenerator random;
     private final Consumer<Event.Fault> log;
-    private final Map<String, Fault> faults = new HashMap<>();
+    private final Map<FaultType, Injector> injectors = new EnumMap<>(FaultType.class);
     /** The faults that have begun and not ended, each with all that it has hit since. */
-    private final Map<String, Set<FaultTarget>> active = new HashMap<>();
+    private final Map<FaultType, Set<FaultTarget>> active = new EnumMap<>(FaultType.class);
     private long restNanos;
     private boolean isChaotic;
 
     /** Draws what to hit; begins and ends that. */
-    private record Fault(Supplier<FaultTarget> draw, Consumer<FaultTarget> begin, Consumer<FaultTarget> end) {
+    private record Injector(Supplier<FaultTarget> draw, Consumer<FaultTarget> begin, Consumer<FaultTarget> end) {
+
+        static Injector ofNetwork(Runnable begin, Runnable end) {
+            return new Injector(() -> FaultTarget.ALL, _ -> begin.run(), _ -> end.run());
+        }
     }
 
     /**
@@ -67,58 +66,61 @@ public final class Faults {
         this.random = random;
         this.log = log;
         Supplier<FaultTarget> anyNode = () -> FaultTarget.of(nodes.get(random.nextInt(nodes.size())));
-        faults.put("partition", new Fault(() -> Shape.draw(nodes, random, cutsSomething),
-                cut -> network.cut((Partition) cut), _ -> network.heal()));
-        faults.put("kill", new Fault(anyNode, target -> target.nodes().forEach(cluster::kill),
-                target -> target.nodes().forEach(restart)));
-        faults.put("pause", new Fault(anyNode, target -> target.nodes().forEach(cluster::pause),
-                target -> target.nodes().forEach(cluster::resume)));
-        faults.put("loss", fault(() -> fates.lose(LOSS), () -> fates.lose(0)));
-        faults.put("duplicate", fault(() -> fates.duplicate(DUPLICATES), () -> fates.duplicate(0)));
-        faults.put("reorder", fault(() -> fates.jitter(REORDER_MILLIS), () -> fates.jitter(0)));
-        faults.put("slow", fault(() -> fates.slowDown(SLOWER), () -> fates.slowDown(1)));
-        faults.put("clock", new Fault(() -> drawSkew(nodes, random), target -> {
-            Skew skew = (Skew) target;
-            cluster.skew(skew.node(), skew.leapMillis() * NANOS_PER_MILLI, skew.percent());
-        }, target -> target.nodes().forEach(node -> cluster.skew(node, 0, EXACT_PERCENT))));
-        faults.put(ClockStep.FAULT, new Fault(() -> drawClockStep(nodes, random), target -> {
-            ClockStep step = (ClockStep) target;
-            wallClocks.setLag(step.node(), step.backMillis() * NANOS_PER_MILLI);
-        }, target -> target.nodes().forEach(node -> wallClocks.setLag(node, 0))));
+        FaultType.OF_NEMESIS.forEach(fault -> injectors.put(fault, switch (fault) {
+            case PARTITION -> new Injector(() -> Shape.draw(nodes, random, cutsSomething),
+                    cut -> network.cut((Partition) cut), _ -> network.heal());
+            case KILL -> new Injector(anyNode, onNodes(cluster::kill), onNodes(restart));
+            case PAUSE -> new Injector(anyNode, onNodes(cluster::pause), onNodes(cluster::resume));
+            case LOSS -> Injector.ofNetwork(() -> fates.lose(LOSS), () -> fates.lose(0));
+            case DUPLICATE -> Injector.ofNetwork(() -> fates.duplicate(DUPLICATES), () -> fates.duplicate(0));
+            case REORDER -> Injector.ofNetwork(() -> fates.jitter(REORDER_MILLIS), () -> fates.jitter(0));
+            case SLOW -> Injector.ofNetwork(() -> fates.slowDown(SLOWER), () -> fates.slowDown(1));
+            case CLOCK -> new Injector(() -> drawSkew(nodes, random), target -> {
+                Skew skew = (Skew) target;
+                cluster.skew(skew.node(), skew.leapMillis() * NANOS_PER_MILLI, skew.percent());
+            }, onNodes(node -> cluster.skew(node, 0, EXACT_PERCENT)));
+            case CLOCK_BACK -> new Injector(() -> drawClockStep(nodes, random), target -> {
+                ClockStep step = (ClockStep) target;
+                wallClocks.setLag(step.node(), step.backMillis() * NANOS_PER_MILLI);
+            }, onNodes(node -> wallClocks.setLag(node, 0)));
+            case HOLD, DROP -> throw new AssertionError("the test kit injects " + fault + " by itself");
+        }));
     }
 
-    private static Fault fault(Runnable begin, Runnable end) {
-        return new Fault(() -> FaultTarget.ALL, _ -> begin.run(), _ -> end.run());
+    private static Consumer<FaultTarget> onNodes(Consumer<String> action) {
+        return target -> target.nodes().forEach(action);
     }
 
     /** From now on, each partition that is drawn separates this node from all others. */
     public void aimPartitionsAt(String node, List<String> nodes) {
-        Fault drawn = faults.get("partition");
-        faults.put("partition", new Fault(() -> Partition.isolating(node, nodes), drawn.begin, drawn.end));
+        injectors.compute(FaultType.PARTITION,
+                (_, drawn) -> new Injector(() -> Partition.isolating(node, nodes), drawn.begin, drawn.end));
     }
 
-    private FaultTarget draw(String fault) {
-        return faults.get(fault).draw().get();
+    private FaultTarget draw(FaultType fault) {
+        return injectors.get(fault).draw().get();
     }
 
-    boolean isActive(String fault) {
+    boolean isActive(FaultType fault) {
         return active.containsKey(fault);
     }
 
+    /** Whether a fault has killed this node, and has not ended. */
     boolean isDown(String node) {
-        return active.getOrDefault("kill", Set.of()).contains(FaultTarget.of(node));
+        return active.keySet().stream().filter(fault -> fault.has(Property.LOSES_MEMORY))
+                .anyMatch(fault -> active.get(fault).contains(FaultTarget.of(node)));
     }
 
-    public void begin(String fault, FaultTarget target) {
+    public void begin(FaultType fault, FaultTarget target) {
         active.computeIfAbsent(fault, _ -> new LinkedHashSet<>())
                 .add(target instanceof KillPoint point ? FaultTarget.of(point.node()) : target);
-        faults.get(fault).begin().accept(target);
+        injectors.get(fault).begin().accept(target);
         log.accept(new Event.Fault(fault, true, target));
     }
 
-    public void end(String fault) {
+    public void end(FaultType fault) {
         if (active.containsKey(fault)) {
-            active.remove(fault).forEach(faults.get(fault).end());
+            active.remove(fault).forEach(injectors.get(fault).end());
             log.accept(new Event.Fault(fault, false, FaultTarget.ALL));
         }
     }
@@ -129,35 +131,35 @@ public final class Faults {
      *
      * @param isChaotic whether a fault mostly moves or spreads when it changes, and only sometimes ends
      */
-    public void alternate(Collection<String> names, long intervalNanos, long limitNanos, boolean isChaotic) {
+    public void alternate(Collection<FaultType> faults, long intervalNanos, long limitNanos, boolean isChaotic) {
         this.isChaotic = isChaotic;
         restNanos = loop.now() + limitNanos;
-        names.forEach(name -> alternate(name, intervalNanos));
+        faults.forEach(fault -> alternate(fault, intervalNanos));
     }
 
-    private void alternate(String name, long intervalNanos) {
+    private void alternate(FaultType fault, long intervalNanos) {
         if (loop.now() < restNanos) {
-            if (!active.containsKey(name)) {
-                begin(name, draw(name));
+            if (!active.containsKey(fault)) {
+                begin(fault, draw(fault));
             } else if (isChaotic) {
-                change(name);
+                change(fault);
             } else {
-                end(name);
+                end(fault);
             }
-            loop.after(random.nextLong(2 * intervalNanos), () -> alternate(name, intervalNanos));
+            loop.after(random.nextLong(2 * intervalNanos), () -> alternate(fault, intervalNanos));
         }
     }
 
     /** Of four changes, one ends a fault, one adds a target, and two move it to another target without a pause. */
-    private void change(String name) {
-        FaultTarget target = draw(name);
+    private void change(FaultType fault) {
+        FaultTarget target = draw(fault);
         int choice = random.nextInt(4);
-        boolean spreads = choice == 1 && target instanceof FaultTarget.Nodes && !active.get(name).contains(target);
+        boolean spreads = choice == 1 && target instanceof FaultTarget.Nodes && !active.get(fault).contains(target);
         if (!spreads) {
-            end(name);
+            end(fault);
         }
         if (choice != 0) {
-            begin(name, target);
+            begin(fault, target);
         }
     }
 
@@ -167,9 +169,9 @@ public final class Faults {
     }
 
     /** Ends these faults, and from now on none begins by itself. */
-    public void stop(Collection<String> names) {
+    public void stop(Collection<FaultType> faults) {
         restNanos = loop.now();
-        names.forEach(this::end);
+        faults.forEach(this::end);
     }
 
     private static Skew drawSkew(List<String> nodes, RandomGenerator random) {

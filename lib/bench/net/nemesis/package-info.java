@@ -1,5 +1,5 @@
 /**
- * Fault injection. {@link Faults} begins and ends each kind of fault, and is the place to add one. {@link Fates} draws
+ * Fault injection. {@link Faults} begins and ends each {@link bench.history.FaultType}. {@link Fates} draws
  * what happens to each message.
  */
 package bench.net.nemesis;

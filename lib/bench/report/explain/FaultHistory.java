@@ -6,6 +6,7 @@ import bench.check.Phrases;
 import bench.history.ClockStep;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType.Property;
 import bench.history.KillPoint;
 import bench.history.Partition;
 import bench.history.Skew;
@@ -23,7 +24,7 @@ public final class FaultHistory {
     private final Map<String, Begun> begun = new LinkedHashMap<>();
 
     /** A fault that has begun but not ended. */
-    private record Begun(long nanos, FaultTarget target) {
+    private record Begun(long nanos, Event.Fault fault) {
     }
 
     /** A node was killed or paused. */
@@ -40,27 +41,24 @@ public final class FaultHistory {
 
     /** Notes a fault. Kills and pauses last until the node works again, others until the nemesis ends them. */
     public void note(long nanos, Event.Fault event) {
-        String fault = event.fault();
         if (!event.begins()) {
-            end(fault, nanos);
+            end(event.name(), nanos);
             return;
         }
         beginnings.add(event);
-        if (fault.equals("kill") || fault.equals("pause")) {
-            event.target().nodes().forEach(node -> begun.put(fault + " " + node,
-                    new Begun(nanos, event.target() instanceof KillPoint point ? point : FaultTarget.of(node))));
+        if (event.type().has(Property.STOPS_NODE)) {
+            event.target().nodes().forEach(node -> begun.put(event.name() + " " + node, new Begun(nanos,
+                    event.target() instanceof KillPoint ? event
+                            : new Event.Fault(event.type(), true, FaultTarget.of(node)))));
         } else {
-            begun.put(fault, new Begun(nanos, event.target()));
+            begun.put(event.name(), new Begun(nanos, event));
         }
     }
 
     /** Notes the end of an outage. Only kills by the nemesis are one: the bench kills all nodes at the end. */
     void note(long nanos, Event.NodeChange change) {
-        switch (change.state()) {
-            case STARTED -> end("kill " + change.node(), nanos);
-            case RESUMED -> end("pause " + change.node(), nanos);
-            case KILLED, PAUSED, DEAF, CRASHED -> { }
-        }
+        begun.keySet().stream().filter(key -> begun.get(key).fault().isEndedBy(change)).toList()
+                .forEach(key -> end(key, nanos));
     }
 
     private void end(String fault, long nanos) {
@@ -70,14 +68,15 @@ public final class FaultHistory {
         }
         String span = nanos == Long.MAX_VALUE ? "from " + Times.seconds(since.nanos()) + " on"
                 : Times.span(since.nanos(), nanos);
-        switch (since.target()) {
+        switch (since.fault().target()) {
             case Partition cut -> cuts.add(new PastCut(cut, span));
             case Skew skew -> others.add(fault + ": " + skew.describe() + ", " + span);
             case ClockStep step -> clockSteps.add(fault + ": " + words(step) + ", " + span);
             case KillPoint point -> outages.add(new Outage(since.nanos(), "killed: " + point.write() + ", " + span));
             case FaultTarget.Nodes(List<String> nodes) when nodes.isEmpty() -> others.add(fault + ": " + span);
             case FaultTarget.Nodes(List<String> nodes) -> outages.add(new Outage(since.nanos(),
-                    (fault.startsWith("kill ") ? "killed: " : "paused: ") + nodes.getFirst() + ", " + span));
+                    (since.fault().type().has(Property.LOSES_MEMORY) ? "killed: " : "paused: ") + nodes.getFirst()
+                            + ", " + span));
         }
     }
 
@@ -100,7 +99,7 @@ public final class FaultHistory {
 
     /** A fault that begins, such as {@code partition: n2 | n0 n1} or {@code kill n0}. */
     public static String describe(Event.Fault fault, List<String> nodes) {
-        return fault.fault() + switch (fault.target()) {
+        return fault.name() + switch (fault.target()) {
             case Partition cut when cut.sides(nodes).isEmpty() ->
                     ": " + Phrases.plain(cut.shape()) + " (each node hears only some others)";
             case Partition cut -> ": " + cut.describe(nodes);

@@ -2,6 +2,7 @@ package bench.report.graph;
 
 import module java.base;
 import bench.history.Event;
+import bench.history.FaultType.Property;
 import bench.history.Journal;
 
 /**
@@ -69,7 +70,7 @@ public final class MessageFates {
                         losses.put(lost.id(), new Loss(position, lost));
                 case Event.Lost _ -> copies.set(position);
                 case Event.Late late -> delays.set(position, late.untilNanos() - nanos >= MIN_DELAY_NANOS);
-                case Event.Fault fault when fault.begins() && fault.fault().equals("kill") ->
+                case Event.Fault fault when fault.begins() && fault.type().has(Property.LOSES_MEMORY) ->
                         fault.target().nodes().forEach(node -> downUntil.put(node, Integer.MAX_VALUE));
                 case Event.NodeChange change when change.state() == Event.State.STARTED ->
                         downUntil.replace(change.node(), Integer.MAX_VALUE, position);

@@ -88,8 +88,8 @@ public final class RunBudget implements Journal {
             case Event.Operation end when !end.op().isInvoke() -> noteEnd(end);
             case Event.Lost lost -> noteLoss(lost);
             case Event.Late(_, _, _, long untilNanos) -> noteFaultUntil(untilNanos);
-            case Event.Fault fault when fault.begins() -> activeFaults.add(fault.fault());
-            case Event.Fault fault -> activeFaults.remove(fault.fault());
+            case Event.Fault fault when fault.begins() -> activeFaults.add(fault.name());
+            case Event.Fault fault -> activeFaults.remove(fault.name());
             case Event.NodeChange(String node, Event.State state, _)
                     when state == Event.State.STARTED || state == Event.State.RESUMED -> nodesDown.remove(node);
             case Event.NodeChange change -> nodesDown.add(change.node());

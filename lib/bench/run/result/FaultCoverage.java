@@ -6,6 +6,7 @@ import bench.check.Violation;
 import bench.check.liveness.FaultPeriod;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.history.FaultType;
 import bench.history.History;
 import bench.run.TestOptions;
 
@@ -20,13 +21,13 @@ public final class FaultCoverage {
         if (history.invocations().findAny().isEmpty()) {
             return Optional.of(Finding.of(Code.NO_REQUESTS));
         }
-        Set<String> missing = new LinkedHashSet<>(options.nemesis());
+        SequencedSet<FaultType> missing = options.nemesis();
         FaultPeriod.in(history).stream()
                 .filter(period -> history.invocations().anyMatch(op -> period.overlaps(op.time(), op.time())))
                 .forEach(period -> missing.remove(period.fault()));
         if (!missing.isEmpty()) {
-            return Optional.of(missing.contains(FaultPeriod.PARTITION) ? Finding.of(Code.NO_PARTITION)
-                    : Finding.of(Code.FAULT_MISSED).with("fault", missing.iterator().next()));
+            return Optional.of(missing.contains(FaultType.PARTITION) ? Finding.of(Code.NO_PARTITION)
+                    : Finding.of(Code.FAULT_MISSED).with("fault", missing.getFirst().toString()));
         }
         return verdicts.values().stream().flatMap(verdict -> verdict.violations().stream())
                 .anyMatch(violation -> violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))

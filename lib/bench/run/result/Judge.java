@@ -10,6 +10,7 @@ import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.FaultPeriod;
+import bench.history.FaultType.Property;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.EdnMap;
@@ -57,7 +58,7 @@ public final class Judge {
         verdicts.putAll(audit);
         verdicts.putAll(requirements.verdicts());
         if (!options.required().contains(Requirement.SAFETY) // which includes this check
-                && history.ops().stream().anyMatch(op -> op.f().equals("start-kill"))) {
+                && history.faults().anyMatch(fault -> fault.has(Property.LOSES_MEMORY))) {
             // Maelstrom takes a read that fails for no read at all, and so finds a store right that keeps nothing.
             DurabilityChecker.forgotten(history).ifPresent(found ->
                     verdicts.put("memory", Verdict.of(Map.of(), List.of(found))));

@@ -81,8 +81,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
         public static final Counts NONE = new Counts(0, 0, 0);
 
         static Counts of(RunResult outcome) {
-            long faults = outcome.history().ops().stream()
-                    .filter(op -> !op.isClient() && op.f().startsWith("start-")).count();
+            long faults = outcome.history().faults().count();
             return new Counts(outcome.history().invocations().count(), outcome.stats().sent(), faults);
         }
 

@@ -1,6 +1,17 @@
 package bench.search.seeds;
 
+import static bench.history.FaultType.CLOCK;
+import static bench.history.FaultType.DUPLICATE;
+import static bench.history.FaultType.KILL;
+import static bench.history.FaultType.LOSS;
+import static bench.history.FaultType.PARTITION;
+import static bench.history.FaultType.PAUSE;
+import static bench.history.FaultType.REORDER;
+import static bench.history.FaultType.SLOW;
+
 import module java.base;
+import bench.history.FaultType;
+import bench.history.FaultType.Property;
 import bench.net.nemesis.Fates.Latency;
 import bench.net.nemesis.Fates.Latency.Distribution;
 import bench.run.TestOption;
@@ -41,12 +52,12 @@ public record Variants(List<TestOptions> all) {
             new Latency(Distribution.EXPONENTIAL, 100));
     private static final List<Latency> BOUNDED_LATENCIES = List.of(CONSTANT, UNIFORM);
 
-    private static final List<String> FAULTS = List.of("", "partition", "loss,duplicate,reorder", "clock",
-            "partition,loss,duplicate,reorder,clock");
-    private static final List<String> SLOW_LINKS = List.of("slow", "slow,partition");
-    private static final List<String> STOPS = List.of("pause", "pause,partition",
-            "pause,partition,loss,duplicate,reorder,clock");
-    private static final List<String> KILLS = List.of("kill", "kill,pause,partition,clock");
+    private static final List<List<FaultType>> FAULTS = List.of(List.of(), List.of(PARTITION),
+            List.of(LOSS, DUPLICATE, REORDER), List.of(CLOCK), List.of(PARTITION, LOSS, DUPLICATE, REORDER, CLOCK));
+    private static final List<List<FaultType>> SLOW_LINKS = List.of(List.of(SLOW), List.of(SLOW, PARTITION));
+    private static final List<List<FaultType>> STOPS = List.of(List.of(PAUSE), List.of(PAUSE, PARTITION),
+            List.of(PAUSE, PARTITION, LOSS, DUPLICATE, REORDER, CLOCK));
+    private static final List<List<FaultType>> KILLS = List.of(List.of(KILL), List.of(KILL, PAUSE, PARTITION, CLOCK));
 
     /** How quickly clients ask in a run that asks nothing else than the level: operations a second. */
     private static final List<Integer> RATES = List.of(100, 50, 20);
@@ -70,7 +81,7 @@ public record Variants(List<TestOptions> all) {
      * Asks no more than the level: its own faults, latency and clients, in short runs at other paces, also under
      * stress. More faults come only if somebody names them, each alone, and all with those of the level.
      */
-    public static Variants asked(TestOptions level, Set<String> more) {
+    public static Variants asked(TestOptions level, Set<FaultType> more) {
         List<TestOptions> all = new ArrayList<>(List.of(level));
         RATES.stream().map(rate -> Math.min(rate, level.rate())).distinct().forEach(rate -> {
             all.add(level.stressed(TIME_LIMIT_SECONDS, rate, INTERVAL_SECONDS));
@@ -82,15 +93,15 @@ public record Variants(List<TestOptions> all) {
     }
 
     /** Short runs of a level with each of these faults alone, and with all of them and those of the level. */
-    public static List<TestOptions> withFaults(TestOptions level, Set<String> more) {
+    public static List<TestOptions> withFaults(TestOptions level, Set<FaultType> more) {
         List<TestOptions> all = new ArrayList<>(List.of(level));
-        SequencedSet<String> together = new LinkedHashSet<>(more);
+        SequencedSet<FaultType> together = new LinkedHashSet<>(more);
         together.addAll(level.nemesis());
-        List<String> mixes = more.isEmpty() ? List.of()
-                : Stream.concat(more.stream(), Stream.of(String.join(",", together))).distinct().toList();
-        for (String mix : mixes) {
-            boolean isSlow = mix.contains("slow") && level.latency().meanMillis() == 0;
-            boolean stops = mix.contains("pause") || mix.contains("kill");
+        List<List<FaultType>> mixes = more.isEmpty() ? List.of()
+                : Stream.concat(more.stream().map(List::of), Stream.of(List.copyOf(together))).distinct().toList();
+        for (List<FaultType> mix : mixes) {
+            boolean isSlow = mix.contains(SLOW) && level.latency().meanMillis() == 0;
+            boolean stops = mix.stream().anyMatch(fault -> fault.has(Property.STOPS_NODE));
             add(all, isSlow ? CLIENTS_ON_SLOW_LINKS : CLIENTS, stops ? null : level.availability(),
                     isSlow ? BOUNDED_LATENCIES : List.of(level.latency()), List.of(mix));
         }
@@ -114,15 +125,15 @@ public record Variants(List<TestOptions> all) {
 
     /** @param clients of each node, if the challenge has only one for each */
     private static void add(List<TestOptions> all, int clients, Double availability, List<Latency> latencies,
-                            List<String> mixes) {
+                            List<List<FaultType>> mixes) {
         TestOptions challenge = all.getFirst();
         Settings settings = challenge.settings();
         int nodes = settings.nodes().size();
         int concurrency = settings.concurrency() == nodes ? clients * nodes : settings.concurrency();
-        for (String mix : mixes) {
+        for (List<FaultType> mix : mixes) {
             TestOptions test = shortRun(challenge, Math.min(challenge.rate(), MOST_OPERATIONS_A_SECOND),
                     INTERVAL_SECONDS).withClients(concurrency).with(TestOption.AVAILABILITY, availability)
-                    .with(TestOption.NEMESIS, mix.isEmpty() ? List.of() : List.of(mix.split(",")));
+                    .with(TestOption.NEMESIS, mix);
             latencies.forEach(latency -> all.add(test.withLatency(latency)));
         }
     }

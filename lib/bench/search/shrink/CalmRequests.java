@@ -7,6 +7,7 @@ import bench.check.Violation;
 import bench.check.liveness.Coordination;
 import bench.check.liveness.LivenessChecker;
 import bench.check.liveness.MajorityChecker;
+import bench.history.FaultType.Property;
 import bench.net.nemesis.CausalMishap;
 import bench.rules.Rule;
 import bench.run.Plan;
@@ -27,8 +28,6 @@ final class CalmRequests {
     private static final Set<String> ANOMALIES = Set.of(Stats.NEVER_SUCCEEDED, Stats.UNAVAILABLE,
             LivenessChecker.NO_ANSWERS, LivenessChecker.FAILED_REQUESTS, MajorityChecker.STALLED_MAJORITY,
             RequirementChecker.DEAF_NODE, Violation.NOTHING_TO_JUDGE);
-    /** Not even a totally available node answers during these faults. */
-    private static final Set<String> OUTAGES = Set.of("kill", "pause");
     /** Requests that are this far apart do not conflict: five round trips at the highest latency of a level. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -58,7 +57,7 @@ final class CalmRequests {
      */
     static Optional<CalmRequests> forFailure(TestOptions whole, Reason cause, boolean getsFinalPhase) {
         boolean hasNoExcuse = Objects.equals(whole.availability(), 1.0)
-                && whole.plan().faults().stream().noneMatch(change -> OUTAGES.contains(change.fault()));
+                && whole.plan().faults().stream().noneMatch(change -> change.fault().has(Property.STOPS_NODE));
         boolean isLiveness = cause.anomalies().stream().limit(1).anyMatch(ANOMALIES::contains);
         boolean getsRepeated = whole.follows(Rule.TOLERATE_FAILED_REQUESTS) || whole.hasOwnRequests();
         return !isLiveness || hasNoExcuse || getsRepeated ? Optional.empty()

@@ -2,6 +2,7 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.history.Event;
+import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.Partition;
 import bench.net.DeliveryCost;
@@ -82,9 +83,9 @@ final class MishapRecorder implements Journal {
      */
     private void keepSideOfPartition(long nanos, Event event) {
         switch (event) {
-            case Event.Fault(_, _, Partition partition) -> partition.drops().forEach((dest, sources) ->
+            case Event.Fault(_, _, _, Partition partition) -> partition.drops().forEach((dest, sources) ->
                     sources.forEach(src -> blockedNanos.putIfAbsent(List.of(src, dest), nanos)));
-            case Event.Fault fault when fault.fault().equals("partition") -> blockedNanos.clear();
+            case Event.Fault fault when fault.type() == FaultType.PARTITION -> blockedNanos.clear();
             case Event.Lost lost when lost.why() == Event.Loss.CUT && messages.get(lost.id()) instanceof Sent sent
                     && nanos > sent.nanos -> {
                 sent.arrivalNanos = nanos;

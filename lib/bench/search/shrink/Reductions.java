@@ -3,6 +3,7 @@ package bench.search.shrink;
 import module java.base;
 import bench.check.KeyAccess;
 import bench.check.RequestExpectation;
+import bench.history.FaultType;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Partition;
@@ -50,7 +51,7 @@ final class Reductions {
     /** Each fault of a plan: its beginning, any further targets, and its end if it has one. */
     static List<List<Plan.FaultChange>> faults(Plan plan) {
         List<List<Plan.FaultChange>> faults = new ArrayList<>();
-        Map<String, List<Plan.FaultChange>> active = new HashMap<>();
+        Map<FaultType, List<Plan.FaultChange>> active = new HashMap<>();
         for (Plan.FaultChange change : plan.faults()) {
             if (change.begins() && active.putIfAbsent(change.fault(), new ArrayList<>()) == null) {
                 faults.add(active.get(change.fault()));

@@ -36,7 +36,7 @@ public final class ChaosRuns {
 
     /** Whether a test asks its nodes to keep what they have acknowledged in spite of kills. */
     public static boolean needsDurability(TestOptions official) {
-        return official.required().contains(Requirement.SAFETY) && official.nemesis().contains("kill");
+        return official.required().contains(Requirement.SAFETY) && official.killsNodes();
     }
 
     static List<RunKind> of(TestOptions official, Player player) {

@@ -2,6 +2,7 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.check.liveness.Coordination;
+import bench.history.FaultType;
 import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -68,13 +69,13 @@ public record LargerRuns(TestOptions official) {
             // Later writes to one key would cover up what a fault has lost.
             TestOptions manyKeys = withKeys(longest, ends.get(Dimension.KEYS));
             if (ends.has(Dimension.BACKLOG)) {
-                runs.add(end("largest backlog", withHotNode(withFaults(manyKeys, List.of("partition")))));
+                runs.add(end("largest backlog", withHotNode(withFaults(manyKeys, List.of(FaultType.PARTITION)))));
             }
             // Without partitions, this is the run in which one node takes them all.
             boolean lacksBacklog = !ends.equals(official.newWorkload().ranges().ends());
             runs.add(end("most writes", lacksBacklog ? withHotNode(longest) : longest));
-            List<String> otherFaults = official.nemesis().stream()
-                    .filter(fault -> !fault.equals("partition") || !ends.has(Dimension.BACKLOG)).toList();
+            List<FaultType> otherFaults = official.nemesis().stream()
+                    .filter(fault -> fault != FaultType.PARTITION || !ends.has(Dimension.BACKLOG)).toList();
             if (!otherFaults.isEmpty() || ends.has(Dimension.KEYS) && !ends.has(Dimension.BACKLOG)) {
                 runs.add(end("most keys", withFaults(manyKeys, otherFaults)));
             }
@@ -167,8 +168,8 @@ public record LargerRuns(TestOptions official) {
     }
 
     /** A partition lasts, so that a backlog grows. Other faults change each second, so that nodes restart with data. */
-    private static TestOptions withFaults(TestOptions run, List<String> faults) {
+    private static TestOptions withFaults(TestOptions run, List<FaultType> faults) {
         return run.with(TestOption.NEMESIS, faults).with(TestOption.NEMESIS_INTERVAL,
-                faults.equals(List.of("partition")) ? RunKind.UNBROKEN : 1.0);
+                faults.equals(List.of(FaultType.PARTITION)) ? RunKind.UNBROKEN : 1.0);
     }
 }

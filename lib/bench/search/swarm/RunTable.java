@@ -4,6 +4,7 @@ import module java.base;
 import bench.check.Requirement;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
+import bench.history.FaultType;
 import bench.net.nemesis.Fates.Latency;
 import bench.rules.Rule;
 import bench.run.TestOption;
@@ -98,7 +99,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
 
     /** These outlast a timeout, whose effect shows later. Bugs of consensus need faults, and then all runs. */
     private List<RunKind> ofRegisters(RunKind brief) {
-        if (official.nemesis().contains("kill")) {
+        if (official.killsNodes()) {
             return List.of(stressed("quick restarts", 5, BRIEF_RATE, 0.3), stressed("restarts", 5, 50, 0.5).aimed());
         }
         return concat(Stream.of(brief, stressed("medium", 5, 50, 1), stressed("long", 10, 50, 2))
@@ -107,14 +108,14 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
 
     /** A workload's brief kinds, with those that the test's faults and rate call for. */
     private List<RunKind> extended(List<RunKind> brief) {
-        if (official.nemesis().contains("kill")) { // after a long absence, clients ask for other keys
+        if (official.killsNodes()) { // after a long absence, clients ask for other keys
             // Few kills, because peers that restart may send again what a node has lost.
             RunKind few = stressed("few restarts", 3, BRIEF_RATE, 0.7).aimed();
             return concat(List.of(stressed("quick restarts", 5, BRIEF_RATE, 0.3).atMost(8),
                     stressed("slow restarts", 30, 3, 2).atMost(14)), official.canAim() ? List.of(few) : List.of());
         }
         List<RunKind> kinds = new ArrayList<>(brief);
-        if (official.nemesis().contains("partition")) { // a node may give up, or wait longer and longer to retry
+        if (official.nemesis().contains(FaultType.PARTITION)) { // a node may give up, or retry more and more slowly
             kinds.add(1, stressed("long partition", 20, Math.min(official.rate(), 10), RunKind.UNBROKEN).aimed()
                     .atMost(5));
             int maxRuns = looksForWriteCycles() ? 1 : 3; // the runs on few keys find more

@@ -5,6 +5,7 @@ import static java.util.function.Predicate.not;
 import module java.base;
 import bench.engine.sim.Player;
 import bench.history.Event;
+import bench.history.FaultType;
 import bench.history.Journal;
 import bench.history.Partition;
 import bench.net.Message;
@@ -41,7 +42,7 @@ final class TimeoutEstimator implements Journal {
         List<Plan.Call> calls = LongStream.of(SPLIT_NANOS, 2 * SPLIT_NANOS).boxed()
                 .flatMap(nanos -> nodes.stream().map(node -> new Plan.Call(nanos, node, 0, requests.next(0, nanos))))
                 .toList();
-        Plan.FaultChange split = new Plan.FaultChange(SPLIT_NANOS, "partition", true, new Partition("cut", drops));
+        var split = new Plan.FaultChange(SPLIT_NANOS, FaultType.PARTITION, true, new Partition("cut", drops));
         TimeoutEstimator estimator = new TimeoutEstimator();
         player.play(official.withClients(2 * nodes.size()).withPlan(new Plan(calls, List.of(split), List.of(), null)),
                 estimator);

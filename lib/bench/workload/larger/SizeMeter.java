@@ -2,6 +2,8 @@ package bench.workload.larger;
 
 import module java.base;
 import bench.check.KeyAccess;
+import bench.history.Event;
+import bench.history.FaultType;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.Partition;
@@ -31,8 +33,8 @@ public final class SizeMeter {
     }
 
     private void read(Op op) {
-        if (op.f().endsWith("-partition")) {
-            isPartitioned = op.f().startsWith("start-") && !Partition.of(op.value()).isEmpty();
+        if (op.fault().orElse(null) instanceof Event.Fault fault && fault.type() == FaultType.PARTITION) {
+            isPartitioned = fault.begins() && !Partition.of(op.value()).isEmpty();
             backlogs.clear();
         } else if (op.isClient() && !op.f().equals("crash")) { // a client crashes without a request
             String node = settings.nodeOf(op.process());

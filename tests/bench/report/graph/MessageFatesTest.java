@@ -3,6 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.history.Journal;
 import bench.report.cost.Profiler;
 import bench.report.cost.Sample;
@@ -16,7 +17,7 @@ class MessageFatesTest {
     private static final Event ARRIVAL = new Event.Recv(0, "n0", "n1");
     private static final Event DROP = new Event.Lost(0, "n0", "n1", Event.Loss.LOSS);
     private static final Event DEAD = new Event.Lost(0, "n0", "n1", Event.Loss.DEAD);
-    private static final Event KILL = new Event.Fault("kill", true, FaultTarget.of("n1"));
+    private static final Event KILL = new Event.Fault(FaultType.KILL, true, FaultTarget.of("n1"));
     private static final Event RESTART = new Event.NodeChange("n1", Event.State.STARTED, null);
 
     private static Consumer<Journal> replay(Event... events) {

@@ -6,6 +6,7 @@ import module java.base;
 import bench.check.Status;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.history.Skew;
@@ -153,12 +154,12 @@ class ReportTest {
             for (String node : List.of("n0", "n1", "n2")) {
                 journal.record(0, new Event.NodeChange(node, Event.State.STARTED, null));
             }
-            journal.record(0, new Event.Fault("partition", true, Partition.parse("n0 | n1 n2")));
-            journal.record(0, new Event.Fault("partition", false, FaultTarget.ALL));
-            journal.record(0, new Event.Fault("partition", true,
+            journal.record(0, new Event.Fault(FaultType.PARTITION, true, Partition.parse("n0 | n1 n2")));
+            journal.record(0, new Event.Fault(FaultType.PARTITION, false, FaultTarget.ALL));
+            journal.record(0, new Event.Fault(FaultType.PARTITION, true,
                     Partition.of(List.of("ring", Map.of("n0", List.of("n1"))))));
-            journal.record(0, new Event.Fault("clock", true, new Skew("n2", 300, 107)));
-            journal.record(0, new Event.Fault("kill", true, FaultTarget.of("n1")));
+            journal.record(0, new Event.Fault(FaultType.CLOCK, true, new Skew("n2", 300, 107)));
+            journal.record(0, new Event.Fault(FaultType.KILL, true, FaultTarget.of("n1")));
         }
         JsonNode head = headOf(page(ReportSample.run("0 is lost").write(Optional.empty(), folder)));
         assertEquals(List.of("partition: n0 | n1 n2 [\"n0\"]", "partition: ring (each node hears only some others) []",

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.course.Catalogue;
+import bench.history.FaultType;
 import bench.net.nemesis.Fates.Latency.Distribution;
-import bench.net.nemesis.Faults;
 import bench.run.TestOptions;
 import bench.search.seeds.Variants;
 import org.junit.jupiter.api.Test;
@@ -30,12 +30,13 @@ class VariantsTest {
         assertEquals(CHALLENGE, VARIANTS.all().getFirst());
         assertTrue(VARIANTS.all().size() > 1);
         for (TestOptions test : VARIANTS.all().subList(1, VARIANTS.all().size())) {
-            boolean isSlow = test.nemesis().contains("slow");
+            boolean isSlow = test.nemesis().contains(FaultType.SLOW);
             assertTrue(test.limits().none() && test.workload().equals("broadcast"), "limits hold for the challenge");
             assertEquals(CHALLENGE.settings().nodes(), test.settings().nodes());
             assertTrue(test.rate() == 100 && test.timeLimitSeconds() == 10, "it is short");
             assertEquals((isSlow ? 6 : 4) * 25, test.settings().concurrency(), "each node has several clients");
-            assertEquals(Collections.disjoint(test.nemesis(), Set.of("pause", "kill")), test.availability() != null);
+            assertEquals(Collections.disjoint(test.nemesis(), Set.of(FaultType.PAUSE, FaultType.KILL)),
+                    test.availability() != null);
             assertTrue(!isSlow || test.latency().meanMillis() == 100
                     && test.latency().distribution() != Distribution.EXPONENTIAL, "slow links have a bound");
         }
@@ -51,15 +52,15 @@ class VariantsTest {
     @ParameterizedTest
     @MethodSource("challenges")
     void eachFaultOccursWhereItMay(Catalogue.Challenge challenge) {
-        Set<String> faults = Command.variants(challenge).stream()
+        Set<FaultType> faults = Command.variants(challenge).stream()
                 .flatMap(command -> command.options().nemesis().stream()).collect(Collectors.toSet());
-        Set<String> all = new HashSet<>(Faults.NAMES);
-        all.remove("clock-back"); // it must be named, so that a seed of a soak keeps its meaning
+        Set<FaultType> all = new HashSet<>(FaultType.OF_NEMESIS);
+        all.remove(FaultType.CLOCK_BACK); // it must be named, so that a seed of a soak keeps its meaning
         if (!Set.of("unique-ids", "g-counter").contains(challenge.workload())) {
-            all.remove("kill");
+            all.remove(FaultType.KILL);
         }
         if (challenge.command().contains("--node-count 1 ")) {
-            all.remove("pause");
+            all.remove(FaultType.PAUSE);
         }
         assertEquals(all, faults);
     }
@@ -78,11 +79,11 @@ class VariantsTest {
             assertEquals(level.latency(), test.latency());
             assertTrue(test.rate() <= level.rate() && test.timeLimitSeconds() <= level.timeLimitSeconds());
         }
-        List<TestOptions> more = Variants.asked(level, Set.of("kill")).all();
+        List<TestOptions> more = Variants.asked(level, Set.of(FaultType.KILL)).all();
         assertEquals(asked, more.subList(0, asked.size()));
         assertTrue(more.size() > asked.size());
         assertTrue(more.stream().skip(asked.size())
-                .allMatch(test -> test.nemesis().contains("kill") && test.availability() == null));
+                .allMatch(test -> test.nemesis().contains(FaultType.KILL) && test.availability() == null));
     }
 
     @Test

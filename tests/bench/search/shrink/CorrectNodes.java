@@ -51,7 +51,7 @@ final class CorrectNodes {
     }
 
     private Player nodeFor(TestOptions test) {
-        if (test.workload().equals("broadcast") && test.nemesis().contains("kill")) {
+        if (test.workload().equals("broadcast") && test.killsNodes()) {
             return examples.player("write_ahead");
         } else if (test.workload().equals("txn-rw-register") && test.availability() != null) {
             return examples.player("txn");

@@ -79,7 +79,7 @@ abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault, Entry.
                     message.isDelayed(), message.isCopy, !message.surprise.isEmpty(),
                     message.reply.map(MessageEntry::type));
             case Log _, Operation _ -> new Shape(getClass(), isError() ? "error" : "");
-            case Fault fault -> new Shape(getClass(), fault.event.fault());
+            case Fault fault -> new Shape(getClass(), fault.event.name());
             case NodeChange change -> new Shape(getClass(), change.event.state().name());
             case Replayed replayed -> new Shape(getClass(), replayed.activity.getClass().getName());
         };

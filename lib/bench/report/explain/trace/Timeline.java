@@ -3,8 +3,7 @@ package bench.report.explain.trace;
 import module java.base;
 import bench.history.Cause;
 import bench.history.Event;
-import bench.history.FaultTarget;
-import bench.history.KillPoint;
+import bench.history.FaultType.Property;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.report.explain.Run;
@@ -188,34 +187,30 @@ final class Timeline {
 
     /** A kill or a pause ends for each node by itself. */
     private void fault(Event.Fault fault) {
-        boolean isOutage = fault.target() instanceof KillPoint
-                || fault.target() instanceof FaultTarget.Nodes hit && !hit.nodes().isEmpty();
-        endFault(fault.fault());
+        endFaults(begun -> !begun.type().has(Property.STOPS_NODE) && begun.name().equals(fault.name()));
         if (fault.begins() && !(fault.target() instanceof Partition partition && partition.isEmpty())) {
-            Entry.Fault entry = add(new Entry.Fault(fault, now));
-            activeFaults.put(isOutage ? fault.fault() + fault.target().nodes() : fault.fault(), entry);
+            activeFaults.put(fault.name() + fault.target().nodes(), add(new Entry.Fault(fault, now)));
         }
     }
 
-    private void endFault(String name) {
-        if (activeFaults.remove(name) instanceof Entry.Fault fault) {
-            fault.end = Optional.of(now);
-        }
+    private void endFaults(Predicate<Event.Fault> isOver) {
+        activeFaults.values().stream().filter(fault -> isOver.test(fault.event))
+                .forEach(fault -> fault.end = Optional.of(now));
+        activeFaults.values().removeIf(fault -> fault.end.isPresent());
     }
 
     /** The first start of a node is no event of interest. The nemesis has its own events for kills and pauses. */
     private void change(Event.NodeChange change) {
         Entry.NodeChange entry = new Entry.NodeChange(change, now);
+        endFaults(fault -> fault.isEndedBy(change));
         switch (change.state()) {
             case STARTED -> {
-                endFault("kill" + List.of(change.node()));
                 if (starts.put(change.node(), entry) != null) {
                     add(entry);
                 }
             }
-            case RESUMED -> endFault("pause" + List.of(change.node()));
             case DEAF, CRASHED -> add(entry);
-            case KILLED, PAUSED -> { }
+            case KILLED, PAUSED, RESUMED -> { }
         }
     }
 

@@ -5,6 +5,7 @@ import bench.base.text.Nouns;
 import bench.engine.replay.Snapshot;
 import bench.engine.replay.Turn;
 import bench.engine.replay.Turn.Effect;
+import bench.history.FaultType.Property;
 
 /** The steps in which a {@link MissedWrite} has appeared in the fields of nodes, and has disappeared from them. */
 final class WriteTrail {
@@ -33,7 +34,7 @@ final class WriteTrail {
         this.write = write;
         Set<String> informed = new HashSet<>();
         for (Entry entry : entries) {
-            if (entry instanceof Entry.Fault fault && fault.event.fault().equals("kill")) {
+            if (entry instanceof Entry.Fault fault && fault.event.type().has(Property.LOSES_MEMORY)) {
                 fault.event.target().nodes()
                         .forEach(node -> kills.put(node, List.of(lastTurns.getOrDefault(node, fault), fault)));
             } else if (entry instanceof MessageEntry message && message.hasArrived()
