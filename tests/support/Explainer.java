@@ -7,6 +7,7 @@ import bench.net.ReplyLinker;
 import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
+import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.log.CrashExplainer;
 import bench.run.result.RunResult;
@@ -15,7 +16,8 @@ import bench.run.result.RunResult;
 record Explainer(RunExplainer stories) {
 
     Explainer(History history, Consumer<Journal> events) {
-        this(new RunExplainer(history, journal -> events.accept(new ReplyLinker(journal))));
+        this(new RunExplainer(new Run(history, Histories.accesses(history),
+                journal -> events.accept(new ReplyLinker(journal)), false)));
     }
 
     List<Explanation> tell(Map<String, Verdict> verdicts) {

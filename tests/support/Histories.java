@@ -1,9 +1,14 @@
 import module java.base;
+import bench.check.KeyAccess;
+import bench.check.linear.RegisterCall;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Edn;
 import bench.history.format.Keyword;
+import bench.run.TestOptions;
+import bench.workload.OperationType;
+import bench.workload.Workloads;
 
 /**
  * Reads histories in a short notation: {@code 0 begin add 7 | 1 ok read [7] | 0 ok}. Each event is a process, how far
@@ -77,6 +82,16 @@ final class Histories {
 
     private void add(Op.Type type, int process, Operation operation, Object value, OpError error) {
         recorder.add(recorder.size() * NANOS_PER_SECOND, type, process, operation.f(), value, error, operation.flags());
+    }
+
+    /** Reads accesses as the first workload does that has all operations of a history. A quiet run has none. */
+    static KeyAccess.Reader accesses(History history) {
+        Set<String> used = history.invocations().map(Op::f).collect(Collectors.toSet());
+        List<String> names = history.invocations().anyMatch(RegisterCall::isOne) ? List.of("lin-kv")
+                : Workloads.names();
+        return names.stream().map(name -> TestOptions.minimal(name, 1).withSeed(1).newWorkload())
+                .filter(each -> each.operations().stream().map(OperationType::name).toList().containsAll(used))
+                .findFirst().<KeyAccess.Reader>map(workload -> workload::accesses).orElse(KeyAccess.Reader.NONE);
     }
 
     private static Matcher matched(Pattern pattern, String text) {

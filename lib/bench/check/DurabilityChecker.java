@@ -56,15 +56,15 @@ public final class DurabilityChecker {
     }
 
     /** A value that no client wrote. If there are more values than clients wrote, that points to an earlier run. */
-    public static Optional<Violation> unwritten(History history) {
-        return ReadChecker.unwrittenValue(history).map(found -> leftOver(history).orElse(found));
+    public static Optional<Violation> unwritten(History history, KeyAccess.Reader accesses) {
+        return ReadChecker.unwrittenValue(history, accesses).map(found -> leftOver(history, accesses).orElse(found));
     }
 
     /** Finds the first read of more than clients had written until then. */
-    public static Optional<Violation> leftOver(History history) {
+    public static Optional<Violation> leftOver(History history, KeyAccess.Reader accesses) {
         Map<Object, Integer> begun = new HashMap<>();
-        for (Op op : history.ops()) {
-            for (KeyAccess access : op.isInvoke() || op.isOk() ? KeyAccess.of(history, op) : List.<KeyAccess>of()) {
+        for (Op op : history.clientOps().filter(each -> each.isInvoke() || each.isOk()).toList()) {
+            for (KeyAccess access : accesses.of(op)) {
                 if (op.isInvoke() && access.isWrite()) {
                     begun.merge(access.key(), 1, Integer::sum);
                 } else if (op.isOk() && !access.isWrite() && access.hasMoreThan(begun.getOrDefault(access.key(), 0))) {
@@ -88,11 +88,8 @@ public final class DurabilityChecker {
      * Finds that no transaction ever read what another one wrote. Maelstrom finds such a run valid under weak models,
      * because nobody ever saw a wrong value. Yet a store that stores nothing looks just like this.
      */
-    public static Optional<Violation> nothingRead(History history) {
-        if (!history.invocations().allMatch(op -> op.f().equals("txn"))) {
-            return Optional.empty();
-        }
-        Predicate<KeyAccess> wasRequested = requestedIn(history);
+    public static Optional<Violation> nothingRead(History history, KeyAccess.Reader accesses) {
+        Predicate<KeyAccess> wasRequested = requestedIn(history, accesses);
         Map<List<Object>, Integer> written = new HashMap<>(); // by process and key, when a write was first acknowledged
         int writes = 0;
         List<Op> misses = new ArrayList<>();
@@ -101,7 +98,7 @@ public final class DurabilityChecker {
         for (Op begin : history.invocations().toList()) {
             Op end = history.completionOf(begin);
             Set<Object> own = new HashSet<>();
-            for (KeyAccess access : end.isOk() ? KeyAccess.of(history, end) : List.<KeyAccess>of()) {
+            for (KeyAccess access : end.isOk() ? accesses.of(end) : List.<KeyAccess>of()) {
                 boolean isEmpty = switch (access.value()) {
                     case null -> true;
                     case List<?> list -> list.isEmpty();
@@ -130,12 +127,12 @@ public final class DurabilityChecker {
     }
 
     /** Whether any client asked for an access. It reads no more of the history than its answers need. */
-    private static Predicate<KeyAccess> requestedIn(History history) {
+    private static Predicate<KeyAccess> requestedIn(History history, KeyAccess.Reader accesses) {
         Set<KeyAccess> requested = new HashSet<>();
         Iterator<Op> unread = history.invocations().iterator();
         return access -> {
             while (!requested.contains(access) && unread.hasNext()) {
-                requested.addAll(KeyAccess.of(history, unread.next()));
+                requested.addAll(accesses.of(unread.next()));
             }
             return requested.contains(access);
         };

@@ -1,11 +1,6 @@
 package bench.check;
 
 import module java.base;
-import bench.check.elle.Mop;
-import bench.check.kafka.OpRecords;
-import bench.check.kafka.OpRecords.Message;
-import bench.check.linear.RegisterCall;
-import bench.history.History;
 import bench.history.Op;
 
 /**
@@ -18,31 +13,22 @@ public record KeyAccess(Object key, Object value, boolean isWrite) {
     /** The key of a set or a counter. */
     static final String ONLY_KEY = "";
 
-    /** All that an operation accessed, as it began or as it ended. */
-    public static List<KeyAccess> of(History history, Op op) {
-        return switch (op.f()) {
-            case "broadcast", "add" -> List.of(new KeyAccess(ONLY_KEY, op.value(), true));
-            case "read", "write", "cas" -> List.of(RegisterCall.isOne(history.invocationOf(op))
-                    ? of(RegisterCall.of(op)) : new KeyAccess(ONLY_KEY, op.value(), false));
-            case "txn" -> {
-                List<KeyAccess> accesses = new ArrayList<>();
-                Mop.all(op.value()).forEach(mop -> accesses.add(new KeyAccess(mop.key(), mop.value(), !mop.isRead())));
-                yield accesses;
-            }
-            case "send", "poll" -> {
-                OpRecords transfer = OpRecords.of(op);
-                List<KeyAccess> accesses = new ArrayList<>();
-                transfer.messages().forEach((key, messages) -> accesses.add(new KeyAccess(key, transfer.isSend()
-                        ? messages.getFirst().value() : messages.stream().map(Message::value).toList(),
-                        transfer.isSend())));
-                yield accesses;
-            }
-            default -> List.of();
-        };
+    /** Finds all that an operation accessed, as it began or as it ended. A workload has one for each operation. */
+    public interface Reader {
+
+        Reader NONE = _ -> List.of();
+
+        List<KeyAccess> of(Op op);
     }
 
-    private static KeyAccess of(RegisterCall call) {
-        return new KeyAccess(call.key(), call.isRead() ? call.found() : call.left(), !call.isRead());
+    /** For an operation that has no key, and writes or adds its value. */
+    public static List<KeyAccess> ofWrite(Op op) {
+        return List.of(new KeyAccess(ONLY_KEY, op.value(), true));
+    }
+
+    /** For an operation that has no key, and whose value is what it read. */
+    public static List<KeyAccess> ofRead(Op op) {
+        return List.of(new KeyAccess(ONLY_KEY, op.value(), false));
     }
 
     /** False for a set or a counter. */

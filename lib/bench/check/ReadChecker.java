@@ -66,10 +66,10 @@ public final class ReadChecker {
     }
 
     /** Finds the first read of a value that no client had begun to write to that key. It does not suit counters. */
-    public static Optional<Violation> unwrittenValue(History history) {
+    public static Optional<Violation> unwrittenValue(History history, KeyAccess.Reader accesses) {
         Map<Object, Set<Object>> written = new HashMap<>();
         for (Op op : history.clientOps().filter(each -> each.isInvoke() || each.isOk()).toList()) {
-            for (KeyAccess access : KeyAccess.of(history, op)) {
+            for (KeyAccess access : accesses.of(op)) {
                 Set<Object> known = written.computeIfAbsent(access.key(), _ -> new HashSet<>());
                 if (op.isInvoke() && access.isWrite()) {
                     known.add(access.value());

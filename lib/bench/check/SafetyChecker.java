@@ -9,6 +9,8 @@ import bench.history.Journal;
 @FunctionalInterface
 public interface SafetyChecker extends Journal {
 
+    SafetyChecker NONE = (_, _) -> List.of();
+
     /** @param audited what the closing audit has found already */
     List<Violation> violations(History history, List<Violation> audited);
 

@@ -59,7 +59,7 @@ public record Lesson(String level, String title, String asks, List<String> hints
     }
 
     private static String stricter(Catalogue.Challenge challenge) {
-        Optional<Finding> note = BeyondFlyIo.ofWorkload(challenge.workload());
+        Optional<Finding> note = BeyondFlyIo.ofTest(challenge.test());
         if (note.isEmpty() || !challenge.isFlyIos()) {
             return "";
         }

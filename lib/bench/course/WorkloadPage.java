@@ -9,11 +9,11 @@ import tools.jackson.databind.json.JsonMapper;
  * What people are told of a workload, in its parts: {@code bench/workload/echo.txt} and so on. {@code maelstrom help}
  * prints such a text without the lines that begin with a word and a colon. These are for {@code maelstrom new}: the
  * title of a script, the level whose hints help, advice for that level, the options of a test, and for each request
- * the records in Java, and what is to be done.
+ * the records in Java, and what is to be done. The lines {@code probe:} are for {@code maelstrom scorecard}.
  */
 public record WorkloadPage(String workload, String about, String manual) {
 
-    private static final Pattern LABELLED = Pattern.compile("  (script|hint|advice|test|java|todo|note): (.*)");
+    private static final Pattern LABELLED = Pattern.compile("  (script|hint|advice|test|probe|java|todo|note): (.*)");
     private static final Pattern EXCHANGE = Pattern.compile("""
             > (?<request>.*)
             < (?<reply>.*)
@@ -70,6 +70,11 @@ public record WorkloadPage(String workload, String about, String manual) {
     /** The options of a test, in lines. */
     public List<String> test() {
         return labelled("test");
+    }
+
+    /** The requests that a program of this workload acknowledges. Only the workloads of fly.io's levels have some. */
+    public List<String> probe() {
+        return labelled("probe");
     }
 
     private List<String> labelled(String label) {

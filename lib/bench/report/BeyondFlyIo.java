@@ -8,7 +8,9 @@ import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
 import bench.run.TestOption;
+import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.workload.Checkers.AddedChecks;
 
 /**
  * The note that says what a level requires beyond fly.io's test, for its statement and for a failure of such a check.
@@ -18,25 +20,17 @@ public final class BeyondFlyIo {
 
     private static final Set<String> LIVENESS = Set.of("no-answers", "failed-requests", "deaf-node");
 
-    /** By workload, the violations of safety that its sentence in {@code findings.txt} covers. */
-    private static final Map<String, Set<String>> SAFETY = Map.of(
-            "echo", Set.of(),
-            "broadcast", Set.of("lost", "left-over"),
-            "g-counter", Set.of("impossible-total", "left-over"),
-            "kafka", Set.of("unseen", "lost-commit", "no-commit-listed", "uncommitted-offset"),
-            "txn-rw-register", Set.of("diverged-replicas", "invisible-write", "nothing-read", "left-over", "G0",
-                    "G1c"));
-
-    /** The requests whose replies the quiet run checks for more than fly.io's test does. */
-    private static final Set<String> QUIET_REQUESTS = Set.of("txn", "list_committed_offsets");
-
     private BeyondFlyIo() {
     }
 
     /** Empty if fly.io has no such challenge, or requires the same. */
-    public static Optional<Finding> ofWorkload(String workload) {
-        return SAFETY.containsKey(workload) ? Optional.of(Finding.of(Code.BEYOND_FLY_IO).with(workload, true))
-                : Optional.empty();
+    public static Optional<Finding> ofTest(TestOptions test) {
+        return addedChecks(test).map(_ -> Finding.of(Code.BEYOND_FLY_IO).with(test.workload(), true));
+    }
+
+    /** Asks the named workload, because a quiet run has other checkers. */
+    private static Optional<AddedChecks> addedChecks(TestOptions test) {
+        return test.namedWorkload().flatMap(workload -> workload.checkers().beyondFlyIo());
     }
 
     /** The note for a run whose primary error comes from one of the added checks. */
@@ -44,28 +38,28 @@ public final class BeyondFlyIo {
         if (run.test().required().isEmpty() || primary.severity() != Finding.Severity.ERROR) {
             return Optional.empty();
         }
-        return ofWorkload(run.test().workload()).filter(_ -> isAddedCheck(run, primary));
+        return addedChecks(run.test()).filter(added -> isAdded(added, run, primary)).flatMap(_ -> ofTest(run.test()));
     }
 
-    private static boolean isAddedCheck(RunResult run, Finding error) {
+    private static boolean isAdded(AddedChecks added, RunResult run, Finding error) {
         boolean isLiveness = LIVENESS.contains(error.code());
         if (run.failure().isPresent() || isLiveness && run.test().get(TestOption.AVAILABILITY) != null) {
             return false;
         }
         if (run.test().isQuietRun()) {
-            return !error.operations().isEmpty() && isAddedInQuietRun(run.history(), error);
+            return !error.operations().isEmpty() && isAddedInQuietRun(added, run.history(), error);
         }
         boolean isFoundByOfficialChecker = run.verdicts().get("workload") instanceof Verdict verdict
                 && verdict.violations().stream().anyMatch(violation -> violation.anomaly().equals(error.code()));
-        return isLiveness || !isFoundByOfficialChecker && SAFETY.get(run.test().workload()).contains(error.code());
+        return isLiveness || !isFoundByOfficialChecker && added.anomalies().contains(error.code());
     }
 
-    private static boolean isAddedInQuietRun(History history, Finding error) {
+    private static boolean isAddedInQuietRun(AddedChecks added, History history, Finding error) {
         String type = requestType(history, history.ops().get(error.operations().getLast()));
         if (LIVENESS.contains(error.code())) { // fly.io's test also requires that each type succeeds at least once
             return history.clientOps().anyMatch(op -> op.isOk() && requestType(history, op).equals(type));
         }
-        return error.code().equals("wrong-reply") && QUIET_REQUESTS.contains(type);
+        return error.code().equals("wrong-reply") && added.quietRequests().contains(type);
     }
 
     private static String requestType(History history, Op op) {

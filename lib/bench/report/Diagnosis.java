@@ -41,7 +41,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
             all.set(0, explainer.checkForStaleRead(all.getFirst()));
         }
         if (run.upstream().isEmpty()) {
-            run.test().newWorkload().upstreamCaveat(run.history()).ifPresent(all::add);
+            run.test().newWorkload().checkers().upstreamCaveat().apply(run.history()).ifPresent(all::add);
             // Upstream has no such runs, and its own may fail the node, too.
             if (!run.test().isQuietRun() && !run.test().follows(Rule.TOLERATE_LAG)) {
                 all.addAll(StricterCheck.notes(run));
@@ -155,8 +155,8 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
             finding = finding.with("client-timeout", workload.timeoutMillis())
                     .with("better-timeout", workload.timeoutMillis() / 2);
         }
-        if (run.test().stress() && workload.setup() != null) { // stress holds back a request such as topology
-            String type = workload.setup().path("type").asString();
+        if (run.test().stress() && workload.setup().isPresent()) { // stress holds back a request such as topology
+            String type = workload.setup().orElseThrow().path("type").asString();
             long sent = firstRequestNanos(logged.nodes().getFirst(), type);
             finding = sent > Incident.since(logged) ? finding.with("setup", type).with("setup-time", sent) : finding;
         }

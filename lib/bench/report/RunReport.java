@@ -51,7 +51,7 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
     /** Explains a run of an engine. */
     public static RunReport of(RunResult run, Request request, Context context) throws IOException {
         BackgroundTask<?> advice = BackgroundTask.start(run::advice);
-        RunExplainer explainer = new RunExplainer(new Run(run.history(),
+        RunExplainer explainer = new RunExplainer(new Run(run.history(), run.test().newWorkload()::accesses,
                 hasJournal(run) ? run.store().orElseThrow().recording()::replay : _ -> { }, run.test().hasPlan()));
         if (run.upstream().isPresent() && run.store().isPresent()) {
             explainer.run.log.readFiles(run.store().get().folder(), run.test().settings().nodes());
@@ -70,7 +70,8 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
 
     /** Explains the violations of a run that is not stored. Without its journal, they have no trace. */
     public static Explanations violations(RunResult run) {
-        RunExplainer explainer = new RunExplainer(run.history(), _ -> { });
+        RunExplainer explainer = new RunExplainer(
+                new Run(run.history(), run.test().newWorkload()::accesses, _ -> { }, false));
         return new Explanations(explainer.findings(run.cause().shownBy(run.verdicts())).stream()
                 .map(finding -> explain(run, explainer, finding, false)).toList());
     }

@@ -2,7 +2,6 @@ package bench.run;
 
 import module java.base;
 import bench.base.text.Nouns;
-import bench.check.KeyAccess;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
@@ -63,7 +62,7 @@ final class ClosingChecks {
 
     /** Waits for nodes whose final reads lack values, unless the workload's checker fails the run anyway. */
     private void catchUp(History history, Runnable next) {
-        List<Backlog> backlogs = canRecover() ? workload.backlogs(history) : List.of();
+        List<Backlog> backlogs = canRecover() ? workload.audits().backlogs().apply(history) : List.of();
         boolean fails = !backlogs.isEmpty() && Judge.checkWorkload(options, history).valid() == Status.INVALID;
         await("waiting for nodes that lag", fails ? List.of() : backlogs, history, stillMissing, next);
     }
@@ -71,7 +70,7 @@ final class ClosingChecks {
     /** Only a node that lacks a commit is waited for, so a correct one usually gets a single request. */
     private void auditCommits(History history, Runnable next) {
         boolean audits = options.follows(Rule.AUDIT_COMMITS) && canRecover();
-        List<Backlog> backlogs = audits ? workload.beginCommitAudit() : List.of();
+        List<Backlog> backlogs = audits ? workload.audits().commits().get() : List.of();
         await("auditing", backlogs, history, lostCommits, () -> {
             List<String> silent = backlogs.stream().filter(backlog -> backlog.size() > 0).map(Backlog::node).toList();
             if (lostCommits.isEmpty() && !silent.isEmpty()) {
@@ -107,13 +106,10 @@ final class ClosingChecks {
 
     /** Runs the workload's audit, if it has one. */
     private void audit(History history, Runnable next) {
-        ReplicaAudit audit = workload.audit(history);
-        if (audit == null) {
-            next.run();
-            return;
-        }
-        beginPhase.accept("auditing");
-        audit(audit, newTimeout(history), 1, next);
+        workload.audits().replicas().ifPresentOrElse(replicas -> {
+            beginPhase.accept("auditing");
+            audit(replicas.apply(history), newTimeout(history), 1, next);
+        }, next);
     }
 
     /** Nodes that may be slow, or may still be at work on a write, are audited again while their answers change. */
@@ -143,7 +139,7 @@ final class ClosingChecks {
             return;
         }
         beginPhase.accept("repeating failed requests");
-        long largestValue = history.invocations().flatMap(op -> KeyAccess.of(history, op).stream())
+        long largestValue = history.invocations().flatMap(op -> workload.accesses(op).stream())
                 .mapToLong(access -> access.value() instanceof Long value ? value : 0).max().orElse(0);
         probe(history, failedRequests.all().iterator(), new AtomicLong(largestValue)::incrementAndGet, next);
     }

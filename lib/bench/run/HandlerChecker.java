@@ -90,7 +90,7 @@ final class HandlerChecker implements Journal {
         this.checksAll = test.follows(Rule.CHECK_HANDLERS);
         this.checksRaces = test.follows(Rule.CHECK_CONCURRENT_MODIFICATION);
         this.hasElections = workload.coordination() == Coordination.CONSENSUS
-                && !workload.ranges().ends().has(Dimension.BACKLOG);
+                && !workload.requests().ranges().ends().has(Dimension.BACKLOG);
     }
 
     /** What must get the events of the run. */

@@ -81,16 +81,12 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Netw
         Runnable answered = afterAll(next);
         for (String node : nodes) {
             RpcClient client = clients.get();
-            if (workload.setup() == null) {
+            workload.setup().ifPresentOrElse(setup -> ask(client, node, workload.timeoutMillis(), setup, reply -> {
+                if (!SETUP_REPLY_FIELDS.containsAll(reply.propertyNames())) {
+                    abort.accept(node, Type.EXTRA_FIELDS.with(reply));
+                }
                 answered.run();
-            } else {
-                ask(client, node, workload.timeoutMillis(), workload.setup(), reply -> {
-                    if (!SETUP_REPLY_FIELDS.containsAll(reply.propertyNames())) {
-                        abort.accept(node, Type.EXTRA_FIELDS.with(reply));
-                    }
-                    answered.run();
-                });
-            }
+            }), answered);
         }
     }
 

@@ -9,6 +9,7 @@ import bench.check.elle.ConsistencyModels;
 import bench.net.Service;
 import bench.node.threads.ExactStall;
 import bench.rules.Rule;
+import bench.workload.OperationType;
 import bench.workload.Workloads;
 
 /** Refuses invalid {@link TestOptions} with a {@link UsageException}. Simple rules are in {@link TestOption}. */
@@ -67,7 +68,7 @@ final class OptionsChecker {
     private static void checkOperations(TestOptions test) {
         try {
             List<String> kinds = Workloads.create(test.workload(), test.settings()).operations().stream()
-                    .map(example -> example.split(" ")[0]).toList();
+                    .map(OperationType::name).toList();
             Set<String> without = test.without();
             without.forEach(kind -> requireOneOf("--without", kind, kinds));
             require(!without.containsAll(kinds), "--without", String.join(",", without), "No operation would be left");

@@ -34,7 +34,7 @@ record ProgressProbe(EventLoop loop, Workload workload, List<String> nodes, RpcC
 
     private void ask(String node) {
         ObjectNode request = (ObjectNode) JsonMapper.shared().readTree(failed.body());
-        workload.renew(request, unusedValues);
+        workload.audits().renewal().accept(request, unusedValues);
         client.call(node, request, timeout.requestMillis(workload.timeoutMillis()), answer -> {
             if (isServed(answer)) {
                 done.accept(Optional.empty());

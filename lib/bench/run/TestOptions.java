@@ -3,7 +3,6 @@ package bench.run;
 import static bench.base.UsageException.requireRange;
 
 import module java.base;
-import bench.base.UsageException;
 import bench.check.Requirement;
 import bench.history.FaultType;
 import bench.history.FaultType.Property;
@@ -177,7 +176,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
     }
 
     public boolean allowsSingleUseKeys() {
-        return follows(Rule.SINGLE_USE_KEYS) && newWorkload().singleUseKeys().isPresent();
+        return follows(Rule.SINGLE_USE_KEYS) && newWorkload().requests().singleUseKeys().isPresent();
     }
 
     public String workload() {
@@ -249,7 +248,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
 
     /** The ranges of the workload, as far as this test's faults allow them. */
     public Ranges ranges() {
-        Ranges all = newWorkload().ranges();
+        Ranges all = newWorkload().requests().ranges();
         boolean canSeparate = nemesis().contains(FaultType.PARTITION) && get(TestOption.NODE_COUNT) > 1;
         return canSeparate ? all : all.without(Dimension.BACKLOG);
     }
@@ -279,11 +278,14 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
 
     /** What clients do in this test, and how it is judged. */
     public Workload newWorkload() {
-        if (hasPlan() && !Workloads.names().contains(workload())) {
-            return new CustomRequests(Optional.empty(), false);
-        }
-        Workload known = Workloads.create(workload(), settings());
-        return hasOwnRequests() ? new CustomRequests(Optional.of(known), isQuietRun()) : known;
+        boolean isCustom = hasOwnRequests() || hasPlan() && !Workloads.names().contains(workload());
+        return isCustom ? new CustomRequests(namedWorkload(), isQuietRun()) : Workloads.create(workload(), settings());
+    }
+
+    /** The workload that {@code -w} names. Empty for a scenario that tests one of its own. */
+    public Optional<Workload> namedWorkload() {
+        return Optional.of(workload()).filter(Workloads.names()::contains)
+                .map(name -> Workloads.create(name, settings()));
     }
 
     /** Whether clients send the requests of a scenario or of a model, which the workload's checkers do not know. */

@@ -5,6 +5,7 @@ import bench.net.nemesis.Fates;
 import bench.rules.Rule;
 import bench.run.result.RunResult;
 import bench.workload.Generator;
+import bench.workload.Requests;
 import bench.workload.larger.LargerRunGenerator;
 import bench.workload.model.Exchange;
 import bench.workload.model.QuietRun;
@@ -26,6 +27,7 @@ public final class TestRun {
 
     private final Testbed bed;
     private final TestOptions options;
+    private final Requests requests;
     private final Observer observer;
     private Consumer<QuietRun.Transport> quietClient;
     private long nextReportNanos;
@@ -48,6 +50,7 @@ public final class TestRun {
     public TestRun(Testbed bed, Observer observer) {
         this.bed = bed;
         this.options = bed.options;
+        this.requests = bed.workload.requests();
         this.observer = observer;
         this.quietClient = nodes -> options.newQuietRun().drive(nodes);
     }
@@ -93,22 +96,20 @@ public final class TestRun {
 
     /** Upstream Maelstrom has one round. Under stress there may be more, through which the generator goes on. */
     private List<Phase> rounds() {
-        Generator generator = bed.stress.generator(bed.workload, bed.random);
+        Generator generator = bed.stress.generator(requests).create(bed.random);
         List<Phase> phases = new ArrayList<>();
         for (int left = bed.stress.extraRounds(bed.workload); left >= 0; left--) {
             boolean isLast = left == 0;
             phases.add(next -> work(generator, isLast, next));
             phases.add(this::heal);
-            if (bed.workload.finalGenerator() != null) {
-                phases.add(this::recover);
-                phases.add(next -> finalOperations(() -> bed.stress.finalGenerator(bed.workload), true, next));
-            }
+            requests.finalPhase().map(bed.stress::finalGenerator).ifPresent(finals ->
+                    phases.add(next -> recover(() -> finalOperations(finals, true, next))));
         }
         return phases;
     }
 
     private List<Phase> writes() {
-        var generator = new LargerRunGenerator(keys -> bed.workload.largerRunOperations(keys, bed.random),
+        var generator = new LargerRunGenerator(keys -> requests.larger().apply(keys, bed.random),
                 options.settings(), options.get(TestOption.WRITES), options.hotNode(), bed.random);
         options.hotNode().ifPresent(node -> bed.faults.aimPartitionsAt(node, bed.nodes()));
         return List.of(next -> work(generator, true, next),
@@ -212,7 +213,7 @@ public final class TestRun {
     private void outlastFaults(Runnable next) {
         long lastHealNanos = options.plan().faults().stream().filter(change -> !change.begins())
                 .mapToLong(Plan.FaultChange::nanos).max().orElse(0);
-        if (lastHealNanos > bed.loop.now() && bed.workload.audit(bed.recorder.history()) != null) {
+        if (lastHealNanos > bed.loop.now() && bed.workload.audits().replicas().isPresent()) {
             bed.loop.at(lastHealNanos, next);
         } else if (options.follows(Rule.OPTIONAL_FINAL_READS) && !options.plan().endsWithFinalRead()) {
             bed.loop.at(lastHealNanos, () -> recover(next));

@@ -37,6 +37,7 @@ import bench.run.result.RequirementChecker;
 import bench.run.result.RunResult;
 import bench.run.result.ServiceUseChecker;
 import bench.run.stress.Stress;
+import bench.workload.FinalPhase;
 import bench.workload.Workload;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -108,11 +109,12 @@ public final class Testbed {
         this.stress = options.rules().stress();
         this.fates = new Fates(options.latency(), seeds.nextLong());
         fates.delayServices(options.get(TestOption.SERVICE_LATENCY));
-        this.deliveryCost = new DeliveryCost(isSimulated ? DeliveryCost.NORMAL_NANOS : 0, workload::beginsFinalPhase);
+        this.deliveryCost = new DeliveryCost(isSimulated ? DeliveryCost.NORMAL_NANOS : 0,
+                workload.requests().finalPhase().map(FinalPhase::beginsWith).orElse(_ -> false));
         if (options.follows(Rule.DRAIN_LONG_INBOXES)) {
             deliveryCost.drainLongInboxes();
         }
-        this.safety = workload.safetyChecker();
+        this.safety = workload.checkers().safety();
         Journal causalNemesis = options.hasPlan() && !options.plan().causalMishaps().isEmpty()
                 ? new CausalNemesis(options, fates) : Journal.NOBODY;
         this.closing = new ClosingChecks(options, workload, loop, this::newClient, this::endTest);
@@ -189,7 +191,7 @@ public final class Testbed {
             return false;
         }
         RandomGenerator random = new SplittableRandom(options.seed()).split();
-        options.newWorkload().generator(random);
+        options.newWorkload().requests().official().create(random);
         return Faults.drawPartition(options.get(TestOption.NODES), random).isEmpty();
     }
 
@@ -201,7 +203,7 @@ public final class Testbed {
 
     /** Launches the nodes, and sends them {@code init} and the workload's setup. */
     void startNodes(Runnable next) {
-        Executor beforeSetup = workload.setup() == null ? Runnable::run : setup -> stress.scheduleSetup(loop, setup);
+        Executor beforeSetup = workload.setup().isEmpty() ? Runnable::run : setup -> stress.scheduleSetup(loop, setup);
         if (!isSimulated || !options.follows(Rule.STAGGER_STARTS)) {
             nodes().forEach(this::launch);
             introduction.ofAll((_, init) -> init.run(), beforeSetup, next);

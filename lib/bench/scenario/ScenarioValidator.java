@@ -11,7 +11,7 @@ import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.workload.Settings;
-import bench.workload.Workloads;
+import bench.workload.Workload;
 
 /**
  * Finds names and values in the steps of a scenario that its test does not have. A run would do nothing with them, and
@@ -29,9 +29,8 @@ public final class ScenarioValidator {
     ScenarioValidator(TestOptions options) {
         workload = options.workload();
         settings = options.settings();
-        if (Workloads.names().contains(workload)) {
-            options.newWorkload().operations().forEach(example -> examples.put(example.split(" ")[0], example));
-        }
+        options.namedWorkload().map(Workload::operations).orElse(List.of())
+                .forEach(type -> examples.put(type.name(), type.name() + " " + type.example()));
     }
 
     List<String> nodes() {

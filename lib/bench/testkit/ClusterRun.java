@@ -19,6 +19,7 @@ import bench.report.StoredRun;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
+import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.source.SourceLocator;
@@ -120,7 +121,7 @@ final class ClusterRun {
 
     private RunReport mistakes() {
         RunResult run = steps.result();
-        return RunReport.ofIncidents(run, new RunExplainer(run.history(), this::replay),
+        return RunReport.ofIncidents(run, new RunExplainer(new Run(run.history(), this::replay)),
                 () -> Program.parse(spec.bin(), context), context);
     }
 

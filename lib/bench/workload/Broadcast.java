@@ -1,6 +1,7 @@
 package bench.workload;
 
 import module java.base;
+import bench.check.KeyAccess;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -11,30 +12,30 @@ import tools.jackson.databind.node.ObjectNode;
 public final class Broadcast extends SetWorkload {
 
     public Broadcast(Settings settings) {
-        super(settings, "broadcast", "message", "messages");
+        super(settings, "broadcast", "message", "messages", Invocation.FINAL_READ);
+    }
+
+    @Override
+    public List<OperationType> operations() {
+        return List.of(new OperationType("broadcast", "7", KeyAccess::ofWrite),
+                new OperationType("read", "nil", KeyAccess::ofRead, OperationType.FailsOn.ANY_ERROR));
     }
 
     /** Tells a node who its neighbours are. */
     @Override
-    public ObjectNode setup() {
+    public Optional<ObjectNode> setup() {
         ObjectNode request = ClientStep.request("topology");
         ObjectNode topology = request.putObject("topology");
         Topology.of(settings.topology(), settings.nodes()).forEach((node, neighbours) -> {
             ArrayNode array = topology.putArray(node);
             neighbours.forEach(array::add);
         });
-        return request;
+        return Optional.of(request);
     }
 
     @Override
-    public Generator finalGenerator() {
-        return Generator.deal(settings.concurrency(), List.of(Invocation.FINAL_READ));
-    }
-
-    /** A read without an answer counts as failed, because it had no effect. */
-    @Override
-    public boolean failsOn(String f, boolean definite) {
-        return definite || f.equals("read");
+    public Checkers checkers() {
+        return super.checkers().withChecksBeyondFlyIo(Set.of("lost", "left-over"), Set.of());
     }
 
     /** The topologies that Maelstrom suggests to the nodes, which may ignore them. */

@@ -19,7 +19,7 @@ public sealed interface ClientStep {
 
     /**
      * Sends a request, and goes on with the reply, which has only this field besides those of the protocol, or none.
-     * After an error or a time-out there is no reply, and the operation ends as {@link Workload#failsOn} says.
+     * After an error or a time-out there is no reply, and the operation ends as {@link OperationType} says.
      */
     record Ask(ObjectNode request, String field, Function<Reply, ClientStep> next) implements ClientStep {
 

@@ -2,8 +2,8 @@ package bench.workload;
 
 import module java.base;
 import bench.base.text.Nouns;
-import bench.check.Checker;
 import bench.check.DurabilityChecker;
+import bench.check.KeyAccess;
 import bench.check.ReadChecker;
 import bench.check.SafetyChecker;
 import bench.check.Verdict;
@@ -13,9 +13,9 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
 import bench.rules.Rule;
-import bench.workload.larger.Keys;
+import bench.workload.Checkers.Expectation;
+import bench.workload.OperationType.FailsOn;
 import bench.workload.larger.NumberOperations;
-import bench.workload.larger.Operations;
 import bench.workload.larger.Ranges;
 import bench.workload.model.Model;
 import bench.workload.model.SumModel;
@@ -28,12 +28,20 @@ import bench.workload.model.SumModel;
 public record Counter(Settings settings, boolean onlyGrows) implements Workload {
 
     @Override
-    public List<String> operations() {
-        return List.of("add 7", "read nil");
+    public List<OperationType> operations() {
+        return List.of(new OperationType("add", "7", KeyAccess::ofWrite, FailsOn.NO_ERROR),
+                new OperationType("read", "nil", KeyAccess::ofRead, FailsOn.NO_ERROR));
     }
 
     @Override
-    public Generator generator(RandomGenerator random) {
+    public Requests requests() {
+        return Requests.of(this::generator)
+                .withFinalPhase(FinalPhase.ofReads(settings, Invocation.FINAL_READ, UnaryOperator.identity()))
+                .withLargerRuns(Ranges.of("sum", "addition").withBacklog(), (_, random) ->
+                        new NumberOperations(settings, "add", () -> random.nextLong(onlyGrows ? 1 : -5, 5)));
+    }
+
+    private Generator generator(RandomGenerator random) {
         Generator all = Generator.mix(random, List.of(
                 () -> new Invocation("add", random.nextInt(10) - 5L),
                 () -> new Invocation("read", null)));
@@ -47,30 +55,8 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     }
 
     @Override
-    public Generator finalGenerator() {
-        return Generator.deal(settings.concurrency(), List.of(Invocation.FINAL_READ));
-    }
-
-    /** Maelstrom's checker looks at every node, so only a node that may be slow has a backlog. */
-    @Override
-    public List<Backlog> backlogs(History history) {
-        return settings.rules().contains(Rule.TOLERATE_LAG) ? SumBacklog.in(history, settings) : List.of();
-    }
-
-    @Override
     public Client client() {
         return Client.ofNumbers("delta", "value", ClientStep.Reply::integer);
-    }
-
-    @Override
-    public boolean hasRounds() {
-        return true;
-    }
-
-    /** As in Maelstrom, even after a definite error the outcome of an operation counts as unknown. */
-    @Override
-    public boolean failsOn(String f, boolean definite) {
-        return false;
     }
 
     @Override
@@ -79,34 +65,23 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     }
 
     @Override
-    public Ranges ranges() {
-        return Ranges.of("sum", "addition").withBacklog();
-    }
-
-    @Override
-    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
-        return new NumberOperations(settings, "add", () -> random.nextLong(onlyGrows ? 1 : -5, 5));
-    }
-
-    @Override
     public Model model() {
         return new SumModel(onlyGrows);
     }
 
     @Override
-    public Checker checker() {
-        return Counter::check;
+    public Checkers checkers() {
+        SafetyChecker safety = SafetyChecker.of(history ->
+                DurabilityChecker.leftOver(history, this::accesses).or(() -> ReadChecker.impossibleTotal(history)));
+        Checkers checkers = Checkers.of(Counter::check, safety, Expectation.SURVIVES_KILLS, Expectation.ROUNDS);
+        return onlyGrows ? checkers.withChecksBeyondFlyIo(Set.of("impossible-total", "left-over"), Set.of()) : checkers;
     }
 
+    /** Maelstrom's checker looks at every node, so only a node that may be slow has a backlog. */
     @Override
-    public SafetyChecker safetyChecker() {
-        return SafetyChecker.of(history ->
-                DurabilityChecker.leftOver(history).or(() -> ReadChecker.impossibleTotal(history)));
-    }
-
-    @Override
-    public boolean survivesKills() {
-        return true;
+    public Audits audits() {
+        return !settings.rules().contains(Rule.TOLERATE_LAG) ? Audits.NONE
+                : new Audits(history -> SumBacklog.in(history, settings), List::of, Optional.empty(), (_, _) -> { });
     }
 
     /** The whole numbers from low to high, both included. */

@@ -3,7 +3,9 @@ package bench.workload;
 import module java.base;
 import bench.check.Checker;
 import bench.check.ExpectedReplyChecker;
+import bench.check.KeyAccess;
 import bench.check.RequestExpectation;
+import bench.check.SafetyChecker;
 import bench.check.Verdict;
 import bench.history.format.Json;
 import bench.workload.model.Model;
@@ -19,13 +21,19 @@ import tools.jackson.databind.node.ObjectNode;
 public record CustomRequests(Optional<Workload> named, boolean isQuiet) implements Workload {
 
     @Override
-    public List<String> operations() {
-        return named.map(Workload::operations).orElse(List.of());
+    public List<OperationType> operations() {
+        List<OperationType> all = new ArrayList<>();
+        named.map(Workload::operations).orElse(List.of()) // here, each of them fails on a definite error
+                .forEach(type -> all.add(new OperationType(type.name(), type.example(), type.accesses())));
+        all.add(new OperationType(RequestExpectation.REQUEST, "nil", KeyAccess.Reader.NONE));
+        return all;
     }
 
     @Override
-    public Generator generator(RandomGenerator random) {
-        throw new IllegalStateException("only a scenario has such requests");
+    public Requests requests() {
+        return Requests.of(_ -> {
+            throw new IllegalStateException("only a scenario has such requests");
+        });
     }
 
     @Override
@@ -48,19 +56,15 @@ public record CustomRequests(Optional<Workload> named, boolean isQuiet) implemen
         return named.orElseThrow().model();
     }
 
+    /** A request need never succeed, because an error may be what the scenario expects. */
     @Override
-    public Checker checker() {
-        return isQuiet ? _ -> Verdict.of(Map.of(), List.of()) : new ExpectedReplyChecker();
+    public Checkers checkers() {
+        Checker checker = isQuiet ? _ -> Verdict.of(Map.of(), List.of()) : new ExpectedReplyChecker();
+        return Checkers.of(checker, SafetyChecker.NONE).exempting(Set.of(RequestExpectation.REQUEST), _ -> Set.of());
     }
 
     @Override
-    public ObjectNode setup() {
-        return named.map(Workload::setup).orElse(null);
-    }
-
-    /** An error may be what the scenario expects. */
-    @Override
-    public Set<String> mayAlwaysFail() {
-        return Set.of(RequestExpectation.REQUEST);
+    public Optional<ObjectNode> setup() {
+        return named.flatMap(Workload::setup);
     }
 }

@@ -1,8 +1,9 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.Checker;
+import bench.check.KeyAccess;
 import bench.check.Phrases;
+import bench.check.SafetyChecker;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.history.History;
@@ -18,13 +19,13 @@ import tools.jackson.databind.node.ObjectNode;
 public record Echo(Settings settings) implements Workload {
 
     @Override
-    public List<String> operations() {
-        return List.of("echo \"hello\"");
+    public List<OperationType> operations() {
+        return List.of(new OperationType("echo", "\"hello\"", KeyAccess.Reader.NONE));
     }
 
     @Override
-    public Generator generator(RandomGenerator random) {
-        return (_, _) -> new Invocation("echo", "Please echo " + random.nextInt(128));
+    public Requests requests() {
+        return Requests.of(random -> (_, _) -> new Invocation("echo", "Please echo " + random.nextInt(128)));
     }
 
     @Override
@@ -47,8 +48,8 @@ public record Echo(Settings settings) implements Workload {
     }
 
     @Override
-    public Checker checker() {
-        return Echo::check;
+    public Checkers checkers() {
+        return Checkers.of(Echo::check, SafetyChecker.NONE).withChecksBeyondFlyIo(Set.of(), Set.of());
     }
 
     /** Every echo must return what was sent. As in Maelstrom, one whose outcome is unknown is valid. */

@@ -1,22 +1,19 @@
 package bench.workload;
 
 import module java.base;
+import bench.check.KeyAccess;
+import bench.workload.OperationType.FailsOn;
 
 /** Maelstrom's grow-only set, {@code g-set}. Its final reads are not flagged as final. */
 public final class GSet extends SetWorkload {
 
     public GSet(Settings settings) {
-        super(settings, "add", "element", "value");
+        super(settings, "add", "element", "value", new Invocation("read", null));
     }
 
     @Override
-    public Generator finalGenerator() {
-        return Generator.deal(settings.concurrency(), List.of(new Invocation("read", null)));
-    }
-
-    /** As in Maelstrom, even after a definite error the outcome of an operation counts as unknown. */
-    @Override
-    public boolean failsOn(String f, boolean definite) {
-        return false;
+    public List<OperationType> operations() {
+        return List.of(new OperationType("add", "7", KeyAccess::ofWrite, FailsOn.NO_ERROR),
+                new OperationType("read", "nil", KeyAccess::ofRead, FailsOn.NO_ERROR));
     }
 }

@@ -9,6 +9,11 @@ public interface Generator {
     /** How often to look for another operation. Some threads have only one kind, which may be left out. */
     int MAX_DRAWS = 100;
 
+    /** Makes the generator of one run, which draws all its choices from {@code random}. */
+    interface Factory {
+        Generator create(RandomGenerator random);
+    }
+
     /** The next operation for this thread's process, or null; the time is that since clients began to work. */
     Invocation next(int thread, long nowNanos);
 

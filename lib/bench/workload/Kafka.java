@@ -1,10 +1,8 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.Checker;
 import bench.check.KeyAccess;
 import bench.check.Phrases;
-import bench.check.SafetyChecker;
 import bench.check.elle.Mop;
 import bench.check.kafka.CommittedOffsetsChecker;
 import bench.check.kafka.KafkaChecker;
@@ -19,9 +17,7 @@ import bench.history.format.Json;
 import bench.rules.Rule;
 import bench.workload.ClientStep.Ask;
 import bench.workload.ClientStep.Done;
-import bench.workload.larger.Keys;
 import bench.workload.larger.LogOperations;
-import bench.workload.larger.Operations;
 import bench.workload.larger.Ranges;
 import bench.workload.model.LogModel;
 import bench.workload.model.Model;
@@ -54,39 +50,43 @@ public final class Kafka implements Workload {
     }
 
     @Override
-    public List<String> operations() {
-        return List.of("send [[:send \"key\" 7]]", "poll nil", "assign [\"key\"]", "crash nil");
+    public List<OperationType> operations() {
+        return List.of(new OperationType("send", "[[:send \"key\" 7]]", OpRecords::accesses),
+                new OperationType("poll", "nil", OpRecords::accesses),
+                new OperationType("assign", "[\"key\"]", KeyAccess.Reader.NONE, OperationType.FailsOn.ANY_ERROR),
+                new OperationType("crash", "nil", KeyAccess.Reader.NONE));
     }
 
     @Override
-    public Generator generator(RandomGenerator random) {
-        this.random = random;
-        return new Work(ASSIGN_PROBABILITY);
+    public Requests requests() {
+        Generator.Factory brief = drawing(() -> new Work(BRIEF_ASSIGN_PROBABILITY));
+        return Requests.of(drawing(() -> new Work(ASSIGN_PROBABILITY)))
+                .underStress(brief, brief)
+                .withSingleUseKeys(drawing(OwnLogs::new))
+                .withFinalPhase(new FinalPhase(FinalPolls::new, FinalPolls::new, Kafka::pollAll, Op::seeksToBeginning))
+                .withLargerRuns(Ranges.of("log", "message").withKeys(),
+                        (keys, source) -> new LogOperations(settings, keys, source))
+                .renamedBy(Kafka::renamed);
     }
 
-    @Override
-    public Generator briefGenerator(RandomGenerator random) {
-        this.random = random;
-        return new Work(BRIEF_ASSIGN_PROBABILITY);
-    }
-
-    @Override
-    public Optional<Function<RandomGenerator, Generator>> singleUseKeys() {
-        return Optional.of(source -> {
+    /** Keeps a generator's random numbers, because the final polls go on drawing from them. */
+    private Generator.Factory drawing(Supplier<Generator> generator) {
+        return source -> {
             random = source;
-            return new OwnLogs();
-        });
+            return generator.get();
+        };
     }
 
-    /** Called after the first generator's operations have ended, because it polls up to their highest offsets. */
-    @Override
-    public Generator finalGenerator() {
-        return new FinalPolls();
+    private static Invocation renamed(Renaming names, Invocation operation) {
+        return switch (operation.f()) {
+            case "send" -> names.inSteps(operation);
+            case "assign" -> operation.withValue(names.key(operation.value()));
+            default -> operation;
+        };
     }
 
     /** A client without assigned keys polls all logs. A correct node may return one message of each key at a time. */
-    @Override
-    public List<Invocation> finalOperations(List<Invocation> work) {
+    private static List<Invocation> pollAll(List<Invocation> work) {
         Map<Object, Integer> sends = new LinkedHashMap<>();
         work.stream().filter(operation -> operation.f().equals("send"))
                 .forEach(send -> sends.merge(Mop.all(send.value()).getFirst().key(), 1, Integer::sum));
@@ -103,12 +103,12 @@ public final class Kafka implements Workload {
     }
 
     @Override
-    public List<Backlog> backlogs(History history) {
-        return LogBacklog.in(history, settings);
+    public Audits audits() {
+        return new Audits(history -> LogBacklog.in(history, settings), this::beginCommitAudit, Optional.empty(),
+                Audits.renewing("msg"));
     }
 
-    @Override
-    public List<Backlog> beginCommitAudit() {
+    private List<Backlog> beginCommitAudit() {
         List<Backlog> backlogs = new ArrayList<>();
         int keysAtOnce = settings.rules().contains(Rule.PATIENT_AUDITS) ? KEYS_OF_A_LISTING : Integer.MAX_VALUE;
         commits.beginAudit().forEach((node, keys) -> backlogs.add(new CommitBacklog(commits, node, keys, keysAtOnce)));
@@ -126,75 +126,30 @@ public final class Kafka implements Workload {
     }
 
     @Override
-    public Ranges ranges() {
-        return Ranges.of("log", "message").withKeys();
-    }
-
-    @Override
-    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
-        return new LogOperations(settings, keys, random);
-    }
-
-    @Override
-    public void renew(ObjectNode request, LongSupplier unusedValues) {
-        if (request.has("msg")) {
-            request.put("msg", unusedValues.getAsLong());
-        }
-    }
-
-    @Override
-    public Invocation renamed(Invocation operation, LongUnaryOperator keys, LongUnaryOperator values) {
-        return switch (operation.f()) {
-            case "send" -> operation.withValue(Renaming.ofSteps(operation.value(), keys, values));
-            case "assign" -> operation.withValue(Renaming.apply(keys, operation.value()));
-            default -> operation;
-        };
-    }
-
-    @Override
     public Model model() {
         boolean isBounded = settings.rules().contains(Rule.CHECK_HIGHEST_OFFSET);
         return new LogModel(isBounded ? KafkaChecker.HIGHEST_OFFSET : Long.MAX_VALUE);
     }
 
     @Override
-    public Checker checker() {
-        return new KafkaChecker();
-    }
-
-    @Override
-    public SafetyChecker safetyChecker() {
-        return commits;
+    public Checkers checkers() {
+        return Checkers.of(new KafkaChecker(), commits)
+                .withUpstreamCaveat(Kafka::emptyPolls)
+                .exempting(Set.of("crash"), _ -> Set.of()) // a crash always ends as info
+                .withChecksBeyondFlyIo(Set.of("unseen", "lost-commit", "no-commit-listed", "uncommitted-offset"),
+                        Set.of("list_committed_offsets"));
     }
 
     /**
      * Says that polls named a key, but only ever with an empty list. That is correct for a key without messages,
      * but upstream Maelstrom's checker throws an exception when it looks for the key's last polled message.
      */
-    @Override
-    public Optional<Finding> upstreamCaveat(History history) {
+    private static Optional<Finding> emptyPolls(History history) {
         Map<String, Boolean> isAlwaysEmpty = new LinkedHashMap<>();
         history.clientOps().filter(op -> op.isOk() && op.f().equals("poll")).forEach(poll -> OpRecords.of(poll)
                 .messages().forEach((key, polled) -> isAlwaysEmpty.merge(key, polled.isEmpty(), Boolean::logicalAnd)));
         return isAlwaysEmpty.keySet().stream().filter(isAlwaysEmpty::get).findFirst().map(key ->
                 Finding.of(Code.EMPTY_POLLS).with("key", Json.write(key)));
-    }
-
-    @Override
-    public boolean beginsFinalPhase(Op op) {
-        return op.seeksToBeginning();
-    }
-
-    /** An assignment changes nothing on any node, so after any error it counts as failed. */
-    @Override
-    public boolean failsOn(String f, boolean definite) {
-        return definite || f.equals("assign");
-    }
-
-    /** A crash always ends as {@code info}. */
-    @Override
-    public Set<String> mayAlwaysFail() {
-        return Set.of("crash");
     }
 
     /**
@@ -237,13 +192,8 @@ public final class Kafka implements Workload {
             if (random.nextDouble() < UNSEEN_PROBABILITY) {
                 assigned.addAll(unseenSends.keySet());
             }
-            assigned.add(name(ahead));
+            assigned.add(ahead.key().toString()); // keys are names in a JSON object
             return List.copyOf(assigned);
-        }
-
-        /** The name of a key: a string, because keys are names in a JSON object. */
-        private static String name(KeyAccess access) {
-            return access.key().toString();
         }
 
         @Override
@@ -268,36 +218,34 @@ public final class Kafka implements Workload {
     }
 
     /** Each client writes and polls a short log of its own, so that its commits overlap with those of other keys. */
-    private final class OwnLogs implements Generator {
+    private final class OwnLogs extends SingleUseKeys {
 
-        private final Generator keys = new SingleUseKeys(settings.concurrency(), this::operationsOf);
-
-        /** A key's first commit and a later one often take different paths through a node, so either may be last. */
-        private List<Invocation> operationsOf(long key) {
-            Invocation assign = new Invocation("assign", List.of(Long.toString(key)));
-            Invocation first = LogOperations.send(new KeyAccess(key, 1L, true));
-            Invocation second = LogOperations.send(new KeyAccess(key, 2L, true));
-            return random.nextInt(3) == 0 ? List.of(assign, first, second, LogOperations.POLL)
-                    : List.of(assign, first, LogOperations.POLL, second, LogOperations.POLL);
-        }
-
-        @Override
-        public Invocation next(int thread, long nowNanos) {
-            return keys.next(thread, nowNanos);
+        OwnLogs() {
+            super(settings.concurrency(), Kafka.this::operationsOfLog);
         }
 
         @Override
         public void update(int thread, Op op) {
-            keys.update(thread, op);
+            super.update(thread, op);
             if (op.isOk()) {
                 OpRecords.of(op).maxOffsets().forEach((key, offset) -> highestOffsets.merge(key, offset, Math::max));
             }
         }
     }
 
+    /** A key's first commit and a later one often take different paths through a node, so either may be last. */
+    private List<Invocation> operationsOfLog(long key) {
+        Invocation assign = new Invocation("assign", List.of(Long.toString(key)));
+        Invocation first = LogOperations.send(new KeyAccess(key, 1L, true));
+        Invocation second = LogOperations.send(new KeyAccess(key, 2L, true));
+        return random.nextInt(3) == 0 ? List.of(assign, first, second, LogOperations.POLL)
+                : List.of(assign, first, LogOperations.POLL, second, LogOperations.POLL);
+    }
+
     /**
      * Lets every thread poll everything at the end. Each thread gets a new client, assigns itself every key that was
      * ever used, from its beginning, and polls about every 200 ms until it reaches the highest offset of each key.
+     * It is made after the other operations have ended, because only then are these offsets known.
      */
     private final class FinalPolls implements Generator {
 

@@ -2,7 +2,6 @@ package bench.workload;
 
 import module java.base;
 import bench.base.text.Nouns;
-import bench.check.Checker;
 import bench.check.DurabilityChecker;
 import bench.check.SafetyChecker;
 import bench.check.Violation;
@@ -13,8 +12,6 @@ import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
 import bench.rules.Rule;
-import bench.workload.larger.Keys;
-import bench.workload.larger.Operations;
 import bench.workload.larger.Ranges;
 import bench.workload.larger.RegisterOperations;
 import bench.workload.model.Model;
@@ -47,10 +44,6 @@ public record LinKv(Settings settings) implements Workload {
         }
     }
 
-    private int groupSize() {
-        return 2 * settings.nodes().size();
-    }
-
     @Override
     public long timeoutMillis() {
         return Math.max(10 * settings.latency().meanMillis(), 1000);
@@ -62,25 +55,33 @@ public record LinKv(Settings settings) implements Workload {
     }
 
     @Override
-    public List<String> operations() {
-        return List.of("read [0 nil]", "write [0 1]", "cas [0 [1 2]]");
+    public List<OperationType> operations() {
+        return List.of(new OperationType("read", "[0 nil]", RegisterCall::accesses, OperationType.FailsOn.ANY_ERROR),
+                new OperationType("write", "[0 1]", RegisterCall::accesses),
+                new OperationType("cas", "[0 [1 2]]", RegisterCall::accesses));
     }
 
     @Override
-    public Generator generator(RandomGenerator random) {
-        return new PerKey(random);
+    public Requests requests() {
+        return Requests.of(PerKey::new)
+                .underStress(PerKey::new,
+                        random -> new DistinctWrites(random, settings.rules().contains(Rule.READ_RECENT_WRITES)))
+                .withLargerRuns(Ranges.of("register", "version").withKeys(),
+                        (keys, random) -> new RegisterOperations(settings, keys, random))
+                .renamedBy(LinKv::renamed);
     }
 
-    @Override
-    public Generator chaosGenerator(RandomGenerator random) {
-        return new DistinctWrites(random, settings.rules().contains(Rule.READ_RECENT_WRITES));
+    private static Invocation renamed(Renaming names, Invocation operation) {
+        List<?> pair = (List<?>) operation.value();
+        return operation.withValue(pair(names.key(pair.getFirst()), names.value(pair.getLast())));
     }
 
     private final class PerKey implements Generator {
 
         private final RandomGenerator random;
         private final Generator writes;
-        private final long[] keyOf = new long[settings.ownClients() / groupSize()];
+        private final int groupSize = CLIENTS_PER_NODE * settings.nodes().size();
+        private final long[] keyOf = new long[settings.ownClients() / groupSize];
         private final int[] crashedOn = new int[keyOf.length];
         private long nextKey = keyOf.length;
 
@@ -95,7 +96,7 @@ public record LinKv(Settings settings) implements Workload {
         @Override
         public Invocation next(int thread, long nowNanos) {
             int group = groupOf(thread);
-            if (groupSize() + crashedOn[group] > PROCESSES_PER_KEY) {
+            if (groupSize + crashedOn[group] > PROCESSES_PER_KEY) {
                 keyOf[group] = nextKey++;
                 crashedOn[group] = 0;
             }
@@ -113,7 +114,7 @@ public record LinKv(Settings settings) implements Workload {
 
         /** Added clients join the groups of the others. */
         private int groupOf(int thread) {
-            return thread / groupSize() % keyOf.length;
+            return thread / groupSize % keyOf.length;
         }
 
         private long value() {
@@ -148,54 +149,25 @@ public record LinKv(Settings settings) implements Workload {
     }
 
     @Override
-    public Ranges ranges() {
-        return Ranges.of("register", "version").withKeys();
-    }
-
-    @Override
-    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
-        return new RegisterOperations(settings, keys, random);
-    }
-
-    @Override
-    public Invocation renamed(Invocation operation, LongUnaryOperator keys, LongUnaryOperator values) {
-        List<?> pair = (List<?>) operation.value();
-        return operation.withValue(pair(Renaming.apply(keys, pair.getFirst()), Renaming.apply(values, pair.getLast())));
-    }
-
-    @Override
     public Model model() {
         return new RegisterModel();
     }
 
     @Override
-    public Checker checker() {
-        return new Linearizable();
-    }
-
-    @Override
-    public SafetyChecker safetyChecker() {
-        return SafetyChecker.of(history -> DurabilityChecker.unwritten(history).or(() -> wrongNegativeAnswer(history)));
+    public Checkers checkers() {
+        SafetyChecker safety = SafetyChecker.of(history ->
+                DurabilityChecker.unwritten(history, this::accesses).or(() -> wrongNegativeAnswer(history)));
+        return Checkers.of(new Linearizable(), safety, Checkers.Expectation.FAILOVER)
+                .exempting(Set.of(), LinKv::answeredByErrors);
     }
 
     /** A missing key and a failed comparison are answers, unless the history proves one of them wrong. */
-    @Override
-    public Set<String> mayAlwaysFailInScenario(History history) {
+    private static Set<String> answeredByErrors(History history) {
         return wrongNegativeAnswer(history).isPresent() ? Set.of()
                 : history.clientOps().filter(RegisterCall::isNegativeAnswer).map(Op::f).collect(Collectors.toSet());
     }
 
     private static Optional<Violation> wrongNegativeAnswer(History history) {
         return DurabilityChecker.forgotten(history).or(() -> FailedCasChecker.in(history));
-    }
-
-    @Override
-    public boolean expectsFailover() {
-        return true;
-    }
-
-    @Override
-    public boolean failsOn(String f, boolean definite) {
-        return definite || f.equals("read");
     }
 }

@@ -7,6 +7,7 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.elle.CausalConsistency;
 import bench.check.elle.FinalWrites;
+import bench.check.elle.Mop;
 import bench.check.elle.RwRegister;
 import bench.history.FaultType.Property;
 import bench.history.History;
@@ -47,9 +48,8 @@ public final class ReplicaAudit {
         this.history = history;
         this.models = models;
         this.stepsAtOnce = stepsAtOnce;
-        this.keys = history.invocations().flatMap(txn -> KeyAccess.of(history, txn).stream()).map(KeyAccess::key)
-                .distinct()
-                .toList();
+        this.keys = history.invocations().flatMap(txn -> Mop.accesses(txn).stream()).map(KeyAccess::key)
+                .distinct().toList();
     }
 
     /** The questions to each node. A client could have asked each of them. */
@@ -79,7 +79,7 @@ public final class ReplicaAudit {
     }
 
     private Stream<KeyAccess> writesOf(Op txn) {
-        return KeyAccess.of(history, history.invocationOf(txn)).stream().filter(KeyAccess::isWrite);
+        return Mop.accesses(history.invocationOf(txn)).stream().filter(KeyAccess::isWrite);
     }
 
     /** Judges the replies by node, in the order of the questions; null for an unanswered one. */
@@ -106,7 +106,7 @@ public final class ReplicaAudit {
         Map<Object, Op> winners = new HashMap<>();
         for (Op txn : history.clientOps().filter(Op::isOk).toList()) {
             Op begin = history.invocationOf(txn);
-            for (KeyAccess access : KeyAccess.of(history, begin)) {
+            for (KeyAccess access : Mop.accesses(begin)) {
                 JsonNode last = agreed.get(access.key());
                 if (!access.isWrite() || last == null) {
                     continue;
@@ -192,7 +192,7 @@ public final class ReplicaAudit {
     }
 
     private boolean writes(Op txn, Object key, JsonNode value) {
-        return KeyAccess.of(history, txn).stream().anyMatch(access -> access.isWrite() && access.key().equals(key)
+        return Mop.accesses(txn).stream().anyMatch(access -> access.isWrite() && access.key().equals(key)
                 && Json.write(access.value()).equals(value.toString()));
     }
 

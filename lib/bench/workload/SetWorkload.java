@@ -1,20 +1,14 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.Checker;
 import bench.check.DurabilityChecker;
 import bench.check.ReadChecker;
 import bench.check.SafetyChecker;
 import bench.check.SetFull;
-import bench.check.Violation;
-import bench.history.History;
-import bench.workload.larger.Keys;
 import bench.workload.larger.NumberOperations;
-import bench.workload.larger.Operations;
 import bench.workload.larger.Ranges;
 import bench.workload.model.Model;
 import bench.workload.model.SetModel;
-import tools.jackson.databind.node.ObjectNode;
 
 /** A set that only grows. Clients add 0, 1, 2, …, read all the time, and read once more at the end. */
 public abstract sealed class SetWorkload implements Workload permits Broadcast, GSet {
@@ -23,36 +17,31 @@ public abstract sealed class SetWorkload implements Workload permits Broadcast, 
     private final String add;
     private final String elementField;
     private final String readField;
+    private final Invocation finalRead;
 
     /** Takes the type of the request that adds, its field for the element, and the field of a read's reply. */
-    SetWorkload(Settings settings, String add, String elementField, String readField) {
+    SetWorkload(Settings settings, String add, String elementField, String readField, Invocation finalRead) {
         this.settings = settings;
         this.add = add;
         this.elementField = elementField;
         this.readField = readField;
+        this.finalRead = finalRead;
     }
 
     @Override
-    public List<String> operations() {
-        return List.of(add + " 7", "read nil");
+    public Requests requests() {
+        return Requests.of(this::generator)
+                .withFinalPhase(FinalPhase.ofReads(settings, finalRead, StrictFinalReads::new))
+                .withLargerRuns(Ranges.of("set", "value").withBacklog(),
+                        (_, _) -> new NumberOperations(settings, add, new AtomicLong()::getAndIncrement))
+                .renamedBy((names, operation) -> operation.withValue(names.value(operation.value())));
     }
 
-    @Override
-    public Generator generator(RandomGenerator random) {
+    private Generator generator(RandomGenerator random) {
         AtomicLong next = new AtomicLong();
         return Generator.mix(random, List.of(
                 () -> new Invocation(add, next.getAndIncrement()),
                 () -> new Invocation("read", null)));
-    }
-
-    @Override
-    public Generator strictFinalGenerator() {
-        return new StrictFinalReads(finalGenerator());
-    }
-
-    @Override
-    public List<Backlog> backlogs(History history) {
-        return SetBacklog.in(history, settings, readField);
     }
 
     @Override
@@ -61,44 +50,19 @@ public abstract sealed class SetWorkload implements Workload permits Broadcast, 
     }
 
     @Override
-    public Ranges ranges() {
-        return Ranges.of("set", "value").withBacklog();
-    }
-
-    @Override
-    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
-        return new NumberOperations(settings, add, new AtomicLong()::getAndIncrement);
-    }
-
-    @Override
-    public void renew(ObjectNode request, LongSupplier unusedValues) {
-        if (request.has(elementField)) {
-            request.put(elementField, unusedValues.getAsLong());
-        }
-    }
-
-    @Override
-    public Invocation renamed(Invocation operation, LongUnaryOperator keys, LongUnaryOperator values) {
-        return operation.withValue(Renaming.apply(values, operation.value()));
-    }
-
-    @Override
     public Model model() {
         return new SetModel(add, elementField, readField);
     }
 
     @Override
-    public Checker checker() {
-        return new SetFull(add);
+    public Checkers checkers() {
+        SafetyChecker safety = SafetyChecker.of(history -> DurabilityChecker.unwritten(history, this::accesses));
+        return Checkers.of(new SetFull(add), safety).withOddReply(ReadChecker::repeatedElement);
     }
 
     @Override
-    public SafetyChecker safetyChecker() {
-        return SafetyChecker.of(DurabilityChecker::unwritten);
-    }
-
-    @Override
-    public Optional<Violation> oddReply(History history) {
-        return ReadChecker.repeatedElement(history);
+    public Audits audits() {
+        return new Audits(history -> SetBacklog.in(history, settings, readField), List::of, Optional.empty(),
+                Audits.renewing(elementField));
     }
 }

@@ -7,7 +7,7 @@ import bench.history.Op;
  * Gives each key a few operations, and never uses it again. In other runs, a later write usually covers up a write that
  * was lost. Here the loss is still there for the audit.
  */
-final class SingleUseKeys implements Generator {
+class SingleUseKeys implements Generator {
 
     private final int owners;
     private final LongFunction<List<Invocation>> operationsOfKey;

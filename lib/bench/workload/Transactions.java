@@ -1,7 +1,6 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.Checker;
 import bench.check.DurabilityChecker;
 import bench.check.KeyAccess;
 import bench.check.SafetyChecker;
@@ -14,8 +13,6 @@ import bench.check.liveness.LivenessChecker;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
-import bench.workload.larger.Keys;
-import bench.workload.larger.Operations;
 import bench.workload.larger.Ranges;
 import bench.workload.larger.TxnOperations;
 import bench.workload.model.Model;
@@ -32,6 +29,10 @@ import tools.jackson.databind.node.ObjectNode;
  */
 public record Transactions(Settings settings, boolean ofLists) implements Workload {
 
+    /** Two requests that tell a node of lists from one of registers, by what their second step reads. */
+    public static final String APPEND_AND_READ = "{\"type\":\"txn\",\"txn\":[[\"append\",1,7],[\"r\",1,null]]}";
+    public static final String WRITE_AND_READ = "{\"type\":\"txn\",\"txn\":[[\"w\",1,7],[\"r\",1,null]]}";
+
     private static final String READ = "r";
 
     private String write() {
@@ -39,13 +40,22 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
     }
 
     @Override
-    public List<String> operations() {
-        return List.of("txn [[:r 1 nil] [:" + write() + " 1 7]]");
+    public List<OperationType> operations() {
+        String example = ofLists ? "[[:r 1 nil] [:append 1 7]]" : "[[:r 1 nil] [:w 1 7]]";
+        return List.of(new OperationType("txn", example, Mop::accesses));
+    }
+
+    @Override
+    public Requests requests() {
+        Ranges ranges = ofLists ? Ranges.of("list", "element") : Ranges.of("register", "version").withBacklog();
+        Requests requests = Requests.of(this::generator).renamedBy(Renaming::inSteps).withLargerRuns(
+                ranges.withTransactions(), (keys, random) -> new TxnOperations(settings, keys, random, ofLists));
+        return ofLists || settings.maxTxnLength() < 2 || settings.nodes().size() < 2 ? requests
+                : requests.withSingleUseKeys(_ -> new SingleUseKeys(settings.nodes().size(), this::twoWrites));
     }
 
     /** Generates transactions of one step up to the maximum of the settings, all lengths equally likely. */
-    @Override
-    public Generator generator(RandomGenerator random) {
+    private Generator generator(RandomGenerator random) {
         KeyPool keys = new KeyPool(settings, random);
         return (_, _) -> {
             int length = random.nextInt(1, settings.maxTxnLength() + 1);
@@ -59,14 +69,9 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
     }
 
     /** The clients of one node write a key twice. The read gives Elle a dependency to check. */
-    @Override
-    public Optional<Function<RandomGenerator, Generator>> singleUseKeys() {
-        if (ofLists || settings.maxTxnLength() < 2 || settings.nodes().size() < 2) {
-            return Optional.empty();
-        }
-        return Optional.of(_ -> new SingleUseKeys(settings.nodes().size(), key -> List.of(
-                new Invocation("txn", List.of(step(write(), key, 1L))),
-                new Invocation("txn", List.of(step(READ, key, null), step(write(), key, 2L))))));
+    private List<Invocation> twoWrites(long key) {
+        return List.of(new Invocation("txn", List.of(step(write(), key, 1L))),
+                new Invocation("txn", List.of(step(READ, key, null), step(write(), key, 2L))));
     }
 
     @Override
@@ -114,44 +119,20 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
     }
 
     @Override
-    public Ranges ranges() {
-        return ofLists ? Ranges.of("list", "element").withTransactions()
-                : Ranges.of("register", "version").withTransactions().withBacklog();
-    }
-
-    @Override
-    public Operations largerRunOperations(Keys keys, RandomGenerator random) {
-        return new TxnOperations(settings, keys, random, ofLists);
-    }
-
-    @Override
-    public void renew(ObjectNode request, LongSupplier unusedValues) {
-        for (JsonNode step : request.path("txn")) {
-            if (!step.path(0).asString().equals(READ)) {
-                ((ArrayNode) step).set(2, unusedValues.getAsLong());
-            }
-        }
-    }
-
-    @Override
-    public Invocation renamed(Invocation operation, LongUnaryOperator keys, LongUnaryOperator values) {
-        return operation.withValue(Renaming.ofSteps(operation.value(), keys, values));
-    }
-
-    @Override
     public Model model() {
         return new TxnModel(ofLists, !settings.consistencyModels().contains("strict-serializable"));
     }
 
     @Override
-    public Checker checker() {
-        return ofLists ? new ListAppend(settings.consistencyModels()) : new RwRegister(settings.consistencyModels());
-    }
-
-    @Override
-    public SafetyChecker safetyChecker() {
-        return (history, audited) -> DurabilityChecker.unwritten(history)
+    public Checkers checkers() {
+        SafetyChecker safety = (history, audited) -> DurabilityChecker.unwritten(history, Mop::accesses)
                 .or(() -> audited.isEmpty() ? nothingRead(history) : Optional.empty()).stream().toList();
+        if (ofLists) {
+            return Checkers.of(new ListAppend(settings.consistencyModels()), safety);
+        }
+        return Checkers.of(new RwRegister(settings.consistencyModels()), safety).withChecksBeyondFlyIo(
+                Set.of(ReplicaAudit.DIVERGED, ReplicaAudit.INVISIBLE_WRITE, "nothing-read", "left-over", "G0", "G1c"),
+                Set.of("txn"));
     }
 
     /** Weak consistency models let a write appear late, so a short run proves nothing. */
@@ -159,13 +140,22 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
         List<Op> ops = history.ops();
         boolean isLong = !ops.isEmpty()
                 && ops.getLast().time() - ops.getFirst().time() >= LivenessChecker.RECOVERY_NANOS;
-        return isLong ? DurabilityChecker.nothingRead(history) : Optional.empty();
+        return isLong ? DurabilityChecker.nothingRead(history, Mop::accesses) : Optional.empty();
     }
 
-    /** Only registers need it: a list tells Elle the order of its writes. */
+    /** Only registers need their replicas compared: a list tells Elle the order of its writes. */
     @Override
-    public ReplicaAudit audit(History history) {
-        return ofLists ? null : new ReplicaAudit(history, settings.consistencyModels(), settings.maxTxnLength());
+    public Audits audits() {
+        return new Audits(_ -> List.of(), List::of, ofLists ? Optional.empty() : Optional.of(history ->
+                new ReplicaAudit(history, settings.consistencyModels(), settings.maxTxnLength())), Transactions::renew);
+    }
+
+    private static void renew(ObjectNode request, LongSupplier unusedValues) {
+        for (JsonNode step : request.path("txn")) {
+            if (!step.path(0).asString().equals(READ)) {
+                ((ArrayNode) step).set(2, unusedValues.getAsLong());
+            }
+        }
     }
 
     /**

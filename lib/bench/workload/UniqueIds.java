@@ -1,7 +1,8 @@
 package bench.workload;
 
 import module java.base;
-import bench.check.Checker;
+import bench.check.KeyAccess;
+import bench.check.SafetyChecker;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.history.History;
@@ -20,13 +21,14 @@ public record UniqueIds(Settings settings) implements Workload {
     private static final String ORDERED_IDS = "all numbers, all strings, or all lists of one shape";
 
     @Override
-    public List<String> operations() {
-        return List.of("generate nil");
+    public List<OperationType> operations() {
+        return List.of(new OperationType("generate", "nil", KeyAccess.Reader.NONE));
     }
 
     @Override
-    public Generator generator(RandomGenerator random) {
-        return (_, _) -> new Invocation("generate", null);
+    public Requests requests() {
+        Requests alike = Requests.of(_ -> (_, _) -> new Invocation("generate", null));
+        return alike.withLargerRuns(Ranges.STATELESS, alike.larger());
     }
 
     @Override
@@ -40,23 +42,13 @@ public record UniqueIds(Settings settings) implements Workload {
     }
 
     @Override
-    public Ranges ranges() {
-        return Ranges.STATELESS;
-    }
-
-    @Override
     public Model model() {
         return new IdModel(UniqueIds::haveOrder, ORDERED_IDS);
     }
 
     @Override
-    public Checker checker() {
-        return UniqueIds::check;
-    }
-
-    @Override
-    public boolean survivesKills() {
-        return true;
+    public Checkers checkers() {
+        return Checkers.of(UniqueIds::check, SafetyChecker.NONE, Checkers.Expectation.SURVIVES_KILLS);
     }
 
     /** Checks that no operation {@code generate} got an id that another one got: Jepsen's {@code unique-ids}. */

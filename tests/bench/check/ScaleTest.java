@@ -39,7 +39,7 @@ class ScaleTest {
         Workload workload = new Transactions(
                 new Settings(List.of("n0"), PROCESSES, Latency.NONE, "grid", null, 4, 16, List.of(), 0, Set.of()),
                 ofLists);
-        Generator generator = workload.generator(new SplittableRandom(1));
+        Generator generator = workload.requests().official().create(new SplittableRandom(1));
         HistoryBuilder history = new HistoryBuilder();
         Map<Object, Object> store = new HashMap<>();
         Map<Object, Object> behind = new HashMap<>();

@@ -1,6 +1,7 @@
 import module java.base;
 import bench.check.Checker;
 import bench.check.DurabilityChecker;
+import bench.check.KeyAccess;
 import bench.check.SetFull;
 import bench.check.Stats;
 import bench.check.Verdict;
@@ -89,6 +90,15 @@ class VerdictsTest {
         return text;
     }
 
+    private static Verdict checkMemory(History history) {
+        KeyAccess.Reader accesses = Histories.accesses(history);
+        boolean hasTransactions = history.invocations().allMatch(op -> op.f().equals("txn"));
+        return Verdict.of(Map.of(), Stream.of(DurabilityChecker.leftOver(history, accesses),
+                DurabilityChecker.forgotten(history),
+                DurabilityChecker.nothingRead(history, accesses).filter(_ -> hasTransactions))
+                .flatMap(Optional::stream).toList());
+    }
+
     private static Checker checker(String name, String argument) {
         List<String> words = argument.isEmpty() ? List.of() : List.of(argument.split(" "));
         return switch (name) {
@@ -104,9 +114,7 @@ class VerdictsTest {
             case "echo" -> Echo::check;
             case "stats" -> new Stats(Set.copyOf(words));
             case "availability" -> Stats.availability(words.isEmpty() ? null : Double.valueOf(argument));
-            case "memory" -> history -> Verdict.of(Map.of(), Stream.of(DurabilityChecker.leftOver(history),
-                    DurabilityChecker.forgotten(history), DurabilityChecker.nothingRead(history))
-                    .flatMap(Optional::stream).toList());
+            case "memory" -> VerdictsTest::checkMemory;
             default -> throw new IllegalArgumentException("no checker: " + name);
         };
     }

@@ -129,10 +129,10 @@ class KafkaWorkloadTest {
     @Test
     void inTheEndAThreadPollsEvery200MillisOnAverage() {
         Kafka workload = workload();
-        Generator first = workload.generator(new SplittableRandom(1));
+        Generator first = workload.requests().official().create(new SplittableRandom(1));
         first.update(0, new Op(0, 0, Op.Type.OK, 0, "send",
                 List.of(Histories.step("send", "7", List.of(0L, 1L))), null, List.of()));
-        Generator last = workload.finalGenerator();
+        Generator last = workload.requests().finalPhase().orElseThrow().official().get();
         assertEquals(50, LongStream.range(0, 10_000).mapToObj(millis -> last.next(0, millis * 1_000_000))
                 .filter(Objects::nonNull).count(), 15);
     }
@@ -140,19 +140,19 @@ class KafkaWorkloadTest {
     @Test
     void aTestThatTouchedNoKeyEndsAtOnce() {
         Kafka workload = workload();
-        workload.generator(new SplittableRandom(1));
-        assertTrue(workload.finalGenerator().isDone());
-        assertNull(workload.finalGenerator().next(0, 0));
+        workload.requests().official().create(new SplittableRandom(1));
+        assertTrue(workload.requests().finalPhase().orElseThrow().official().get().isDone());
+        assertNull(workload.requests().finalPhase().orElseThrow().official().get().next(0, 0));
     }
 
     @Tag("slow")
     @Test
     void onlyAssignmentsFailWhateverTheErrorAndOnlyCrashesNeedNotSucceed() {
         Kafka workload = workload();
-        assertTrue(workload.failsOn("assign", false));
-        assertTrue(workload.failsOn("poll", true));
-        assertFalse(workload.failsOn("poll", false));
-        assertFalse(workload.failsOn("send", false));
-        assertEquals(Set.of("crash"), workload.mayAlwaysFail());
+        assertTrue(workload.operation("assign").hasFailed(false));
+        assertTrue(workload.operation("poll").hasFailed(true));
+        assertFalse(workload.operation("poll").hasFailed(false));
+        assertFalse(workload.operation("send").hasFailed(false));
+        assertEquals(Set.of("crash"), workload.checkers().mayAlwaysFail().inAnyRun());
     }
 }

@@ -168,6 +168,6 @@ class ReplicaAuditTest {
     private static ReplicaAudit audit(String model, int maxTxnLength, History history) {
         Settings settings = new Settings(List.of("n0", "n1"), 2, Latency.NONE, "grid", null, maxTxnLength, 16,
                 List.of(model), 0, Set.of());
-        return new Transactions(settings, false).audit(history);
+        return new Transactions(settings, false).audits().replicas().orElseThrow().apply(history);
     }
 }

@@ -22,7 +22,7 @@ class TransactionsTest {
     }
 
     private static List<List<?>> txns(Workload workload) {
-        Generator generator = workload.generator(new SplittableRandom(1));
+        Generator generator = workload.requests().official().create(new SplittableRandom(1));
         List<List<?>> txns = new ArrayList<>();
         IntStream.range(0, TXNS).forEach(i -> txns.add((List<?>) generator.next(0, 0).value()));
         return txns;
@@ -80,7 +80,7 @@ class TransactionsTest {
         Settings usual =
                 new Settings(List.of("n0"), 1, Latency.NONE, "grid", null, 4, TXNS * 4, List.of("read-committed"), 0,
                         Set.of());
-        Generator generator = new Transactions(usual, false).generator(new SplittableRandom(1));
+        Generator generator = new Transactions(usual, false).requests().official().create(new SplittableRandom(1));
         Set<Object> keys = new HashSet<>();
         IntStream.range(0, TXNS).forEach(i ->
                 ((List<?>) generator.next(0, 0).value()).forEach(step -> keys.add(((List<?>) step).get(1))));

@@ -15,6 +15,7 @@ import bench.workload.GSet;
 import bench.workload.Generator;
 import bench.workload.Invocation;
 import bench.workload.LinKv;
+import bench.workload.OperationType;
 import bench.workload.Settings;
 import bench.workload.UniqueIds;
 import bench.workload.Workload;
@@ -29,6 +30,14 @@ class WorkloadsTest {
 
     private static Settings settings(int nodes, int concurrency) {
         return new Settings(nodes(nodes), concurrency, Latency.NONE, "grid", null, 4, 16, List.of(), 0, Set.of());
+    }
+
+    private static Generator generator(Workload workload, long seed) {
+        return workload.requests().official().create(new Random(seed));
+    }
+
+    private static Generator finalGenerator(Workload workload) {
+        return workload.requests().finalPhase().orElseThrow().official().get();
     }
 
     private static List<Invocation> first(int count, Generator generator) {
@@ -59,13 +68,13 @@ class WorkloadsTest {
     @Test
     void aBroadcastBeginsByTellingTheTopology() {
         assertEquals("{\"type\":\"topology\",\"topology\":{\"n0\":[\"n1\"],\"n1\":[\"n0\"]}}",
-                new Broadcast(settings(2, 2)).setup().toString());
-        assertNull(new GSet(settings(2, 2)).setup());
+                new Broadcast(settings(2, 2)).setup().orElseThrow().toString());
+        assertEquals(Optional.empty(), new GSet(settings(2, 2)).setup());
     }
 
     @Test
     void halfOfASetsOperationsAreReadsAndTheOthersAddConsecutiveNumbers() {
-        List<Invocation> invocations = first(10_000, new Broadcast(settings(5, 5)).generator(new Random(1)));
+        List<Invocation> invocations = first(10_000, generator(new Broadcast(settings(5, 5)), 1));
         List<Object> added = invocations.stream()
                 .filter(invocation -> invocation.f().equals("broadcast")).map(Invocation::value).toList();
         assertEquals(LongStream.range(0, added.size()).boxed().toList(), added);
@@ -74,10 +83,10 @@ class WorkloadsTest {
 
     @Test
     void aCounterGoesBothWaysAndAGrowOnlyCounterReadsTwiceAsOftenAsItAdds() {
-        List<Invocation> both = first(10_000, new Counter(settings(3, 3), false).generator(new Random(1)));
+        List<Invocation> both = first(10_000, generator(new Counter(settings(3, 3), false), 1));
         assertEquals(LongStream.range(-5, 5).boxed().toList(), both.stream().map(Invocation::value)
                 .filter(Long.class::isInstance).distinct().sorted().toList());
-        List<Invocation> growing = first(10_000, new Counter(settings(3, 3), true).generator(new Random(1)));
+        List<Invocation> growing = first(10_000, generator(new Counter(settings(3, 3), true), 1));
         assertEquals(LongStream.range(0, 5).boxed().toList(), growing.stream().map(Invocation::value)
                 .filter(Long.class::isInstance).distinct().sorted().toList());
         assertEquals(6_667, growing.stream().filter(i -> i.f().equals("read")).count(), 200);
@@ -88,40 +97,41 @@ class WorkloadsTest {
         Settings settings = settings(3, 6);
         for (Workload workload : List.of(
                 new Echo(settings), new GSet(settings), new Counter(settings, true), new LinKv(settings))) {
-            assertEquals(first(100, workload.generator(new Random(5))), first(100, workload.generator(new Random(5))));
+            assertEquals(first(100, generator(workload, 5)), first(100, generator(workload, 5)));
         }
     }
 
     @Test
     void atTheEndEachThreadReadsOnce() {
-        Generator reads = new Broadcast(settings(2, 2)).finalGenerator();
+        Generator reads = finalGenerator(new Broadcast(settings(2, 2)));
         assertEquals(new Invocation("read", null, List.of("final?")), reads.next(1, 0));
         assertNull(reads.next(1, 0));
         assertFalse(reads.isDone());
-        assertEquals(List.of("final?"), new Counter(settings(2, 2), false).finalGenerator().next(0, 0).flags());
-        assertEquals(List.of(), new GSet(settings(2, 2)).finalGenerator().next(0, 0).flags(), "as with Maelstrom");
+        assertEquals(List.of("final?"), finalGenerator(new Counter(settings(2, 2), false)).next(0, 0).flags());
+        assertEquals(List.of(), finalGenerator(new GSet(settings(2, 2))).next(0, 0).flags(), "as with Maelstrom");
         reads.next(0, 0);
         assertTrue(reads.isDone());
-        assertNull(new LinKv(settings(2, 4)).finalGenerator());
+        assertEquals(Optional.empty(), new LinKv(settings(2, 4)).requests().finalPhase());
     }
 
     @Test
     void errorsEndOperationsAsWithMaelstrom() {
         for (Workload workload : List.of(new Broadcast(settings(1, 2)), new LinKv(settings(1, 2)))) {
-            assertTrue(workload.failsOn("read", false));
-            assertFalse(workload.failsOn("write", false));
-            assertTrue(workload.failsOn("write", true));
+            assertTrue(workload.operation("read").hasFailed(false));
+            OperationType write = workload.operation(workload instanceof LinKv ? "write" : "broadcast");
+            assertFalse(write.hasFailed(false));
+            assertTrue(write.hasFailed(true));
         }
         for (Workload workload : List.of(new GSet(settings(1, 1)), new Counter(settings(1, 1), true))) {
-            assertFalse(workload.failsOn("read", true));
+            assertFalse(workload.operation("read").hasFailed(true));
         }
-        assertTrue(new Echo(settings(1, 1)).failsOn("echo", true));
-        assertFalse(new UniqueIds(settings(1, 1)).failsOn("generate", false));
+        assertTrue(new Echo(settings(1, 1)).operation("echo").hasFailed(true));
+        assertFalse(new UniqueIds(settings(1, 1)).operation("generate").hasFailed(false));
     }
 
     @Test
     void linKvsFirstThreadsReadAndEachGroupHasAKeyUntilTwentyProcessesUsedIt() {
-        Generator generator = new LinKv(settings(2, 8)).generator(new Random(1));
+        Generator generator = generator(new LinKv(settings(2, 8)), 1);
         assertEquals(new Invocation("read", Arrays.asList(0L, null)), generator.next(1, 0));
         assertEquals(0L, ((List<?>) generator.next(3, 0).value()).getFirst());
         assertFalse(generator.next(4, 0).f().equals("read"), "as with Maelstrom, other groups do not read");
@@ -133,6 +143,13 @@ class WorkloadsTest {
         generator.update(5, new Op(16, 0, Op.Type.INFO, 5, "write", List.of(1L, 1L), null, List.of()));
         assertEquals(2L, ((List<?>) generator.next(5, 0).value()).getFirst());
         assertEquals(0L, ((List<?>) generator.next(0, 0).value()).getFirst());
+    }
+
+    @Test
+    void anOperationOfAnotherWorkloadIsAnError() {
+        Op add = new Op(0, 0, Op.Type.INVOKE, 0, "add", 1L, null, List.of());
+        assertEquals("Broadcast.operations() lacks the operation add", assertThrows(IllegalArgumentException.class,
+                () -> new Broadcast(settings(1, 1)).accesses(add)).getMessage());
     }
 
     @Test

@@ -1,6 +1,8 @@
 package bench.check.elle;
 
 import module java.base;
+import bench.check.KeyAccess;
+import bench.history.Op;
 import bench.history.format.Keyword;
 
 /**
@@ -19,6 +21,12 @@ public record Mop(Keyword f, Object key, Object value) {
             mops.add(of(steps.get(i)));
         }
         return mops;
+    }
+
+    public static List<KeyAccess> accesses(Op txn) {
+        List<KeyAccess> accesses = new ArrayList<>();
+        all(txn.value()).forEach(step -> accesses.add(new KeyAccess(step.key, step.value, !step.isRead())));
+        return accesses;
     }
 
     private static Mop of(Object step) {

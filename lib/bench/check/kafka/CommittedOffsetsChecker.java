@@ -235,7 +235,7 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     /** A polled message that nobody sent explains wrong offsets, too. */
     @Override
     public List<Violation> violations(History history, List<Violation> audited) {
-        return DurabilityChecker.unwritten(history).map(List::of).orElseGet(this::violations);
+        return DurabilityChecker.unwritten(history, OpRecords::accesses).map(List::of).orElseGet(this::violations);
     }
 
     /** What is wrong with the replies so far. */

@@ -1,6 +1,7 @@
 package bench.check.kafka;
 
 import module java.base;
+import bench.check.KeyAccess;
 import bench.check.elle.Mop;
 import bench.history.Op;
 import bench.history.format.Keyword;
@@ -48,6 +49,16 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
             }
         }
         return new OpRecords(op, messages);
+    }
+
+    /** A send writes one message, and a poll reads a list of them for each key. */
+    public static List<KeyAccess> accesses(Op op) {
+        OpRecords records = of(op);
+        List<KeyAccess> accesses = new ArrayList<>();
+        records.messages.forEach((key, some) -> accesses.add(new KeyAccess(key,
+                records.isSend() ? some.getFirst().value : some.stream().map(Message::value).toList(),
+                records.isSend())));
+        return accesses;
     }
 
     /** The value of a poll that returned these messages. */

@@ -1,6 +1,7 @@
 package bench.check.linear;
 
 import module java.base;
+import bench.check.KeyAccess;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
@@ -41,6 +42,11 @@ public record RegisterCall(String f, Object key, Object found, Object left) {
 
     public static RegisterCall of(Op op) {
         return of(op.f(), op.value());
+    }
+
+    public static List<KeyAccess> accesses(Op op) {
+        RegisterCall call = of(op);
+        return List.of(new KeyAccess(call.key, call.isRead() ? call.found : call.left, !call.isRead()));
     }
 
     /** An operation as it ended if it succeeded, otherwise as it began. */

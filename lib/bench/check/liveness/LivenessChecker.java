@@ -3,6 +3,7 @@ package bench.check.liveness;
 import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
+import bench.check.KeyAccess;
 import bench.check.Phrases;
 import bench.check.Violation;
 import bench.history.History;
@@ -79,7 +80,7 @@ public final class LivenessChecker {
     }
 
     /** Failures that are too rare for a {@link #violation}, but point to a bug. */
-    public List<Violation> warnings() {
+    public List<Violation> warnings(KeyAccess.Reader accesses) {
         Stream<Attempt> errors = attempts.stream().filter(Attempt::isUnintendedError).filter(each ->
                 faults.stream().noneMatch(fault -> fault.overlaps(each.begin().time(), each.end().time())));
         List<Violation> warnings = new ArrayList<>(RareFailures.errorReplies(errors));
@@ -87,7 +88,7 @@ public final class LivenessChecker {
         if (!silent.isEmpty()) {
             warnings.add(violation(silent.getFirst(), Nouns.count(silent.size(), "request") + " got no answer."));
         }
-        RareFailures.stuckKey(history, due).ifPresent(warnings::add);
+        RareFailures.stuckKey(accesses, due).ifPresent(warnings::add);
         return warnings;
     }
 

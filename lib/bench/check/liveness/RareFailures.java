@@ -5,7 +5,6 @@ import bench.base.text.Nouns;
 import bench.check.KeyAccess;
 import bench.check.Phrases;
 import bench.check.Violation;
-import bench.history.History;
 import bench.history.OpError;
 import bench.history.format.Json;
 
@@ -43,11 +42,11 @@ final class RareFailures {
     }
 
     /** Finds a key on which transactions fail for good, as under a lock that nobody releases. */
-    static Optional<Violation> stuckKey(History history, List<Attempt> attempts) {
+    static Optional<Violation> stuckKey(KeyAccess.Reader accesses, List<Attempt> attempts) {
         double failedShare = (double) attempts.stream().filter(each -> !each.isServed()).count() / attempts.size();
         Map<Object, List<Attempt>> failures = new LinkedHashMap<>();
         attempts.stream().filter(each -> each.end().f().equals("txn")).forEach(txn ->
-                KeyAccess.of(history, txn.begin()).stream().map(KeyAccess::key).distinct()
+                accesses.of(txn.begin()).stream().map(KeyAccess::key).distinct()
                         .forEach(key -> failures.computeIfAbsent(key, _ -> new ArrayList<>()).add(txn)));
         failures.replaceAll((_, all) -> Attempt.trailingFailures(all));
         failures.values().removeIf(series ->

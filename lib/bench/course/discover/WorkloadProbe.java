@@ -5,10 +5,13 @@ import bench.base.Context;
 import bench.base.io.TemporaryFolder;
 import bench.base.os.Children;
 import bench.base.os.ProcessTimeout;
+import bench.course.WorkloadPage;
 import bench.net.Service;
 import bench.node.LaunchSpec;
 import bench.report.explain.log.LastWords;
 import bench.search.pool.SimulationPool;
+import bench.workload.Transactions;
+import bench.workload.Workloads;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -21,20 +24,8 @@ import tools.jackson.databind.node.ObjectNode;
 record WorkloadProbe(Context context, LaunchSpec launch) {
 
     private static final String INIT = "{\"type\":\"init\",\"node_id\":\"n0\",\"node_ids\":[\"n0\"]}";
-    private static final Map<String, List<String>> REQUESTS = Map.of(
-            "echo", List.of("{\"type\":\"echo\",\"echo\":\"Please echo 1\"}"),
-            "unique-ids", List.of("{\"type\":\"generate\"}"),
-            "broadcast", List.of("{\"type\":\"topology\",\"topology\":{\"n0\":[]}}",
-                    "{\"type\":\"broadcast\",\"message\":1}"),
-            "g-counter", List.of("{\"type\":\"add\",\"delta\":1}"),
-            "kafka", List.of("{\"type\":\"send\",\"key\":\"1\",\"msg\":1}"),
-            "txn-rw-register", List.of("{\"type\":\"txn\",\"txn\":[[\"w\",1,1]]}"));
 
-    static final List<String> WORKLOADS = REQUESTS.keySet().stream().sorted().toList();
-
-    /** Maelstrom's tutorial has transactions on lists, and fly.io's challenge has them on registers. */
-    private static final String APPEND_AND_READ = "{\"type\":\"txn\",\"txn\":[[\"append\",1,7],[\"r\",1,null]]}";
-    private static final String WRITE_AND_READ = "{\"type\":\"txn\",\"txn\":[[\"w\",1,7],[\"r\",1,null]]}";
+    static final List<String> WORKLOADS = Workloads.names().stream().filter(name -> !requests(name).isEmpty()).toList();
 
     /**
      * Some nodes ignore unknown requests, so silence has to end. These are Maelstrom's timeouts. They count
@@ -91,8 +82,12 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
                 launch.environment()));
     }
 
+    private static List<String> requests(String workload) {
+        return WorkloadPage.of(workload).orElseThrow().probe();
+    }
+
     boolean serves(String workload) throws IOException, InterruptedException {
-        return answers(REQUESTS.get(workload));
+        return answers(requests(workload));
     }
 
     boolean answersInit() throws IOException, InterruptedException {
@@ -116,9 +111,9 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
         }
     }
 
-    /** Whether the program's transactions work on lists, and not on registers. */
+    /** Whether the program's transactions work on lists, as in Maelstrom's tutorial, and not on registers. */
     boolean servesOnlyLists() throws IOException, InterruptedException {
-        return valueRead(APPEND_AND_READ).isArray() && !valueRead(WRITE_AND_READ).isNumber();
+        return valueRead(Transactions.APPEND_AND_READ).isArray() && !valueRead(Transactions.WRITE_AND_READ).isNumber();
     }
 
     private JsonNode valueRead(String transaction) throws IOException, InterruptedException {
@@ -129,8 +124,8 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     static Set<String> mentionedIn(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             String code = new String(in.readNBytes(LARGEST_PROGRAM_BYTES), StandardCharsets.ISO_8859_1);
-            return REQUESTS.keySet().stream().filter(workload -> code.contains(
-                            JSON.readTree(REQUESTS.get(workload).getLast()).get("type").asString() + "_ok"))
+            return WORKLOADS.stream().filter(workload -> code.contains(
+                            JSON.readTree(requests(workload).getLast()).get("type").asString() + "_ok"))
                     .collect(Collectors.toSet());
         }
     }

@@ -177,7 +177,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
         try (Recording recording = store.recording()) {
             findings.addAll(JepsenJournal.replay(folder, options.settings(), new CauseInferrer(recording)));
         }
-        SafetyChecker safety = options.newWorkload().safetyChecker();
+        SafetyChecker safety = options.newWorkload().checkers().safety();
         ServiceUseChecker serviceUse = new ServiceUseChecker();
         store.recording().replay(Journal.all(List.of(safety, serviceUse)));
         var requirements = new RequirementChecker(options, history, List.copyOf(findings), safety, serviceUse,

@@ -315,7 +315,7 @@ public final class SimulationProbe {
                     requestTypes.add(Json.tree(send.body()).path("type").asString(""));
                 }
             }).failure();
-            boolean gotSetup = Optional.ofNullable(options.newWorkload().setup())
+            boolean gotSetup = options.newWorkload().setup()
                     .filter(setup -> requestTypes.contains(setup.path("type").asString())).isPresent();
             return broken.filter(failure -> failure.isUnproven() || !gotSetup);
         }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Lazy;
 import bench.base.text.Times;
 import bench.check.DurabilityChecker;
+import bench.check.KeyAccess;
 import bench.check.Violation;
 import bench.check.Violation.Clients;
 import bench.history.BodyMemo;
@@ -26,6 +27,7 @@ import bench.run.log.LostReplies;
 public final class Run {
 
     public final History history;
+    public final KeyAccess.Reader accesses;
     public final MessageGraph graph;
     /** Whether a user or the shrinker has chosen each of its faults. */
     public final boolean isScenario;
@@ -59,14 +61,16 @@ public final class Run {
     record Deafness(long nanos, String why) {
     }
 
-    /** @param events replays all events of the run to a journal, any number of times */
+    /** For a run whose operations belong to no workload, as in a user's JUnit test. */
     public Run(History history, Consumer<Journal> events) {
-        this(history, events, false);
+        this(history, KeyAccess.Reader.NONE, events, false);
     }
 
-    public Run(History history, Consumer<Journal> events, boolean isScenario) {
+    /** @param events replays all events of the run to a journal, any number of times */
+    public Run(History history, KeyAccess.Reader accesses, Consumer<Journal> events, boolean isScenario) {
         this.isScenario = isScenario;
         this.history = history;
+        this.accesses = accesses;
         this.events = events;
         this.graph = new MessageGraph(reader -> events.accept(Journal.all(List.of(this::note, reader))));
         this.spread = new Lazy<>(() -> new Spread(listener -> replay(graph.fates.filter(listener))));
@@ -120,7 +124,7 @@ public final class Run {
 
     /** Values that were there before anybody had written them. */
     Optional<Violation> leftOver() {
-        leftOver = leftOver == null ? DurabilityChecker.leftOver(history) : leftOver;
+        leftOver = leftOver == null ? DurabilityChecker.leftOver(history, accesses) : leftOver;
         return leftOver;
     }
 

@@ -9,8 +9,6 @@ import bench.check.Violation;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Event;
-import bench.history.History;
-import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Json;
@@ -32,11 +30,6 @@ public final class RunExplainer {
     public final Run run;
     /** By the code and the proof of a finding. Making one takes a pass over the journal. */
     private final Map<List<Object>, Tracer> tracers = new HashMap<>();
-
-    /** @param events replays all events of the run to a journal, any number of times */
-    public RunExplainer(History history, Consumer<Journal> events) {
-        this(new Run(history, events));
-    }
 
     public RunExplainer(Run run) {
         this.run = run;

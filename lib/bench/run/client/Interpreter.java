@@ -271,7 +271,8 @@ public final class Interpreter {
         }
 
         private void fail(boolean definite, OpError error) {
-            complete(workload.failsOn(current.f(), definite) ? Op.Type.FAIL : Op.Type.INFO, current.value(), error);
+            boolean hasFailed = workload.operation(current.f()).hasFailed(definite);
+            complete(hasFailed ? Op.Type.FAIL : Op.Type.INFO, current.value(), error);
         }
 
         private void info(OpError error) {

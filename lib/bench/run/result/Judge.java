@@ -19,7 +19,7 @@ import bench.net.Network;
 import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.workload.Backlog;
-import bench.workload.Workload;
+import bench.workload.Checkers.Exemptions;
 
 /** Runs all checkers on a finished test and combines their verdicts. */
 public final class Judge {
@@ -95,9 +95,10 @@ public final class Judge {
         if (options.follows(Rule.TOLERATE_FAILED_REQUESTS) || options.follows(Rule.TOLERATE_NO_PROGRESS)) {
             return history.clientOps().map(Op::f).collect(Collectors.toSet());
         }
-        Workload workload = options.newWorkload();
+        Exemptions exemptions = options.newWorkload().checkers().mayAlwaysFail();
         Set<String> kinds = new HashSet<>(excused(options, history));
-        kinds.addAll(options.hasPlan() ? workload.mayAlwaysFailInScenario(history) : workload.mayAlwaysFail());
+        kinds.addAll(exemptions.inAnyRun());
+        kinds.addAll(options.hasPlan() ? exemptions.inScenario().apply(history) : Set.of());
         return kinds;
     }
 
@@ -107,7 +108,7 @@ public final class Judge {
 
     /** If nodes may be slow, what their final reads lack does not count yet: they get time to catch up. */
     public static Verdict checkWorkload(TestOptions options, History history) {
-        Verdict verdict = check(options.newWorkload().checker(), history);
+        Verdict verdict = check(options.newWorkload().checkers().official(), history);
         if (!options.follows(Rule.TOLERATE_LAG)) {
             return verdict;
         } else if (SetFull.hasNoStableElement(verdict)) {

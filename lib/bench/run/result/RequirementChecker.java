@@ -14,6 +14,8 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.rules.Rule;
 import bench.run.TestOptions;
+import bench.workload.Checkers.Expectation;
+import bench.workload.Workload;
 import bench.workload.model.QuietRun;
 
 /**
@@ -25,6 +27,7 @@ public final class RequirementChecker {
     public static final String DEAF_NODE = "deaf-node";
 
     private final TestOptions options;
+    private final Workload workload;
     private final History history;
     private final List<Finding> deafNodes;
     private final SafetyChecker safety;
@@ -41,6 +44,7 @@ public final class RequirementChecker {
     public RequirementChecker(TestOptions options, History history, List<Finding> deafNodes,
                               SafetyChecker safety, ServiceUseChecker serviceUse, List<Violation> audited) {
         this.options = options;
+        this.workload = options.newWorkload();
         this.history = history;
         this.deafNodes = deafNodes;
         this.safety = safety;
@@ -64,10 +68,12 @@ public final class RequirementChecker {
                 .filter(each -> !options.required().contains(each))
                 .forEach(each -> advice.put(each.toString(), Verdict.of(Map.of(), violations(each))));
         if (violations(Requirement.SAFETY).isEmpty() && !options.hasOwnRequests()) {
-            advice.put("replies", Verdict.of(Map.of(), options.newWorkload().oddReply(history).stream().toList()));
+            Optional<Violation> odd = workload.checkers().oddReply().apply(history);
+            advice.put("replies", Verdict.of(Map.of(), odd.stream().toList()));
         }
         if (violations(Requirement.LIVENESS).isEmpty()) {
-            advice.put("answers", Verdict.of(Map.of(), liveness().map(LivenessChecker::warnings).orElse(List.of())));
+            advice.put("answers", Verdict.of(Map.of(),
+                    liveness().map(checker -> checker.warnings(workload::accesses)).orElse(List.of())));
         }
         quiet.flatMap(QuietRun.Deviations::warning)
                 .ifPresent(warning -> advice.put("replies", Verdict.of(Map.of(), List.of(warning))));
@@ -100,12 +106,13 @@ public final class RequirementChecker {
 
     private Optional<LivenessChecker> liveness() {
         return hasFailuresToCheck()
-                ? Optional.of(new LivenessChecker(history, this::nodeOf, options.newWorkload().coordination()))
+                ? Optional.of(new LivenessChecker(history, this::nodeOf, workload.coordination()))
                 : Optional.empty();
     }
 
     private Optional<Violation> stalledMajority() {
-        boolean applies = options.required().contains(Requirement.MAJORITY) || options.newWorkload().expectsFailover();
+        boolean applies = options.required().contains(Requirement.MAJORITY)
+                || workload.checkers().expects().contains(Expectation.FAILOVER);
         return applies && hasFailuresToCheck() ? MajorityChecker.in(history, options.settings().nodes(), this::nodeOf)
                 : Optional.empty();
     }

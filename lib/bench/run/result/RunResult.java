@@ -178,13 +178,13 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
 
     /** How large it was. The latency of services counts whether or not a node has used one. */
     public Sizes sizes() {
-        return SizeMeter.measure(history, test.settings())
+        return SizeMeter.measure(history, test.newWorkload()::accesses, test.settings())
                 .with(Dimension.SERVICE_LATENCY, test.get(TestOption.SERVICE_LATENCY));
     }
 
     /** Its sizes in words, without those that any run has. Only a scenario is known to need its slow services. */
     public Optional<String> describeSizes() {
-        return test.newWorkload().ranges().describeRun(sizes().notable()
+        return test.newWorkload().requests().ranges().describeRun(sizes().notable()
                 .only(dimension -> dimension != Dimension.SERVICE_LATENCY || test.hasPlan()));
     }
 

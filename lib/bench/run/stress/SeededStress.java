@@ -13,7 +13,10 @@ import bench.run.StartTimes;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.client.Stagger;
+import bench.workload.Checkers.Expectation;
+import bench.workload.FinalPhase;
 import bench.workload.Generator;
+import bench.workload.Requests;
 import bench.workload.Workload;
 
 /**
@@ -78,11 +81,11 @@ record SeededStress(TestOptions test) implements Stress {
     }
 
     @Override
-    public Generator generator(Workload workload, RandomGenerator random) {
+    public Generator.Factory generator(Requests requests) {
         if (hasSingleUseKeys()) {
-            return workload.singleUseKeys().orElseThrow().apply(random);
+            return requests.singleUseKeys().orElseThrow();
         }
-        return test.get(TestOption.CHAOS) ? workload.chaosGenerator(random) : workload.briefGenerator(random);
+        return test.get(TestOption.CHAOS) ? requests.chaos() : requests.brief();
     }
 
     @Override
@@ -121,7 +124,8 @@ record SeededStress(TestOptions test) implements Stress {
     /** Where final reads decide: starting the nodes takes longer than simulating a second of their work. */
     @Override
     public int extraRounds(Workload workload) {
-        return workload.hasRounds() ? (int) Math.max(0, WORK_SECONDS / test.timeLimitSeconds() - 1) : 0;
+        boolean hasRounds = workload.checkers().expects().contains(Expectation.ROUNDS);
+        return hasRounds ? (int) Math.max(0, WORK_SECONDS / test.timeLimitSeconds() - 1) : 0;
     }
 
     /** Their lengths vary, so that a node with a timer of one second is not always done in time. */
@@ -139,7 +143,7 @@ record SeededStress(TestOptions test) implements Stress {
 
     /** The node that lacks the most values of a set is read last, because only the last read counts. */
     @Override
-    public Generator finalGenerator(Workload workload) {
-        return workload.strictFinalGenerator();
+    public Supplier<Generator> finalGenerator(FinalPhase phase) {
+        return phase.strict();
     }
 }

@@ -7,7 +7,9 @@ import bench.net.nemesis.Fates.Delays;
 import bench.net.nemesis.Faults;
 import bench.run.TestOptions;
 import bench.run.client.Stagger;
+import bench.workload.FinalPhase;
 import bench.workload.Generator;
+import bench.workload.Requests;
 import bench.workload.Workload;
 
 /**
@@ -46,13 +48,13 @@ public interface Stress {
 
     // ---- clients ----
 
-    /** Whether clients follow {@link Workload#singleUseKeys}. */
+    /** Whether clients follow {@link Requests#singleUseKeys}. */
     default boolean hasSingleUseKeys() {
         return false;
     }
 
-    default Generator generator(Workload workload, RandomGenerator random) {
-        return workload.generator(random);
+    default Generator.Factory generator(Requests requests) {
+        return requests.official();
     }
 
     /** When the operations of one phase begin. */
@@ -94,8 +96,7 @@ public interface Stress {
         return Faults.RECOVERY_NANOS;
     }
 
-    /** The final operations; null if the workload has none. */
-    default Generator finalGenerator(Workload workload) {
-        return workload.finalGenerator();
+    default Supplier<Generator> finalGenerator(FinalPhase phase) {
+        return phase.official();
     }
 }

@@ -16,6 +16,7 @@ import bench.net.nemesis.Fates.Latency;
 import bench.net.nemesis.Fates.Latency.Distribution;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.workload.Checkers.Expectation;
 import bench.workload.Settings;
 
 /**
@@ -117,7 +118,7 @@ public record Variants(List<TestOptions> all) {
         if (challenge.settings().nodes().size() > 1) {
             add(all, CLIENTS, null, LATENCIES, STOPS);
         }
-        if (challenge.newWorkload().survivesKills()) {
+        if (challenge.newWorkload().checkers().expects().contains(Expectation.SURVIVES_KILLS)) {
             add(all, CLIENTS, null, LATENCIES, KILLS);
         }
         return new Variants(List.copyOf(all));

@@ -15,6 +15,7 @@ import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.run.result.RequirementChecker;
 import bench.workload.Invocation;
+import bench.workload.Workload;
 
 /**
  * Keeps a failure of liveness from shrinking to requests that a correct node fails, too: during a fault or an election,
@@ -31,6 +32,7 @@ final class CalmRequests {
     /** Requests that are this far apart do not conflict: five round trips at the highest latency of a level. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    private final Workload workload;
     private final Coordination coordination;
     private final boolean getsFinalPhase;
     /** Added requests come from the whole run, so that they have values which its checker accepts. */
@@ -42,10 +44,11 @@ final class CalmRequests {
     }
 
     private CalmRequests(TestOptions whole, boolean getsFinalPhase) {
-        this.coordination = whole.newWorkload().coordination();
+        this.workload = whole.newWorkload();
+        this.coordination = workload.coordination();
         this.getsFinalPhase = getsFinalPhase;
         this.ofWholeRun = byKind(whole.plan().calls());
-        this.writeCounts = whole.plan().calls().stream().flatMap(Reductions::writes)
+        this.writeCounts = whole.plan().calls().stream().flatMap(this::writes)
                 .collect(Collectors.toMap(write -> write, _ -> 1, Integer::sum));
     }
 
@@ -106,7 +109,7 @@ final class CalmRequests {
 
     /** Those that need not succeed, and those of the final phase, which is calm. */
     private Set<String> exemptOperations(TestOptions candidate) {
-        Set<String> exempt = new HashSet<>(candidate.newWorkload().mayAlwaysFail());
+        Set<String> exempt = new HashSet<>(workload.checkers().mayAlwaysFail().inAnyRun());
         if (getsFinalPhase) {
             Fairness.finalOperations(candidate).forEach(operation -> exempt.add(operation.f()));
         }
@@ -152,18 +155,22 @@ final class CalmRequests {
     private Optional<Invocation> anotherLike(Plan.Call model, List<Plan.Call> calls) {
         List<Plan.Call> ofKind = ofWholeRun.getOrDefault(kindOf(model), List.of());
         Map<KeyAccess, Integer> unused = new HashMap<>(writeCounts);
-        calls.stream().flatMap(Reductions::writes).forEach(write -> unused.merge(write, -1, Integer::sum));
+        calls.stream().flatMap(this::writes).forEach(write -> unused.merge(write, -1, Integer::sum));
         return Stream.concat(Stream.of(model), ofKind.stream())
-                .filter(call -> Reductions.writes(call).allMatch(write -> unused.get(write) > 0))
+                .filter(call -> writes(call).allMatch(write -> unused.get(write) > 0))
                 .map(Plan.Call::invocation).findFirst();
     }
 
-    private static Map<Kind, List<Plan.Call>> byKind(List<Plan.Call> calls) {
+    private Map<Kind, List<Plan.Call>> byKind(List<Plan.Call> calls) {
         return calls.stream().filter(call -> !call.isFinal())
-                .collect(Collectors.groupingBy(CalmRequests::kindOf, LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(this::kindOf, LinkedHashMap::new, Collectors.toList()));
     }
 
-    private static Kind kindOf(Plan.Call call) {
-        return new Kind(call.invocation().f(), Reductions.writes(call).findAny().isPresent());
+    private Kind kindOf(Plan.Call call) {
+        return new Kind(call.invocation().f(), writes(call).findAny().isPresent());
+    }
+
+    private Stream<KeyAccess> writes(Plan.Call call) {
+        return Reductions.writes(workload, call);
     }
 }

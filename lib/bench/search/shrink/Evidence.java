@@ -40,7 +40,7 @@ public record Evidence(SortedSet<Integer> proof, Set<Integer> tries, long endNan
         proving.addAll(tries);
         return new Evidence(proving, tries,
                 proof.stream().mapToLong(op -> history.completionOf(op).time()).max().orElse(0),
-                otherKeys(history, proof).map(calls::get).collect(Collectors.toSet()), timetable);
+                otherKeys(run, proof).map(calls::get).collect(Collectors.toSet()), timetable);
     }
 
     private static List<Op> witnesses(RunResult run, Reason cause) {
@@ -52,19 +52,21 @@ public record Evidence(SortedSet<Integer> proof, Set<Integer> tries, long endNan
     }
 
     /** A poll that returns nothing has no key. An operation of a kind that never has one may matter for any key. */
-    private static Stream<Op> otherKeys(History history, List<Op> proof) {
-        Set<Object> proven = proof.stream().flatMap(op -> keys(history, op)).collect(Collectors.toSet());
-        Set<String> kindsWithKeys = history.invocations().filter(op -> keys(history, op).findAny().isPresent())
+    private static Stream<Op> otherKeys(RunResult run, List<Op> proof) {
+        KeyAccess.Reader accesses = run.test().newWorkload()::accesses;
+        Function<Op, Stream<?>> keys = op -> keys(run.history(), accesses, op);
+        Set<Object> proven = proof.stream().flatMap(keys).collect(Collectors.toSet());
+        Set<String> kindsWithKeys = run.history().invocations().filter(op -> keys.apply(op).findAny().isPresent())
                 .map(Op::f).collect(Collectors.toSet());
-        return history.invocations().filter(op -> !proven.isEmpty() && kindsWithKeys.contains(op.f())
-                && keys(history, op).noneMatch(proven::contains));
+        return run.history().invocations().filter(op -> !proven.isEmpty() && kindsWithKeys.contains(op.f())
+                && keys.apply(op).noneMatch(proven::contains));
     }
 
-    private static Stream<?> keys(History history, Op invocation) {
+    private static Stream<?> keys(History history, KeyAccess.Reader accesses, Op invocation) {
         if (invocation.f().equals("assign")) {
             return OpRecords.assignedKeys(invocation.value()).stream();
         }
         Op end = history.completionOf(invocation);
-        return KeyAccess.of(history, end.isOk() ? end : invocation).stream().map(KeyAccess::key);
+        return accesses.of(end.isOk() ? end : invocation).stream().map(KeyAccess::key);
     }
 }

@@ -129,6 +129,7 @@ public final class Fairness {
     static List<Invocation> finalOperations(TestOptions scenario) {
         List<Invocation> work = scenario.plan().calls().stream().map(Plan.Call::invocation).toList();
         return work.isEmpty() || scenario.follows(Rule.OPTIONAL_FINAL_READS) ? List.of()
-                : scenario.newWorkload().finalOperations(work);
+                : scenario.newWorkload().requests().finalPhase().map(phase -> phase.ofScenario().apply(work))
+                        .orElse(List.of());
     }
 }

@@ -4,7 +4,6 @@ import module java.base;
 import bench.check.KeyAccess;
 import bench.check.RequestExpectation;
 import bench.history.FaultType;
-import bench.history.History;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.history.format.Edn;
@@ -17,6 +16,7 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.scenario.ScenarioValidator;
 import bench.workload.Invocation;
+import bench.workload.Workload;
 
 /** The ways to make a scenario smaller. None of them runs it. */
 final class Reductions {
@@ -164,13 +164,13 @@ final class Reductions {
                 .with(TestOption.ADDED_CLIENTS, Math.clamp(count - own, 0, scenario.get(TestOption.ADDED_CLIENTS)));
     }
 
-    static List<Object> writtenKeys(Plan.Call call) {
-        return writes(call).map(KeyAccess::key).toList();
+    static List<Object> writtenKeys(Workload workload, Plan.Call call) {
+        return writes(workload, call).map(KeyAccess::key).toList();
     }
 
-    static Stream<KeyAccess> writes(Plan.Call call) {
+    static Stream<KeyAccess> writes(Workload workload, Plan.Call call) {
         Op op = new Op(0, 0, Op.Type.INVOKE, 0, call.invocation().f(), call.invocation().value(), null, List.of());
-        return KeyAccess.of(new History(List.of(op)), op).stream().filter(KeyAccess::isWrite);
+        return workload.accesses(op).stream().filter(KeyAccess::isWrite);
     }
 
     /** Lets a node take the last final read. The scenario stays as it is if it has no such read, or no such node. */
@@ -202,9 +202,8 @@ final class Reductions {
                 return new RequestExpectation(shorter, List.of(), false).value();
             }));
         }
-        boolean canBeShorter = scenario.newWorkload().operations().stream()
-                .filter(example -> example.startsWith(invocation.f() + " ["))
-                .anyMatch(example -> ScenarioValidator.hasAnyLength((List<?>) Edn.read(example.split(" ", 2)[1])));
+        boolean canBeShorter = Edn.read(scenario.newWorkload().operation(invocation.f()).example())
+                instanceof List<?> example && ScenarioValidator.hasAnyLength(example);
         return canBeShorter ? Stream.concat(withoutAQuarter(invocation.value()), withoutOne(invocation.value()))
                 : Stream.empty();
     }

@@ -5,6 +5,7 @@ import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.workload.Workload;
 
 /**
  * Makes a failing scenario smaller while it still fails: fewer operations, faults and mishaps, and less time. It begins
@@ -95,9 +96,10 @@ public final class Shrinker {
         usualOptions();
         fewerAskedNodes();
         attempt(withoutWork(evidence.otherKeys()::contains));
-        attempt(withoutWork(call -> Reductions.writtenKeys(call(call)).isEmpty()));
-        Set<Object> written = new HashSet<>();
-        attempt(withoutWork(call -> !written.addAll(Reductions.writtenKeys(call(call))))); // one write for each key
+        Workload workload = smallest.newWorkload();
+        attempt(withoutWork(call -> Reductions.writtenKeys(workload, call(call)).isEmpty()));
+        Set<Object> written = new HashSet<>(); // one write for each key
+        attempt(withoutWork(call -> !written.addAll(Reductions.writtenKeys(workload, call(call)))));
         attemptFirst(WitnessSlices.of(smallest, evidence).reduce((_, wider) -> wider).stream());
         for (int tooFew = 0; work().size() > tooFew + 1;) {
             int count = (tooFew + work().size()) / 2;

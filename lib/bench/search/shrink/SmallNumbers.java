@@ -3,7 +3,8 @@ package bench.search.shrink;
 import module java.base;
 import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.workload.Workload;
+import bench.workload.Renaming;
+import bench.workload.Requests;
 
 /** Gives a scenario small keys and values. They keep their order, because nodes may compare them. */
 final class SmallNumbers {
@@ -39,9 +40,9 @@ final class SmallNumbers {
     }
 
     private static TestOptions renamed(TestOptions scenario, LongUnaryOperator keys, LongUnaryOperator values) {
-        Workload workload = scenario.newWorkload();
+        Requests requests = scenario.newWorkload().requests();
         return scenario.withPlan(scenario.plan().withCalls(scenario.plan().calls().stream()
                 .map(call -> new Plan.Call(call.nanos(), call.node(), call.worker(),
-                        workload.renamed(call.invocation(), keys, values))).toList()));
+                        requests.renamer().apply(new Renaming(keys, values), call.invocation()))).toList()));
     }
 }

@@ -72,7 +72,7 @@ public record LargerRuns(TestOptions official) {
                 runs.add(end("largest backlog", withHotNode(withFaults(manyKeys, List.of(FaultType.PARTITION)))));
             }
             // Without partitions, this is the run in which one node takes them all.
-            boolean lacksBacklog = !ends.equals(official.newWorkload().ranges().ends());
+            boolean lacksBacklog = !ends.equals(official.newWorkload().requests().ranges().ends());
             runs.add(end("most writes", lacksBacklog ? withHotNode(longest) : longest));
             List<FaultType> otherFaults = official.nemesis().stream()
                     .filter(fault -> fault != FaultType.PARTITION || !ends.has(Dimension.BACKLOG)).toList();

@@ -182,7 +182,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
             if (hasFaults() || official.timeLimitSeconds() < STEADY_SECONDS) {
                 runs.add(RunKind.exactly("steady", official.withoutFaults().shortened(STEADY_SECONDS)));
             }
-            if (hasFaults() && official.newWorkload().finalGenerator() == null) { // or final reads show the recovery
+            if (hasFaults() && official.newWorkload().requests().finalPhase().isEmpty()) { // that would show recovery
                 runs.addAll(Collections.nCopies(4, stressed("recovery", 2 * STEADY_SECONDS,
                         Math.min(official.rate(), STEADY_RATE), STEADY_SECONDS)));
             }

@@ -38,7 +38,7 @@ final class TimeoutEstimator implements Journal {
         List<String> nodes = official.settings().nodes();
         Map<String, Set<String>> drops = new LinkedHashMap<>();
         nodes.forEach(node -> drops.put(node, Set.copyOf(nodes.stream().filter(not(node::equals)).toList())));
-        Generator requests = official.newWorkload().generator(new SplittableRandom(official.seed()));
+        Generator requests = official.newWorkload().requests().official().create(new SplittableRandom(official.seed()));
         List<Plan.Call> calls = LongStream.of(SPLIT_NANOS, 2 * SPLIT_NANOS).boxed()
                 .flatMap(nanos -> nodes.stream().map(node -> new Plan.Call(nanos, node, 0, requests.next(0, nanos))))
                 .toList();

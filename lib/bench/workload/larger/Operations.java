@@ -8,8 +8,10 @@ import bench.workload.Invocation;
 /** A workload's operations in a larger run, whose {@link LargerRunGenerator} says who writes, and when. */
 public interface Operations {
 
-    /** An operation that changes something. */
-    Invocation write();
+    /** An operation that changes something. The default is for a workload whose requests are all alike. */
+    default Invocation write() {
+        return read(0);
+    }
 
     /** An operation that only looks. */
     Invocation read(int thread);
@@ -21,20 +23,5 @@ public interface Operations {
     /** Reads everything once the nodes have recovered. Empty if there is nothing to read, or if an audit does it. */
     default Optional<Generator> finalReads() {
         return Optional.empty();
-    }
-
-    /** For a workload whose requests are all alike. */
-    static Operations of(Generator requests) {
-        return new Operations() {
-            @Override
-            public Invocation write() {
-                return read(0);
-            }
-
-            @Override
-            public Invocation read(int thread) {
-                return requests.next(thread, 0);
-            }
-        };
     }
 }

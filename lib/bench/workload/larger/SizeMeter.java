@@ -12,7 +12,7 @@ import bench.workload.Settings;
 /** Measures the sizes that a history shows, which are all but the latency of services. */
 public final class SizeMeter {
 
-    private final History history;
+    private final KeyAccess.Reader requested;
     private final Settings settings;
     private final Map<Dimension, Integer> largest = new EnumMap<>(Dimension.class);
     private final Map<String, Integer> openRequests = new HashMap<>();
@@ -21,13 +21,13 @@ public final class SizeMeter {
     private final Map<String, Integer> backlogs = new HashMap<>();
     private boolean isPartitioned;
 
-    private SizeMeter(History history, Settings settings) {
-        this.history = history;
+    private SizeMeter(KeyAccess.Reader requested, Settings settings) {
+        this.requested = requested;
         this.settings = settings;
     }
 
-    public static Sizes measure(History history, Settings settings) {
-        SizeMeter meter = new SizeMeter(history, settings);
+    public static Sizes measure(History history, KeyAccess.Reader reader, Settings settings) {
+        SizeMeter meter = new SizeMeter(end -> reader.of(history.invocationOf(end)), settings);
         history.ops().forEach(meter::read);
         return new Sizes(Map.copyOf(meter.largest));
     }
@@ -46,7 +46,7 @@ public final class SizeMeter {
     }
 
     private void readEnd(String node, Op end) {
-        List<KeyAccess> accesses = KeyAccess.of(history, history.invocationOf(end));
+        List<KeyAccess> accesses = requested.of(end);
         note(Dimension.TXN_LENGTH, accesses.size());
         for (KeyAccess access : accesses) {
             if (end.isOk() && access.isWrite()) {

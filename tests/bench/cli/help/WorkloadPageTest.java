@@ -9,6 +9,7 @@ import bench.net.nemesis.Fates.Latency;
 import bench.workload.ClientStep;
 import bench.workload.ClientStep.Ask;
 import bench.workload.Invocation;
+import bench.workload.OperationType;
 import bench.workload.Settings;
 import bench.workload.Workload;
 import bench.workload.Workload.Client;
@@ -41,13 +42,10 @@ class WorkloadPageTest {
         Workload workload = Workloads.create(name,
                 new Settings(List.of("n0"), 2, Latency.NONE, "grid", null, 4, 16, List.of(), 0, Set.of()));
         Map<String, ObjectNode> sent = new TreeMap<>();
-        if (workload.setup() != null) {
-            sent.put("topology", workload.setup());
-        }
+        workload.setup().ifPresent(setup -> sent.put(setup.get("type").asString(), setup));
         Client client = workload.client();
-        for (String operation : workload.operations()) {
-            String[] words = operation.split(" ", 2);
-            ClientStep action = client.invoke(new Invocation(words[0], Edn.read(words[1])));
+        for (OperationType operation : workload.operations()) {
+            ClientStep action = client.invoke(new Invocation(operation.name(), Edn.read(operation.example())));
             while (action instanceof Ask ask) {
                 String type = ask.request().get("type").asString();
                 sent.put(type, ask.request());

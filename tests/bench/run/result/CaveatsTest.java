@@ -27,7 +27,8 @@ class CaveatsTest {
         Scripts.Run run = FakeNode.run("-w kafka --node-count 1 --rate 50 --time-limit 2 --stress",
                 () -> (node, message) -> kafka(node, message, logs));
         assertEquals(List.of(), run.complaints());
-        Finding note = run.outcome().test().newWorkload().upstreamCaveat(run.outcome().history()).orElseThrow();
+        Finding note = run.outcome().test().newWorkload().checkers().upstreamCaveat()
+                .apply(run.outcome().history()).orElseThrow();
         assertEquals("empty-polls", note.code());
     }
 

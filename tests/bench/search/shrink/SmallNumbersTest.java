@@ -8,6 +8,7 @@ import bench.search.Deadline;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
 import bench.workload.Invocation;
+import bench.workload.Renaming;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -76,7 +77,8 @@ class SmallNumbersTest {
     void aWorkloadRenamesWhatIsOnlyAName(String workload, String before, String after) {
         TestOptions test = scenario(workload, before);
         assertEquals(first(scenario(workload, after)),
-                test.newWorkload().renamed(first(test), key -> key / 100, value -> value / 10));
+                test.newWorkload().requests().renamer()
+                        .apply(new Renaming(key -> key / 100, value -> value / 10), first(test)));
     }
 
     @Tag("slow")

@@ -4,10 +4,10 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.check.KeyAccess;
 import bench.check.linear.RegisterCall;
-import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Header;
+import bench.report.explain.Run;
 import tools.jackson.databind.JsonNode;
 
 /**
@@ -20,19 +20,19 @@ record MissedWrite(Op operation, KeyAccess access) {
     private static final Pattern WORD = Pattern.compile("-?\\w+(?:\\.\\d+)?");
 
     /** @param proof invocations. What the last of them has missed comes first */
-    static Optional<MissedWrite> in(History history, List<Op> proof) {
-        List<KeyAccess> allReads = proof.stream().flatMap(op -> readsOf(history, op)).toList();
+    static Optional<MissedWrite> in(Run run, List<Op> proof) {
+        List<KeyAccess> allReads = proof.stream().flatMap(op -> readsOf(run, op)).toList();
         // Two lists that contradict each other are a proof without the writes of their elements.
         List<KeyAccess> lists = allReads.stream().filter(read -> read.value() instanceof Collection).toList();
         for (Op reader : proof.reversed()) {
-            List<KeyAccess> reads = readsOf(history, reader).toList();
-            Stream<MissedWrite> named = proof.reversed().stream().flatMap(op -> writesOf(history, op))
-                    .filter(write -> history.completionOf(write.operation).isOk() || write.isSeenBy(allReads));
-            Stream<MissedWrite> listed = history.invocations().flatMap(op -> writesOf(history, op))
+            List<KeyAccess> reads = readsOf(run, reader).toList();
+            Stream<MissedWrite> named = proof.reversed().stream().flatMap(op -> writesOf(run, op))
+                    .filter(write -> run.history.completionOf(write.operation).isOk() || write.isSeenBy(allReads));
+            Stream<MissedWrite> listed = run.history.invocations().flatMap(op -> writesOf(run, op))
                     .filter(write -> write.isSeenBy(lists));
             Optional<MissedWrite> missed = reads.isEmpty() ? Optional.empty() : Stream.concat(named, listed)
                     .filter(write -> !write.operation.equals(reader) && write.isMissedBy(reads)
-                            && write.operation.index() < history.completionOf(reader).index()).findFirst();
+                            && write.operation.index() < run.history.completionOf(reader).index()).findFirst();
             if (missed.isPresent()) {
                 return missed;
             }
@@ -40,14 +40,14 @@ record MissedWrite(Op operation, KeyAccess access) {
         return Optional.empty();
     }
 
-    private static Stream<MissedWrite> writesOf(History history, Op invocation) {
-        return KeyAccess.of(history, invocation).stream().filter(KeyAccess::isWrite)
+    private static Stream<MissedWrite> writesOf(Run run, Op invocation) {
+        return run.accesses.of(invocation).stream().filter(KeyAccess::isWrite)
                 .map(access -> new MissedWrite(invocation, access));
     }
 
     /** A compare-and-set reads, too. The sum of a counter does not tell which writes it has. */
-    private static Stream<KeyAccess> readsOf(History history, Op invocation) {
-        Op end = history.completionOf(invocation);
+    private static Stream<KeyAccess> readsOf(Run run, Op invocation) {
+        Op end = run.history.completionOf(invocation);
         if (RegisterCall.isNegativeAnswer(end)) {
             return Stream.of(new KeyAccess(RegisterCall.of(invocation).key(), null, false));
         } else if (!end.isOk()) {
@@ -55,7 +55,7 @@ record MissedWrite(Op operation, KeyAccess access) {
         } else if (end.f().equals("cas")) {
             return Stream.of(new KeyAccess(RegisterCall.of(end).key(), RegisterCall.of(end).found(), false));
         }
-        return KeyAccess.of(history, end).stream()
+        return run.accesses.of(end).stream()
                 .filter(access -> !access.isWrite() && (access.hasKey() || access.value() instanceof Collection));
     }
 

@@ -52,7 +52,7 @@ public final class Tracer {
         boolean showsAtEnd = finding.detail() instanceof ViolationDetail detail && detail.violation().showsAtEnd();
         this.passes = finding.is(Code.SCENARIO_PASSES);
         this.slice = passes ? new Slice(timeline) : new Slice(timeline, finding, proof, showsAtEnd, values);
-        this.route = showsAtEnd || passes ? Optional.empty() : WriteRoute.of(run.history, proof, slice);
+        this.route = showsAtEnd || passes ? Optional.empty() : WriteRoute.of(run, proof, slice);
         this.nodes = run.nodes();
         slice.roles.forEach((entry, role) -> {
             if (role.isProof()) {

@@ -2,8 +2,8 @@ package bench.report.explain.trace;
 
 import module java.base;
 import bench.check.linear.RegisterCall;
-import bench.history.History;
 import bench.history.Op;
+import bench.report.explain.Run;
 import bench.report.explain.trace.Trace.Role;
 
 /** The messages that tell what became of a {@link MissedWrite}. They are in the journal of any kind of program. */
@@ -20,11 +20,11 @@ final class WriteRoute {
     private final long end;
 
     /** Only a restart loses an element of a set or a log. Otherwise it is not sent, which the slice shows. */
-    static Optional<WriteRoute> of(History history, List<Op> proof, Slice slice) {
+    static Optional<WriteRoute> of(Run run, List<Op> proof, Slice slice) {
         boolean hasRestart = slice.entries.stream().anyMatch(Entry.NodeChange.class::isInstance);
         boolean canBeReplaced = proof.stream().allMatch(op -> RegisterCall.isOne(op) || op.f().equals("txn"));
         return slice.roles.containsValue(Role.FAILURE) && (hasRestart || canBeReplaced)
-                ? MissedWrite.in(history, proof).map(write -> new WriteRoute(write, slice)) : Optional.empty();
+                ? MissedWrite.in(run, proof).map(write -> new WriteRoute(write, slice)) : Optional.empty();
     }
 
     private WriteRoute(MissedWrite write, Slice slice) {
