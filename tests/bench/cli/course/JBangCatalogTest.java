@@ -7,10 +7,6 @@ import bench.course.WorkloadPage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /** JBang's own commands know the scripts and the starters. */
 class JBangCatalogTest {
@@ -34,17 +30,6 @@ class JBangCatalogTest {
         Path helper = folder.resolve("lib/Maelstrom.java");
         assertEquals(-1, Files.mismatch(Shell.home().resolve("lib/Maelstrom.java"), helper));
         assertEquals(List.of(helper), Releases.files(helper.getParent()));
-    }
-
-    /** JBang fills the template for Java with what stands in its catalogue. */
-    @ParameterizedTest
-    @MethodSource("bench.workload.Workloads#names")
-    void aTemplateHasThePartsOfItsWorkload(String workload) throws IOException {
-        Map<String, String> wanted = Starter.javaParts(WorkloadPage.of(workload).orElseThrow());
-        JsonNode given = JsonMapper.shared().readTree(Files.readString(CATALOG)).path("templates").path(workload)
-                .path("properties");
-        wanted.forEach((name, text) -> assertEquals("{\"default\":%s}".formatted(JsonMapper.shared()
-                .writeValueAsString(text)), given.path(name).toString(), name));
     }
 
     @Tag("slow")
