@@ -38,6 +38,9 @@ class LayersTest {
             Stream.of(Bench.class, Replica.class)
                     .map(type -> type.getProtectionDomain().getCodeSource().getLocation()).toList());
 
+    /** Its group is the outermost class of an import from the bench. */
+    private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?(bench[a-z.]*\\.[A-Z]\\w*)");
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             base     |
@@ -89,6 +92,31 @@ class LayersTest {
     @Test
     void noPackagesOfTheCommandLineNeedEachOther() {
         slices().matching("bench.(**)").should().beFreeOfCycles().check(CLASSES.that(resideInAPackage("bench.cli..")));
+    }
+
+    /** Reads the sources, because the use of a constant leaves no trace in a class file. */
+    @Test
+    void noFilesImportEachOtherInACircle() throws IOException {
+        Map<String, List<String>> imports = new TreeMap<>();
+        Path lib = Shell.home().resolve("lib");
+        try (Stream<Path> files = Files.walk(lib.resolve("bench"))) {
+            for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+                String name = lib.relativize(file).toString().replace(".java", "").replace(File.separatorChar, '.');
+                imports.put(name, IMPORT.matcher(Files.readString(file)).results().map(line -> line.group(1))
+                        .filter(other -> !other.equals(name)).toList()); // a file may import its own nested classes
+            }
+        }
+        assertEquals(List.of(), imports.keySet().stream().filter(name -> reachable(name, imports).contains(name))
+                .toList());
+    }
+
+    private static Set<String> reachable(String start, Map<String, List<String>> imports) {
+        Set<String> found = new HashSet<>();
+        Deque<String> waiting = new ArrayDeque<>(List.of(start));
+        while (!waiting.isEmpty()) {
+            imports.getOrDefault(waiting.remove(), List.of()).stream().filter(found::add).forEach(waiting::add);
+        }
+        return found;
     }
 
     /** A command that reads no single keys then does not load it. */

@@ -9,8 +9,8 @@ import bench.base.io.Resource;
 import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
 import bench.check.Requirement;
+import bench.program.BinParser;
 import bench.program.BuildException;
-import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -106,7 +106,7 @@ public final class Catalogue {
 
         /** The arguments at this level of what {@code --bin} names. In a command, the last word is the program. */
         public List<String> argsFor(Context context, String bin) throws IOException {
-            List<String> words = Program.isCommand(bin, context) ? ShellWords.split(bin) : List.of();
+            List<String> words = BinParser.isCommand(bin, context) ? ShellWords.split(bin) : List.of();
             return argsFor(context.home(), context.resolve(words.isEmpty() ? bin : words.getLast()));
         }
 

@@ -7,6 +7,7 @@ import bench.engine.sim.StartScript;
 import bench.finding.Finding;
 import bench.history.Journal;
 import bench.node.LaunchSpec;
+import bench.program.BinParser;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.Program;
@@ -67,8 +68,8 @@ public interface Engine {
 
         /** Builds the program. */
         public static Request of(String bin, Builder builder, List<String> args, TestOptions options) {
-            Program program = Program.parse(bin, builder.context());
-            return new Request(program, new LazyBinaries(program, builder), Program.isCommand(bin, builder.context()),
+            Program program = BinParser.parse(bin, builder.context());
+            return new Request(program, new LazyBinaries(program, builder), BinParser.isCommand(bin, builder.context()),
                     builder.build(program), Stream.concat(program.args().stream(), args.stream()).toList(), options,
                     Set.of(), Optional.empty());
         }

@@ -8,6 +8,9 @@ import bench.base.shell.ShellSplitter;
 /** Reads a user's command. It refuses what {@link ShellSplitter} does not support: ignoring it would be a surprise. */
 public final class ShellWords {
 
+    /** A word such as {@code DEBUG=1}. */
+    public static final Pattern ASSIGNMENT = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*=.*", Pattern.DOTALL);
+
     private static final String BIN = "--bin";
 
     private ShellWords() {

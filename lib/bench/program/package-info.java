@@ -1,5 +1,5 @@
 /**
- * Finds and builds the user's program. {@link Program} parses {@code --bin}, and {@link Builder} builds into the
- * {@link Cache}. A language that the bench must compile gets a package here. Uses only {@code base}.
+ * Finds and builds the user's program. {@link BinParser} reads {@code --bin} into a {@link Program}, and
+ * {@link Builder} builds that into the {@link Cache}. A language that the bench must compile gets a package here.
  */
 package bench.program;

@@ -13,6 +13,7 @@ import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.format.EdnMap;
 import bench.node.NodeFailure;
+import bench.program.BinAdvice;
 import bench.program.Program;
 import bench.report.cost.Profile;
 import bench.report.cost.ProfileFile;
@@ -95,7 +96,7 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
                         LastWords.of(HelperLine.withoutCodes(LastWords.end(log))));
                 Explanation located = crash.finding().stack().isEmpty() ? crash : CrashExplainer.withCode(crash,
                         SourceAnnotator.ofLoggedStack(crash.finding().stack(), sources.get()));
-                rendered.add(Program.whyNotHere(program.get().file(), context)
+                rendered.add(BinAdvice.afterCrash(program.get().file(), context)
                         .map(why -> located.withHint(List.of(why))).orElse(located));
             } else {
                 List<SourceExcerpt> source = finding.stack().isEmpty() ? List.of()

@@ -13,7 +13,7 @@ import bench.history.format.EdnMap;
 import bench.net.Message;
 import bench.net.ReplyLinker;
 import bench.node.NodeFactory;
-import bench.program.Program;
+import bench.program.BinParser;
 import bench.report.RunReport;
 import bench.report.StoredRun;
 import bench.report.explain.Explanation;
@@ -122,7 +122,7 @@ final class ClusterRun {
     private RunReport mistakes() {
         RunResult run = steps.result();
         return RunReport.ofIncidents(run, new RunExplainer(new Run(run.history(), this::replay)),
-                () -> Program.parse(spec.bin(), context), context);
+                () -> BinParser.parse(spec.bin(), context), context);
     }
 
     private static String text(Explanation mistake) {

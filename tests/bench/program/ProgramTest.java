@@ -9,10 +9,12 @@ import bench.base.shell.Arguments;
 import bench.cli.options.Validation;
 import bench.cli.test.TestCommand;
 import bench.node.preload.ShimBuild;
+import bench.program.BinAdvice;
+import bench.program.BinParser;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.NotSimulatableException;
-import bench.program.Program;
+import bench.program.discover.ProgramFinder;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -66,14 +68,14 @@ class ProgramTest {
         for (String program : List.of("my nodes/node", "npm", "make")) {
             Shell.program(folder.resolve(program), "");
         }
-        assertEquals(words, Program.parse(bin, Contexts.in(folder)).words().toString().replace(folder + "/", "")
+        assertEquals(words, BinParser.parse(bin, Contexts.in(folder)).words().toString().replace(folder + "/", "")
                 .replaceFirst("[/\\w]*/env,", "/env,"));
     }
 
     @Test
     void onlyACommandStartsWhereItWasTyped() throws IOException {
-        assertTrue(Program.isCommand("python3 -m kv", Contexts.in(folder)));
-        assertFalse(Program.isCommand(Shell.program(folder.resolve("my node"), "").toString(), Contexts.in(folder)));
+        assertTrue(BinParser.isCommand("python3 -m kv", Contexts.in(folder)));
+        assertFalse(BinParser.isCommand(Shell.program(folder.resolve("my node"), "").toString(), Contexts.in(folder)));
     }
 
     @ParameterizedTest
@@ -101,10 +103,10 @@ class ProgramTest {
         Path node = Shell.program(folder.resolve("node.py"), "");
         Files.writeString(node, text.translateEscapes());
         assertComplaint(complaint, "./node.py");
-        assertEquals(List.of(node.toString()), Program.parse("/bin/sh node.py", Contexts.in(folder)).args());
+        assertEquals(List.of(node.toString()), BinParser.parse("/bin/sh node.py", Contexts.in(folder)).args());
         Path bare = Files.copy(node, folder.resolve("bare"), StandardCopyOption.COPY_ATTRIBUTES);
         Files.writeString(bare, "echo\n"); // a shell runs it, and so does Maelstrom
-        assertEquals(bare, Program.parse("./bare", Contexts.in(folder)).file());
+        assertEquals(bare, BinParser.parse("./bare", Contexts.in(folder)).file());
     }
 
     /** Each level of a solution in Go is mostly a folder, with the level in its name. */
@@ -112,8 +114,8 @@ class ProgramTest {
     void aFolderInGoIsAProgramToo() throws IOException {
         Path echo = Files.createDirectory(folder.resolve("my echo"));
         Files.writeString(echo.resolve("main.go"), "package main\n\nfunc main() {\n}\n");
-        assertTrue(Program.allIn(folder).contains(echo));
-        assertEquals(echo, Program.parse("my echo", Contexts.in(folder)).file());
+        assertTrue(ProgramFinder.allIn(folder).contains(echo));
+        assertEquals(echo, BinParser.parse("my echo", Contexts.in(folder)).file());
     }
 
     /** On all systems, it begins as a program for Windows does. */
@@ -124,7 +126,7 @@ class ProgramTest {
     }
 
     private void assertComplaint(String complaint, String bin) {
-        BuildException e = assertThrows(BuildException.class, () -> Program.parse(bin, Contexts.in(folder)));
+        BuildException e = assertThrows(BuildException.class, () -> BinParser.parse(bin, Contexts.in(folder)));
         assertTrue(e.getMessage().contains(complaint), e.getMessage());
     }
 
@@ -134,7 +136,7 @@ class ProgramTest {
         for (String bin : List.of("nothing", "nothing.java", "jbang nothing.java", "notes", "bin", "",
                 "jbang x.jsh", "jbang x.kt", "jbang --debug hello.java", "jbang", "'hello.java", "./node | tee log",
                 "$HOME/node", "A=1", "A=1 hello.java", "nul\0")) {
-            BuildException e = assertThrows(BuildException.class, () -> Program.parse(bin, Contexts.in(folder)), bin);
+            BuildException e = assertThrows(BuildException.class, () -> BinParser.parse(bin, Contexts.in(folder)), bin);
             assertEquals(1, e.getMessage().lines().count());
         }
     }
@@ -207,14 +209,14 @@ class ProgramTest {
         Path mac = Files.write(folder.resolve("mac"), new byte[] {(byte) 0xCF, (byte) 0xFA, (byte) 0xED, (byte) 0xFE});
         Path windows = Files.writeString(folder.resolve("kv.exe"), "MZ");
         String here = System.getProperty("os.name");
-        assertEquals(!here.startsWith("Mac"), Program.whyNotHere(mac, Contexts.in(folder)).orElse("")
+        assertEquals(!here.startsWith("Mac"), BinAdvice.afterCrash(mac, Contexts.in(folder)).orElse("")
                 .contains("for macOS"));
-        assertEquals(!here.startsWith("Windows"), Program.whyNotHere(windows, Contexts.in(folder)).orElse("")
+        assertEquals(!here.startsWith("Windows"), BinAdvice.afterCrash(windows, Contexts.in(folder)).orElse("")
                 .contains("for Windows"));
-        assertEquals(Optional.empty(), Program.whyNotHere(Path.of(System.getProperty("java.home"), "bin/java"),
+        assertEquals(Optional.empty(), BinAdvice.afterCrash(Path.of(System.getProperty("java.home"), "bin/java"),
                 Contexts.in(folder)));
-        assertEquals(Optional.empty(), Program.whyNotHere(script, Contexts.in(folder)));
-        assertTrue(Program.whyNotHere(Path.of("/usr/bin/npm"), Contexts.in(folder)).orElse("")
+        assertEquals(Optional.empty(), BinAdvice.afterCrash(script, Contexts.in(folder)));
+        assertTrue(BinAdvice.afterCrash(Path.of("/usr/bin/npm"), Contexts.in(folder)).orElse("")
                 .matches("(?s).*npm .*--silent.*"));
     }
 
@@ -273,7 +275,7 @@ class ProgramTest {
     @Test
     void aScriptThatLacksTheRunBitIsFoundInItsFolder() throws IOException {
         Path node = Files.writeString(folder.resolve("my_echo.py"), "#!/usr/bin/env python3\n");
-        assertEquals(List.of(script, node), Program.allIn(folder));
+        assertEquals(List.of(script, node), ProgramFinder.allIn(folder));
         assertComplaint("chmod +x", "my_echo.py");
     }
 

@@ -21,9 +21,10 @@ import bench.engine.sim.Player;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Journal;
+import bench.program.BinParser;
 import bench.program.BuildException;
-import bench.program.Program;
 import bench.program.ShellWords;
+import bench.program.discover.ProgramFinder;
 import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
@@ -115,7 +116,7 @@ public final class CompareCommand extends Subcommand {
         }
         for (Path given : files) {
             int before = subjects.size();
-            for (Path file : Files.isDirectory(given) ? Program.allIn(given) : List.of(given)) {
+            for (Path file : Files.isDirectory(given) ? ProgramFinder.allIn(given) : List.of(given)) {
                 subjects.addAll(subjects(file));
             }
             require(subjects.size() > before, given + " does not say how to test it. Add a line such as: // test: -w "
@@ -126,7 +127,7 @@ public final class CompareCommand extends Subcommand {
 
     /** The challenges that a script plays, or what its {@code // test:} line says; none if it says nothing. */
     private List<Subject> subjects(Path given) throws IOException {
-        Path file = Program.parse(given.toString(), context()).file();
+        Path file = BinParser.parse(given.toString(), context()).file();
         List<Subject> subjects = Catalogue.challenges().stream()
                 .filter(challenge -> challenge.isPlayedBy(context().home(), file))
                 .map(challenge -> subject(challenge, given, file)).toList();

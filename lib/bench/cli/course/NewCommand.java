@@ -12,7 +12,7 @@ import bench.cli.options.Completions;
 import bench.course.Catalogue;
 import bench.course.OwnTest;
 import bench.course.WorkloadPage;
-import bench.program.Program;
+import bench.program.BinParser;
 import bench.program.ShellWords;
 import bench.run.storage.Store;
 import bench.workload.Workloads;
@@ -51,7 +51,7 @@ public final class NewCommand extends Subcommand {
             throw new UsageException("There is no folder " + folder);
         }
         if (!file.toString().endsWith(".java")) {
-            UsageException.require(Capability.OTHER_LANGUAGES, Program.NO_SCRIPT);
+            UsageException.require(Capability.OTHER_LANGUAGES, BinParser.NO_SCRIPT);
         }
         WorkloadPage page = page(context, file, workload);
         Path own = context.home().toRealPath().resolve(HELPER);

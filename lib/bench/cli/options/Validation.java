@@ -10,7 +10,7 @@ import bench.base.shell.Arguments;
 import bench.base.shell.Passwords;
 import bench.base.text.Misspelling;
 import bench.history.FaultType;
-import bench.program.Program;
+import bench.program.BinParser;
 import bench.program.ShellWords;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -46,7 +46,7 @@ public record Validation(CommandSpec spec, Context context) {
      * was typed for the test as well is meant for the nodes.
      */
     public Optional<String> quotedOptions(String bin, Arguments typed) {
-        List<String> words = Program.isCommand(bin, context) ? new Arguments(ShellWords.split(bin)).options()
+        List<String> words = BinParser.isCommand(bin, context) ? new Arguments(ShellWords.split(bin)).options()
                 : List.of();
         return words.stream().skip(1).filter(word -> takesValue(word.replaceFirst("=.*", ""))
                 && !word.startsWith("--bin") // cargo run --bin kv

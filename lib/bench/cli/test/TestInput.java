@@ -10,6 +10,7 @@ import bench.cli.options.Validation;
 import bench.course.OwnTest;
 import bench.engine.EngineKind;
 import bench.engine.RunFlag;
+import bench.program.BinParser;
 import bench.program.Program;
 import bench.program.StaleBinary;
 import bench.run.Plan;
@@ -53,7 +54,7 @@ final class TestInput {
     String complete(Validation validation) throws IOException {
         List<String> stray = nodeArgs.subList(0, nodeArgs.size() - typed.args().size());
         String doubts = validation.notes(bin, flags.test.rangeOfNodes(), stray, typed);
-        Program program = Program.parse(bin, validation.context());
+        Program program = BinParser.parse(bin, validation.context());
         String sources = addDefaults(program, validation);
         return doubts + sources + noteOnBareSeed() + flags.ignored.note()
                 + StaleBinary.warning(program.file(), validation.context()).map("Note: %s\n"::formatted).orElse("");

@@ -20,6 +20,7 @@ import bench.cli.print.Summary;
 import bench.cli.watch.RerunSession;
 import bench.cli.watch.WatchRunner;
 import bench.engine.EngineKind;
+import bench.program.BinParser;
 import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.TestOption;
@@ -150,7 +151,7 @@ final class TestInvocation {
 
     private void publish(TestSpec spec, TestResult result) throws IOException {
         spec.level().ifPresent(level ->
-                Levels.conclude(context, level, Program.parse(spec.bin(), context).file(), result));
+                Levels.conclude(context, level, BinParser.parse(spec.bin(), context).file(), result));
         if (input.has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
             new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
         }
@@ -176,7 +177,7 @@ final class TestInvocation {
         input.simOnly().ifPresent(option ->
                 require(option.equals("--scenario"), "--watch cannot be combined with " + option));
         long firstSeed = spec(input.simOnly()).options().seed();
-        Program program = Program.parse(input.bin, context);
+        Program program = BinParser.parse(input.bin, context);
         try (WatchRunner runner = new WatchRunner(context, cli.launcher)) {
             return new RerunSession(context, program, firstSeed, seed -> {
                 TestSpec spec = grading.apply(spec(input.simOnly()));

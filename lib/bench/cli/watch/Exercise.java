@@ -9,8 +9,8 @@ import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.course.Solution;
 import bench.engine.RunFlag;
+import bench.program.BinParser;
 import bench.program.BuildException;
-import bench.program.Program;
 import bench.program.discover.WatchedFiles;
 import bench.verify.TestSpec;
 
@@ -68,7 +68,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
     /** The file, and those that it includes. */
     List<Path> watchedFiles() {
         try {
-            return WatchedFiles.of(Program.parse(fileName, context), context);
+            return WatchedFiles.of(BinParser.parse(fileName, context), context);
         } catch (BuildException e) {
             return List.of(file()); // it is missing or unusable, which its test reports
         }

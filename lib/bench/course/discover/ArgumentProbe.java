@@ -4,8 +4,8 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.course.OwnTest;
+import bench.program.Program.GoPackage;
 import bench.program.discover.ProgramFinder.Found;
-import bench.program.go.GoSource;
 
 /**
  * Finds the arguments with which a program chooses its workload, as in {@code node broadcast} or {@code main.py -w
@@ -54,7 +54,7 @@ record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
     private String source() throws IOException {
         Path main = program.source();
         StringBuilder text = new StringBuilder();
-        for (Path file : Files.isDirectory(main) ? GoSource.filesIn(main) : List.of(main)) {
+        for (Path file : Files.isDirectory(main) ? GoPackage.filesIn(main) : List.of(main)) {
             String head = LenientText.head(file, SOURCE_BYTES);
             text.append(head.contains("\0") ? "" : head).append('\n'); // a binary has too many strings to try
         }

@@ -10,7 +10,7 @@ import bench.engine.Engine.Request;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
-import bench.program.Program;
+import bench.program.ShellWords;
 import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.PythonPath;
@@ -158,7 +158,7 @@ final class StartChecker {
         if (module.isPresent()) {
             return module;
         }
-        List<String> variables = program.words().stream().takeWhile(Program.ASSIGNMENT.asMatchPredicate()).toList();
+        List<String> variables = program.words().stream().takeWhile(ShellWords.ASSIGNMENT.asMatchPredicate()).toList();
         return ExecDiagnostics.usualInterpreter(program.file(), builder.context())
                 .filter(interpreter -> builder.context().onPath(interpreter.getFirst()).isPresent())
                 .map(interpreter -> Stream.of(variables, interpreter, List.of(file)).flatMap(List::stream).toList())

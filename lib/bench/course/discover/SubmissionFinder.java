@@ -5,10 +5,10 @@ import bench.base.Context;
 import bench.course.Catalogue.Challenge;
 import bench.course.discover.Candidate.Evidence;
 import bench.course.discover.WorkloadDetector.Probed;
+import bench.program.BinParser;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
-import bench.program.Program;
 import bench.program.StaleBinary;
 import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder;
@@ -261,7 +261,7 @@ public final class SubmissionFinder {
 
     private Optional<String> whyNoCommand(Found program) {
         try {
-            Program.parse(StartChecker.prepare(program), context);
+            BinParser.parse(StartChecker.prepare(program), context);
             return Optional.empty();
         } catch (BuildException e) {
             return Optional.of(detector.reason(e));

@@ -11,6 +11,7 @@ import bench.course.discover.Submission;
 import bench.engine.sim.ShellScripts;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
+import bench.program.BinParser;
 import bench.program.BuildException;
 import bench.program.BuildMemo;
 import bench.program.Cache;
@@ -150,7 +151,7 @@ final class SubmissionRunner {
             Context quiet = context.with(ActivityListener.NONE);
             Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
             try {
-                isIsolated = Program.parse(bin, quiet) instanceof Program.GoPackage source
+                isIsolated = BinParser.parse(bin, quiet) instanceof Program.GoPackage source
                         && !GoSideEffects.arePossible(PatchedGoBuild.onPath(quiet, cache).build(source));
             } catch (BuildException | GoPatchException e) {
                 isIsolated = false; // its test reports the reason

@@ -13,9 +13,9 @@ import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
+import bench.node.external.SteppedProcess.Question;
 import bench.node.go.GoRuntimeProcess;
 import bench.node.preload.PreloadProcess;
-import bench.node.preload.PreloadProcess.Question;
 import bench.node.preload.hook.StackHook;
 import bench.node.stack.Task;
 

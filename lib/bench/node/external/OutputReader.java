@@ -3,7 +3,7 @@ package bench.node.external;
 import module java.base;
 import bench.node.LineReader;
 import bench.node.NodeContext;
-import bench.node.preload.PreloadProcess.Question;
+import bench.node.external.SteppedProcess.Question;
 
 /** Takes what a program writes: messages on stdout, and lines for its log on stderr. */
 final class OutputReader {

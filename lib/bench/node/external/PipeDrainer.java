@@ -1,7 +1,6 @@
 package bench.node.external;
 
 import module java.base;
-import bench.node.preload.PreloadProcess.Pipe;
 
 /**
  * Empties the output pipes of programs in the background. The preloaded library asks the simulator to do that before
@@ -13,7 +12,7 @@ public final class PipeDrainer {
     /** Rare enough to cost nothing, and often enough to move 200 KB a second through a pipe of one page. */
     private static final long PERIOD_MILLIS = 20;
 
-    private static final Set<Pipe> PIPES = ConcurrentHashMap.newKeySet();
+    private static final Set<OutputPipe> PIPES = ConcurrentHashMap.newKeySet();
 
     static {
         Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().daemon().name("pipe drainer").factory())
@@ -23,16 +22,16 @@ public final class PipeDrainer {
     private PipeDrainer() {
     }
 
-    public static void add(Pipe pipe) {
+    public static void add(OutputPipe pipe) {
         PIPES.add(pipe);
     }
 
-    public static void remove(Pipe pipe) {
+    public static void remove(OutputPipe pipe) {
         PIPES.remove(pipe);
     }
 
     private static void drainAll() {
-        for (Pipe pipe : PIPES) {
+        for (OutputPipe pipe : PIPES) {
             try {
                 if (!pipe.isBacklogged()) {
                     pipe.drain();

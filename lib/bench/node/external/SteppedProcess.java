@@ -3,17 +3,27 @@ package bench.node.external;
 import module java.base;
 import bench.finding.Frame;
 import bench.node.LaunchSpec;
-import bench.node.preload.PreloadProcess;
-import bench.node.preload.PreloadProcess.Question;
 
 /** A process that lives in the simulation's time. Whenever it waits, it asks what time it is, and until then waits. */
 public interface SteppedProcess {
 
+    /**
+     * What a program says when all its threads wait: until when, in nanoseconds of its clock; how many bytes it has not
+     * read on stdin; whether there are programs that it has started, and whether they run; whether there may be
+     * something on stdout or stderr; and whether the program itself has written to stdout.
+     */
+    record Question(long untilNanos, int unread, boolean hasChildren, boolean childrenRun, boolean hasSpoken,
+                    boolean hasLogged, boolean speaksItself) {
+
+        /** Before the program has waited for the first time, nothing is known. */
+        public static final Question UNASKED = new Question(0, 0, true, false, false, false, false);
+    }
+
     OutputStream stdin();
 
-    PreloadProcess.Pipe stdout();
+    OutputPipe stdout();
 
-    PreloadProcess.Pipe stderr();
+    OutputPipe stderr();
 
     /** Says what time it is, and lets the program go on. */
     void answer(long nanos, long seed);

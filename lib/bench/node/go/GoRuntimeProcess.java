@@ -8,6 +8,7 @@ import bench.node.NodeClock;
 import bench.node.NodeContext;
 import bench.node.SimulationAbortedException;
 import bench.node.external.ByteQueue;
+import bench.node.external.OutputPipe;
 import bench.node.external.SteppedProcess;
 import bench.node.preload.PreloadProcess;
 
@@ -52,8 +53,8 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private final InputStream questions;
     private final ByteQueue spoken = new ByteQueue();
     private final ByteQueue logged = new ByteQueue();
-    private final PreloadProcess.Pipe stdout = new PreloadProcess.Pipe(spoken);
-    private final PreloadProcess.Pipe stderr = new PreloadProcess.Pipe(logged);
+    private final OutputPipe stdout = new OutputPipe(spoken);
+    private final OutputPipe stderr = new OutputPipe(logged);
     /** An answer, as far as it is written. */
     private final ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES + MAX_BYTES).order(ByteOrder.nativeOrder());
     /** What was read last. */
@@ -108,12 +109,12 @@ public final class GoRuntimeProcess implements SteppedProcess {
     }
 
     @Override
-    public PreloadProcess.Pipe stdout() {
+    public OutputPipe stdout() {
         return stdout;
     }
 
     @Override
-    public PreloadProcess.Pipe stderr() {
+    public OutputPipe stderr() {
         return stderr;
     }
 
@@ -138,7 +139,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
     }
 
     @Override
-    public PreloadProcess.Question listen() throws IOException, InterruptedException {
+    public Question listen() throws IOException, InterruptedException {
         boolean hasSpoken = false;
         boolean hasLogged = false;
         while (hears(Integer.BYTES)) {
@@ -175,7 +176,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
         return questions.readNBytes(heard.array(), 0, bytes) == bytes;
     }
 
-    private PreloadProcess.Question question(boolean hasSpoken, boolean hasLogged) throws IOException {
+    private Question question(boolean hasSpoken, boolean hasLogged) throws IOException {
         heard.clear();
         int unread = heard.getInt();
         long until = heard.getLong();
@@ -186,11 +187,11 @@ public final class GoRuntimeProcess implements SteppedProcess {
         }
         awaitsAnswer = true;
         boolean childrenLog = children > 0 && takeRest();
-        return new PreloadProcess.Question(until, unread, children > 0, children > 1, hasSpoken,
+        return new Question(until, unread, children > 0, children > 1, hasSpoken,
                 hasLogged || childrenLog, hasSpoken);
     }
 
-    private PreloadProcess.Question end() throws IOException, InterruptedException {
+    private Question end() throws IOException, InterruptedException {
         if (isQuitting) {
             traceback.complete(lastWords.toString(StandardCharsets.UTF_8));
             killed.await(); // its end is our doing, and must not look like a crash

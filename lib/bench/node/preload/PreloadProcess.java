@@ -7,7 +7,7 @@ import bench.base.text.Printable;
 import bench.node.LaunchSpec;
 import bench.node.NodeContext;
 import bench.node.SimulationAbortedException;
-import bench.node.external.ByteQueue;
+import bench.node.external.OutputPipe;
 import bench.node.external.PipeDrainer;
 import bench.node.external.StdinBuffer;
 import bench.node.external.SteppedProcess;
@@ -35,8 +35,8 @@ public final class PreloadProcess implements SteppedProcess {
             "runs on Erlang's virtual machine, which the simulator does not support");
 
     private final StdinBuffer stdin;
-    private final Pipe stdout;
-    private final Pipe stderr;
+    private final OutputPipe stdout;
+    private final OutputPipe stderr;
     private final String node;
     private final long startNanos;
     private final LongSupplier wallLag;
@@ -58,18 +58,6 @@ public final class PreloadProcess implements SteppedProcess {
     private long answeredNanos;
     private long answeredSeed;
     private boolean hasThreads;
-
-    /**
-     * What a program says when all its threads wait: until when, in nanoseconds of its clock; how many bytes it has not
-     * read on stdin; whether there are programs that it has started, and whether they run; whether there may be
-     * something on stdout or stderr; and whether the program itself has written to stdout.
-     */
-    public record Question(long untilNanos, int unread, boolean hasChildren, boolean childrenRun, boolean hasSpoken,
-                           boolean hasLogged, boolean speaksItself) {
-
-        /** Before the program has waited for the first time, nothing is known. */
-        public static final Question UNASKED = new Question(0, 0, true, false, false, false, false);
-    }
 
     /**
      * @param startNanos what its clock shows while it starts
@@ -99,8 +87,8 @@ public final class PreloadProcess implements SteppedProcess {
         }
         process.onExit().thenRun(() -> connections.add(ShimConnection.END));
         stdin = new StdinBuffer(process.getOutputStream());
-        stdout = new Pipe(process.getInputStream());
-        stderr = new Pipe(process.getErrorStream());
+        stdout = new OutputPipe(process.getInputStream());
+        stderr = new OutputPipe(process.getErrorStream());
         PipeDrainer.add(stdout);
         PipeDrainer.add(stderr);
     }
@@ -117,12 +105,12 @@ public final class PreloadProcess implements SteppedProcess {
     }
 
     @Override
-    public Pipe stdout() {
+    public OutputPipe stdout() {
         return stdout;
     }
 
     @Override
-    public Pipe stderr() {
+    public OutputPipe stderr() {
         return stderr;
     }
 
@@ -337,65 +325,5 @@ public final class PreloadProcess implements SteppedProcess {
         }
         Stream.concat(Stream.ofNullable(connection), connections.stream())
                 .filter(each -> each != ShimConnection.END).forEach(ShimConnection::close);
-    }
-
-    /**
-     * A program's stdout or stderr, with a buffer. Reading never blocks: it returns what had been written at the last
-     * call of {@link #goOn}, and then 0.
-     */
-    public static final class Pipe extends InputStream {
-
-        /** What a program may write in one turn. A backlog of this size must be read before the program goes on. */
-        private static final int BACKLOG_BYTES = 1 << 20;
-
-        private final InputStream in;
-        private final ByteQueue buffer = new ByteQueue();
-        private int readable;
-        private long count;
-
-        public Pipe(InputStream in) {
-            this.in = in;
-        }
-
-        public synchronized boolean hasMore() throws IOException {
-            return isBuffering() || in.available() > 0;
-        }
-
-        synchronized boolean isBuffering() {
-            return buffer.available() > 0;
-        }
-
-        public synchronized boolean isBacklogged() {
-            return buffer.available() >= BACKLOG_BYTES;
-        }
-
-        /** Moves what is in the pipe into the buffer. */
-        public synchronized void drain() throws IOException {
-            byte[] bytes = new byte[in.available()];
-            buffer.add(bytes, 0, in.readNBytes(bytes, 0, bytes.length));
-        }
-
-        public synchronized void goOn() throws IOException {
-            drain();
-            readable = buffer.available();
-        }
-
-        /** How many bytes have been read. */
-        public long count() {
-            return count;
-        }
-
-        @Override
-        public int read() {
-            throw new UnsupportedOperationException("this stream is read in pieces");
-        }
-
-        @Override
-        public synchronized int read(byte[] to, int from, int most) {
-            int read = buffer.read(to, from, Math.min(readable, most));
-            readable -= read;
-            count += read;
-            return read;
-        }
     }
 }

@@ -5,7 +5,7 @@ import bench.base.Context;
 import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.program.ExecDiagnostics;
-import bench.program.Program;
+import bench.program.Program.GoPackage;
 import bench.program.go.GoSource;
 
 /**
@@ -97,6 +97,19 @@ public final class ProgramFinder {
         }
     }
 
+    /** The programs in a folder, sorted by name; also those that lack the run bit, and Go's files and folders. */
+    public static List<Path> allIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.filter(file -> !FileTree.isFinderFile(file)
+                    && (GoSource.of(file, List.of()).isPresent() || isScriptOrExecutable(file))).sorted().toList();
+        }
+    }
+
+    private static boolean isScriptOrExecutable(Path file) {
+        return Files.isRegularFile(file) && (file.toString().endsWith(".java") || Files.isExecutable(file)
+                || LenientText.headOrEmpty(file, 10).startsWith("#!"));
+    }
+
     /** The programs in this folder, and below it if asked for. */
     public static List<Found> in(Path top, boolean isDeep, Context context) throws IOException {
         return in(top, top, isDeep, context);
@@ -104,7 +117,7 @@ public final class ProgramFinder {
 
     private static List<Found> in(Path top, Path folder, boolean isDeep, Context context) throws IOException {
         Map<Path, Found> found = new TreeMap<>();
-        for (Path file : Program.allIn(folder)) {
+        for (Path file : allIn(folder)) {
             of(file, true, context).ifPresent(program -> found.put(program.file(), program));
         }
         List<Found> named = new ArrayList<>();
@@ -176,11 +189,11 @@ public final class ProgramFinder {
     /** The program that a file is, or belongs to; empty if it is none. */
     private static Optional<Found> of(Path file, boolean isOnTop, Context context) throws IOException {
         String name = file.getFileName().toString();
-        if (name.endsWith(".go") && Files.isRegularFile(file) && !GoSource.isInPackage(file)) {
+        if (name.endsWith(".go") && Files.isRegularFile(file) && !GoPackage.isInPackage(file)) {
             return Optional.empty();
         } else if (name.endsWith(".go") || Files.isDirectory(file)) {
             boolean isOne = GoSource.of(file, List.of()).isPresent() && (isOnTop || GoSource.hasMain(file))
-                    && GoSource.filesIn(file).stream().filter(GoSource::hasMain).count() < 2; // else each file is one
+                    && GoPackage.filesIn(file).stream().filter(GoSource::hasMain).count() < 2; // else each file is one
             Path program = isOnTop ? file : GoSource.alone(file);
             return isOne ? Optional.of(found(program, List.of(program.toString()), Sign.CERTAIN)) : Optional.empty();
         }

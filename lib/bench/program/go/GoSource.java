@@ -3,7 +3,7 @@ package bench.program.go;
 import module java.base;
 import bench.base.io.FileTree;
 import bench.base.io.LenientText;
-import bench.program.Program;
+import bench.program.Program.GoPackage;
 
 /** Finds the source of a node in Go behind what is typed: a folder, a file, or {@code go run ./cmd/broadcast}. */
 public final class GoSource {
@@ -14,8 +14,6 @@ public final class GoSource {
             "-tags", "-toolexec", "-exec");
 
     private static final Pattern MAIN = Pattern.compile("(?m)^func\\s+main\\s*\\(");
-    /** Go leaves out tests, and files whose names begin with a dot or an underscore. */
-    private static final Pattern PACKAGE_FILE = Pattern.compile("[^._].*(?<!_test)\\.go");
     /** Go 1.21 to 1.24 added these packages. An older module of such a name now builds only as a list of files. */
     private static final Pattern SHADOWED_MODULE = Pattern.compile(
             "(?m)^module\\s+(cmp|iter|maps|slices|structs|unique|weak)\\s*$");
@@ -25,7 +23,7 @@ public final class GoSource {
     }
 
     /** The words after {@code go run}; empty if this is something that only Go itself understands. */
-    public static Optional<Program> run(List<String> words, Path folder) {
+    public static Optional<GoPackage> run(List<String> words, Path folder) {
         int target = 0;
         while (target < words.size() && words.get(target).startsWith("-")) {
             target += WITH_VALUE.contains(words.get(target)) ? 2 : 1;
@@ -33,20 +31,16 @@ public final class GoSource {
         if (target >= words.size()) {
             return Optional.empty();
         }
-        List<String> flags = words.subList(0, target);
-        int end = target;
-        while (end < words.size() && words.get(end).endsWith(".go")) {
-            end++;
-        }
-        List<String> targets = words.subList(target, Math.max(end, target + 1));
+        List<String> rest = words.subList(target, words.size());
+        List<String> files = rest.stream().takeWhile(word -> word.endsWith(".go")).toList();
+        List<String> targets = files.isEmpty() ? List.of(rest.getFirst()) : files;
         Path named = folder.resolve(targets.getFirst()).toAbsolutePath().normalize();
-        return !Files.exists(named) ? Optional.empty() : Optional.of(new Program.GoPackage(named,
-                words.subList(target + targets.size(), words.size()), folder.toAbsolutePath().normalize(), targets,
-                flags));
+        return !Files.exists(named) ? Optional.empty() : Optional.of(new GoPackage(named, rest.subList(targets.size(),
+                rest.size()), folder.toAbsolutePath().normalize(), targets, words.subList(0, target)));
     }
 
     /** The program in a folder, or behind one of its files; empty if there is none. */
-    public static Optional<Program.GoPackage> of(Path path, List<String> args) {
+    public static Optional<GoPackage> of(Path path, List<String> args) {
         Path file = path.toAbsolutePath().normalize();
         boolean isFolder = Files.isDirectory(file);
         Path folder = isFolder ? file : file.getParent();
@@ -58,8 +52,8 @@ public final class GoSource {
         boolean isAlone = !isFolder && mains.size() > 1;
         List<String> targets = isAlone ? List.of(file.getFileName().toString())
                 : isInModule(folder) && !contains(folder.resolve("go.mod"), SHADOWED_MODULE) ? List.of(".")
-                : filesIn(folder).stream().map(each -> each.getFileName().toString()).toList();
-        return Optional.of(new Program.GoPackage(file, args, folder, targets, List.of()));
+                : GoPackage.filesIn(folder).stream().map(each -> each.getFileName().toString()).toList();
+        return Optional.of(new GoPackage(file, args, folder, targets, List.of()));
     }
 
     /** What names the program of this file alone: its folder, or the file if others there are programs, too. */
@@ -68,20 +62,7 @@ public final class GoSource {
     }
 
     private static List<Path> mainsIn(Path folder) {
-        return filesIn(folder).stream().filter(GoSource::hasMain).toList();
-    }
-
-    /** The Go files of a folder's package. */
-    public static List<Path> filesIn(Path folder) {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(GoSource::isInPackage).sorted().toList();
-        } catch (IOException e) {
-            return List.of();
-        }
-    }
-
-    public static boolean isInPackage(Path file) {
-        return PACKAGE_FILE.matcher(file.getFileName().toString()).matches() && Files.isRegularFile(file);
+        return GoPackage.filesIn(folder).stream().filter(GoSource::hasMain).toList();
     }
 
     public static boolean hasMain(Path file) {

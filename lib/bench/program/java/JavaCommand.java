@@ -7,6 +7,7 @@ import bench.base.io.LenientText;
 import bench.base.os.Platform;
 import bench.launch.UserOptions;
 import bench.program.Program;
+import bench.program.ShellWords;
 import java.util.jar.Attributes;
 
 /**
@@ -57,7 +58,7 @@ public record JavaCommand(List<Path> classpath, String mainClass, List<String> a
         Map<String, String> environment = new HashMap<>(context.environment());
         if (program.file().endsWith("env") && words.size() > 1) {
             words.remove();
-            while (words.size() > 1 && Program.ASSIGNMENT.matcher(words.peek()).matches()) {
+            while (words.size() > 1 && ShellWords.ASSIGNMENT.matcher(words.peek()).matches()) {
                 String[] assignment = words.remove().split("=", 2);
                 environment.put(assignment[0], assignment[1]);
             }

@@ -13,9 +13,6 @@ import bench.search.seeds.Tally;
  */
 public final class SeedPool implements AutoCloseable {
 
-    /** Nothing else is known of such a run. Maybe a signal meant for all has ended the process. */
-    public static final String PROCESS_ENDED = "a node ended the whole process";
-
     /** The variable that tells a worker which of them it is, from 0. */
     public static final String WORKER_NUMBER = "MAELSTROM_WORKER";
 
@@ -107,7 +104,7 @@ public final class SeedPool implements AutoCloseable {
     }
 
     private Tally play(Worker worker, long number, Series.Run run) throws IOException, InterruptedException {
-        return ask(worker, number, run, false).map(Tally::parse).orElse(Tally.ofBroken(number, PROCESS_ENDED));
+        return ask(worker, number, run, false).map(Tally::parse).orElse(Tally.ofEndedProcess(number));
     }
 
     /** The run that the result with this number comes from. */

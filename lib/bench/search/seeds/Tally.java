@@ -14,7 +14,6 @@ import bench.run.result.Reason;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
 import bench.scenario.SeedText;
-import bench.search.pool.SeedPool;
 import bench.search.swarm.SwarmSearch;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
@@ -43,6 +42,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
 
     private static final Pattern SOAK = Pattern.compile("\"command\"\\s*:\\s*\\[\\s*\"soak\"");
     private static final String MAY_BE_CHANCE = "a single duplicate can be chance";
+    private static final String PROCESS_ENDED = "a node ended the whole process";
     private static final int MOST_NAMED = 10;
     private static final int SHOWN_CHARACTERS = 60;
     private static final JsonMapper JSON = JsonMapper.builder().enable(JsonReadFeature.ALLOW_TRAILING_COMMA).build();
@@ -61,7 +61,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
 
         /** Whether a signal may have ended it, and not the node. */
         boolean mayBeInterrupted() {
-            return cause.equals(SeedPool.PROCESS_ENDED);
+            return cause.equals(PROCESS_ENDED);
         }
 
         /** Whether the checkers came to no conclusion. Such a run is not valid, but shows no violation either. */
@@ -126,10 +126,10 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
                 .flatMap(String::lines).findFirst().orElse("");
     }
 
-    /** A run that could not be finished. */
-    public static Tally ofBroken(long seed, String cause) {
+    /** A run during which its worker has ended. Nothing else is known: a signal meant for all may have done that. */
+    public static Tally ofEndedProcess(long seed) {
         return new Tally(List.of(), Seeds.only(seed), 1,
-                List.of(new Failure(seed, Reason.broken(), null, cause)), Counts.NONE, new TreeMap<>());
+                List.of(new Failure(seed, Reason.broken(), null, PROCESS_ENDED)), Counts.NONE, new TreeMap<>());
     }
 
     /** This run, failed by something that it stands for. */

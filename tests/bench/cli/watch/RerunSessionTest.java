@@ -5,7 +5,7 @@ import bench.base.Context;
 import bench.base.os.BackgroundTask;
 import bench.check.Status;
 import bench.cli.watch.RerunSession;
-import bench.program.Program;
+import bench.program.BinParser;
 import bench.verify.TestResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +42,7 @@ class RerunSessionTest {
         };
         Context context = Contexts.of(Shell.in(folder), Channels.newInputStream(keys.source()), screen, screen, 1,
                 Context.NodeLimits.DEFAULT);
-        return new RerunSession(context, Program.parse("sh", context), 1, attempt).run();
+        return new RerunSession(context, BinParser.parse("sh", context), 1, attempt).run();
     }
 
     @Test

@@ -7,7 +7,7 @@ import bench.engine.EngineKind;
 import bench.engine.sim.JvmProbe;
 import bench.finding.Code;
 import bench.finding.Finding;
-import bench.program.Program;
+import bench.program.BinParser;
 import bench.program.discover.WatchedFiles;
 import bench.program.java.Build;
 import bench.rules.SimVersion;
@@ -252,7 +252,7 @@ class JvmProbeTest {
         assertTrue(service.run(spec, TestListener.NONE).isValid());
         build("if (count > 3) System.exit(1);");
         assertFalse(service.run(spec, TestListener.NONE).isValid());
-        assertTrue(WatchedFiles.of(Program.parse(spec.bin(), context), context).stream()
+        assertTrue(WatchedFiles.of(BinParser.parse(spec.bin(), context), context).stream()
                 .anyMatch(file -> file.endsWith(watched)));
     }
 

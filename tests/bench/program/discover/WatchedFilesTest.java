@@ -1,7 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
-import bench.program.Program;
+import bench.program.BinParser;
 import bench.program.discover.WatchedFiles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,7 @@ class WatchedFilesTest {
 
     /** The names of the files in the folder, in their order. */
     private List<String> files(String bin) {
-        return WatchedFiles.of(Program.parse(bin, Contexts.in(folder)), Contexts.in(folder)).stream()
+        return WatchedFiles.of(BinParser.parse(bin, Contexts.in(folder)), Contexts.in(folder)).stream()
                 .filter(file -> file.startsWith(folder))
                 .map(file -> folder.relativize(file).toString()).sorted().toList();
     }
@@ -29,7 +29,7 @@ class WatchedFilesTest {
     @Test
     void aFileThatIsNamedIsEnough() throws IOException {
         write("node.sh", "other.sh");
-        assertEquals(List.of(folder.resolve("node.sh")), WatchedFiles.of(Program.parse("sh ./node.sh",
+        assertEquals(List.of(folder.resolve("node.sh")), WatchedFiles.of(BinParser.parse("sh ./node.sh",
                 Contexts.in(folder)), Contexts.in(folder)),
                 "nobody edits the shell");
     }

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.program.BinParser;
 import bench.program.BuildException;
 import bench.program.Builder;
 import bench.program.Cache;
-import bench.program.Program;
 import bench.program.discover.WatchedFiles;
 import bench.program.java.Build;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,7 +89,7 @@ class BuildTest {
         Path real = Files.writeString(folder.resolve("real.java"),
                 "//JAVA 25+\n//SOURCES \"Anna's files/Word.java\"\nvoid main() { IO.println(Word.word); }");
         assertEquals("one\n", output(builder.build(real)));
-        assertEquals(List.of(real, word), WatchedFiles.of(Program.parse(real.toString(), Contexts.in(folder)),
+        assertEquals(List.of(real, word), WatchedFiles.of(BinParser.parse(real.toString(), Contexts.in(folder)),
                 Contexts.in(folder)));
         Path link = Files.createSymbolicLink(Files.createDirectory(folder.resolve("links")).resolve("real.java"), real);
         Files.writeString(word, Files.readString(word).replace("one", "two"));

@@ -71,7 +71,7 @@ class SeedPoolTest {
                 .formatted(READY, folder.resolve("ended"), done(ANSWER)))) {
             pool.run(Stream.of(Seeds.parse("1..2")), run -> runs.add(run.toLine()), _ -> { });
         }
-        assertEquals(List.of(Tally.ofBroken(1, SeedPool.PROCESS_ENDED).toLine(), ANSWER), runs);
+        assertEquals(List.of(Tally.ofEndedProcess(1).toLine(), ANSWER), runs);
     }
 
     @Test
