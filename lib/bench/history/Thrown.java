@@ -14,10 +14,6 @@ import bench.finding.Frame;
  */
 public record Thrown(Fate fate, String type, String text, List<Frame> stack, String work, Optional<RpcError> rpcError) {
 
-    /** How Java's libraries and the helper describe what a slow machine can cause. */
-    private static final Pattern TIMEOUT = Pattern.compile("(Timeout|Interrupted|Cancellation)\\w*Exception"
-            + "|(?i: timed out)|RpcError.*( has not answered within | was not free for |(?i:timeout))");
-
     /** What has become of it. */
     public enum Fate {
         /** The program has printed it, so it may have caught it and recovered. */
@@ -50,15 +46,6 @@ public record Thrown(Fate fate, String type, String text, List<Frame> stack, Str
 
     public Thrown(Fate fate, String type, String text, List<Frame> stack) {
         this(fate, type, text, stack, "", Optional.empty());
-    }
-
-    /** Whether a text, such as that of an error reply, describes a timeout in Java. */
-    public static boolean tellsOfTimeout(String text) {
-        return TIMEOUT.matcher(text).find();
-    }
-
-    public boolean isTimeout() {
-        return rpcError.isPresent() ? rpcError.get().code() == 0 : tellsOfTimeout(text);
     }
 
     /** Whether it stands for an error reply or the timeout of a call, also if the program has caught and printed it. */

@@ -15,6 +15,7 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.history.Thrown;
+import bench.history.TimeoutMatcher;
 import bench.net.Header;
 import bench.net.Message;
 import bench.net.ReplyLinker;
@@ -36,13 +37,7 @@ final class HandlerChecker implements Journal {
     private static final String RACE = ConcurrentModificationException.class.getSimpleName();
     /** A request that has waited this long may have run into a timeout of its node. */
     private static final long SHORT_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
-    /** What the libraries of the usual languages call a timeout, or an error reply. */
-    private static final Pattern EXPECTED = Pattern.compile(
-            "(?i)time(?:d)?[ _-]?out|deadline|elapsed|cancel|queue\\.Empty|rpc[ _]?(?:error|exception)");
-    /** Exceptions that nobody throws to report a timeout, whatever else their text says. */
-    private static final Pattern ACCIDENTAL =
-            Pattern.compile("NullPointer|OutOfBounds|ConcurrentModification|IndexError|changed size|runtime error");
+    private static final TimeoutMatcher TIMEOUTS = TimeoutMatcher.LENIENT;
 
     private final boolean checksAll;
     private final boolean checksRaces;
@@ -75,15 +70,7 @@ final class HandlerChecker implements Journal {
      * @param mayHaveTimedOut whether the journal shows any reason for a timeout
      */
     private record Suspect(Occurrence at, Thrown thrown, Supplier<Thrown> logged, boolean followsArrival,
-                           boolean mayHaveTimedOut) {
-        boolean isAccidental() {
-            return ACCIDENTAL.matcher(thrown.text()).find();
-        }
-
-        boolean soundsExpected() {
-            return !isAccidental() && EXPECTED.matcher(thrown.text()).find();
-        }
-    }
+                           boolean mayHaveTimedOut) { }
 
     HandlerChecker(TestOptions test) {
         Workload workload = test.newWorkload();
@@ -164,10 +151,10 @@ final class HandlerChecker implements Journal {
         if (!checksAll || !mayEndHandler || thrown.rpcError().isPresent() || mayLackLeader) {
             return;
         }
-        boolean mayHaveGivenUp = hasHadTrouble || hasWaitedLong && !suspect.isAccidental();
+        boolean mayHaveGivenUp = hasHadTrouble || hasWaitedLong && !TimeoutMatcher.isAccident(thrown);
         if (!mayHaveGivenUp || suspect.followsArrival) {
             suspects.add(suspect);
-        } else if (!suspect.soundsExpected()) { // an earlier exception may have come from a timer, as a request arrived
+        } else if (!TIMEOUTS.matches(thrown)) { // an earlier one may have come from a timer, as a request arrived
             suspects.removeIf(each -> each.at.node().equals(log.node()));
         }
     }
@@ -196,9 +183,9 @@ final class HandlerChecker implements Journal {
     /** After a wait, the words of a timeout excuse an exception: its own, or those of a reply that rewords it. */
     private boolean isToBlame(Suspect suspect, Op end) {
         String text = suspect.thrown.text();
-        boolean soundsExpected = suspect.soundsExpected() || end.error() instanceof OpError.Reply(_, String why)
-                && !why.contains(text) && EXPECTED.matcher(why).find();
-        return hasCost(suspect, end) && (!soundsExpected || replies.cameAtOnce(suspect.at, text, end));
+        boolean isTimeout = TIMEOUTS.matches(suspect.thrown) || end.error() instanceof OpError.Reply(_, String why)
+                && !why.contains(text) && TIMEOUTS.matches(why);
+        return hasCost(suspect, end) && (!isTimeout || replies.cameAtOnce(suspect.at, text, end));
     }
 
     private boolean hasCost(Suspect suspect, Op end) {

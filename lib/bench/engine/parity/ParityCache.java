@@ -17,13 +17,12 @@ final class ParityCache {
     private final Cache cache;
     private final String program;
 
-    record Result(Optional<ProcessDifference> difference) {
-    }
+    record Result(Optional<ProcessDifference> difference) { }
 
-    /** @param start what else decides how the process starts */
-    ParityCache(Builder builder, Request request, JavaCommand command, List<?> start) throws IOException {
+    /** @param launchDetails what else decides how the process starts */
+    ParityCache(Builder builder, Request request, JavaCommand command, List<?> launchDetails) throws IOException {
         List<Object> parts = new ArrayList<>(List.of(builder.context().installation().build(), command.classpath(),
-                command.mainClass(), command.options(), command.args(), command.folder(), start));
+                command.mainClass(), command.options(), command.args(), command.folder(), launchDetails));
         Map<String, String> ownVariables = new TreeMap<>(command.environment());
         ownVariables.entrySet().removeAll(builder.context().environment().entrySet());
         parts.add(ownVariables);

@@ -8,7 +8,6 @@ import bench.base.text.Printable;
 import bench.engine.Engine.Request;
 import bench.engine.ProcessDifference;
 import bench.engine.SimEngine;
-import bench.engine.parity.Trial.Fact;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.SharedJvm;
 import bench.engine.sim.Player;
@@ -23,20 +22,17 @@ import bench.run.TestOptions;
 import bench.run.log.LoggedMistakes;
 
 /**
- * Compares a Java program in the bench's JVM with the same program as a process. Only the first process runs beside
- * the test; the caller does the rest. A start script is run itself, unless its Java cannot start the program.
+ * Starts a Java program in-process and as a process, and finds how the two differ. The first process runs beside the
+ * test, and all else waits until the caller asks. A start script is run itself, unless its Java cannot start the node.
  */
 public final class ParityCheck implements AutoCloseable {
-
-    /** With the nine variations, a symptom that comes by chance passes for a difference in one check of a thousand. */
-    private static final int PROCESS_TRIALS = 3;
 
     private final SimEngine sim;
     private final Request request;
     private final Context context;
-    /** The last of these can see the log of its process. */
-    private final List<Comparison> ofOneNode = new ArrayList<>();
-    private final Comparison ofTwoNodes;
+    /** If a start script hides the log of its process, a second setup starts Java directly. */
+    private final List<Setup> ofOneNode = new ArrayList<>();
+    private final Setup ofTwoNodes;
     private boolean isIncomplete;
 
     /** One way to start the program as a process. */
@@ -51,7 +47,7 @@ public final class ParityCheck implements AutoCloseable {
         JavaCommand command = request.javaCommand(context).orElseThrow();
         if (request.startScript(context).orElse(null) instanceof OnlyJava script && script.whyNoStart().isEmpty()) {
             List<?> key = List.of(script.java().orElseThrow().toRealPath(), script.redirectsLog());
-            ofOneNode.add(new Comparison(1, new Start(script::launch, true, script.redirectsLog(),
+            ofOneNode.add(new Setup(1, new Start(script::launch, true, script.redirectsLog(),
                     new ParityCache(builder, request, command, key))));
         }
         if (ofOneNode.isEmpty() || ofOneNode.getFirst().start.hidesLog) {
@@ -59,10 +55,10 @@ public final class ParityCheck implements AutoCloseable {
                     request.build().map(builder::command).orElseGet(command::startOnOurJdk).stream(),
                     command.args().stream()).toList(), command.folder().orElse(request.workingFolder(context)),
                     command.environment()));
-            ofOneNode.add(new Comparison(1,
+            ofOneNode.add(new Setup(1,
                     new Start(java, false, false, new ParityCache(builder, request, command, List.of()))));
         }
-        this.ofTwoNodes = new Comparison(2, ofOneNode.getLast().start);
+        this.ofTwoNodes = new Setup(2, ofOneNode.getLast().start);
         if (ofOneNode.getFirst().result.isEmpty() && !mayShareFiles(command)) {
             ofOneNode.getFirst().firstProcess();
         }
@@ -76,7 +72,7 @@ public final class ParityCheck implements AutoCloseable {
 
     /** How a single node differs. */
     public Optional<ProcessDifference> ofOneNode() {
-        return ofOneNode.stream().flatMap(comparison -> comparison.difference().stream()).findFirst();
+        return ofOneNode.stream().flatMap(setup -> setup.difference().stream()).findFirst();
     }
 
     /** Also covers the messages between nodes. That takes further processes only if simulated nodes throw there. */
@@ -91,7 +87,7 @@ public final class ParityCheck implements AutoCloseable {
 
     /** For a node that hangs in this JVM. That takes seconds each time, so it is tried only if its process does not. */
     public Optional<ProcessDifference> ofHangingNode() {
-        Comparison first = ofOneNode.getFirst();
+        Setup first = ofOneNode.getFirst();
         try (var _ = context.activities().begin("trying the node as a process")) {
             if (first.result.isEmpty() && !first.firstProcess().completesPromptly()) {
                 return Optional.empty();
@@ -100,14 +96,14 @@ public final class ParityCheck implements AutoCloseable {
         return ofOneNode();
     }
 
-    /** Whether a process has stopped short for no fault, as by silence, so that the rest is not compared. */
+    /** Whether a process did not get far enough to be compared, for example because it was silent. */
     public boolean isIncomplete() {
         return isIncomplete;
     }
 
     @Override
     public void close() {
-        ofOneNode.forEach(comparison -> comparison.process.ifPresent(ProcessTrial::close));
+        ofOneNode.forEach(setup -> setup.process.ifPresent(ProcessTrial::close));
         ofTwoNodes.process.ifPresent(ProcessTrial::close);
     }
 
@@ -115,16 +111,16 @@ public final class ParityCheck implements AutoCloseable {
         return sim.player(request.withOptions(request.options().reset(TestOption.STALL_AT)));
     }
 
-    /** The trials with one number of nodes, and one way to start them. */
-    private final class Comparison {
+    /** A number of nodes and a way to start them, with the result of their comparison once that is known. */
+    private final class Setup {
 
         private final Start start;
         private final TestOptions options;
-        private final Supplier<Trial> firstSimulated = new Lazy<>(() -> simulate(Variation.FIRST));
+        private final Supplier<Trial> firstSimulated = new Lazy<>(() -> simulate(SimulatedTrial.FIRST));
         private Optional<ProcessTrial> process = Optional.empty();
         private Optional<ParityCache.Result> result;
 
-        private Comparison(int nodes, Start start) {
+        private Setup(int nodes, Start start) {
             this.start = start;
             options = TestOptions.minimal(request.options().workload(), nodes).withSeed(1)
                     .withValueFrom(request.options(), TestOption.WITHOUT).with(TestOption.QUIET_RUN, true);
@@ -136,9 +132,9 @@ public final class ParityCheck implements AutoCloseable {
             return process.orElseThrow();
         }
 
-        private Trial simulate(Variation variation) {
-            Trial trial = variation.run(player(), options);
-            return start.hidesLog ? trial.without(Symptom.Kind.EXCEPTION) : trial;
+        private Trial simulate(SimulatedTrial how) {
+            Trial trial = how.run(player(), options);
+            return start.hidesLog ? trial.without(Problem.Type.LOGGED_EXCEPTION) : trial;
         }
 
         private Optional<ProcessDifference> difference() {
@@ -153,36 +149,21 @@ public final class ParityCheck implements AutoCloseable {
         private Optional<ProcessDifference> compare() {
             Trial simulated = firstSimulated.get();
             Trial real = firstProcess().awaitMatchFor(simulated);
-            if (real.has(Fact.NO_JVM) && !start.isScript) { // the bench has chosen that JDK, and not the user
+            if (real.has(Trial.Flag.JVM_DID_NOT_START) && !start.isScript) { // the user did not choose that JDK
                 isIncomplete = true;
                 return Optional.empty();
             }
-            Optional<ProcessDifference> difference = repeatWhileSuspicious(simulated, real).difference()
-                    .filter(symptom -> real.shows(symptom) || !followsFromLeftovers(symptom))
-                    .map(symptom -> describe(symptom, real.shows(symptom)));
-            isIncomplete |= difference.isEmpty() && real.steps() < simulated.essentialSteps();
+            Optional<ProcessDifference> difference = new TrialComparison(simulated, real)
+                    .findDifference(this::simulate, () -> tryProcess(start.launch.get()))
+                    .filter(problem -> real.has(problem) || !followsFromLeftovers(problem))
+                    .map(problem -> describe(problem, real.has(problem)));
+            isIncomplete |= difference.isEmpty() && real.progress() < simulated.requiredProgress();
             // An exception of the process may have its cause outside the program, such as a file that is missing.
-            boolean mayHaveThrown = real.symptoms().anyMatch(each -> start.hidesLog || !each.kind().isOfRequest());
+            boolean mayHaveThrown = real.problems().anyMatch(each -> start.hidesLog || !each.isOfRequest());
             if ((difference.isPresent() || !isIncomplete) && !mayHaveThrown) {
                 start.cache.write(options, difference);
             }
             return difference;
-        }
-
-        /** The cheap trials come first. */
-        private TrialComparison repeatWhileSuspicious(Trial firstInJvm, Trial firstReal) {
-            List<Trial> simulated = new ArrayList<>(List.of(firstInJvm));
-            List<Trial> real = new ArrayList<>(List.of(firstReal));
-            TrialComparison trials = new TrialComparison(simulated, real);
-            for (Variation variation : Variation.OTHERS) {
-                if (!trials.suspects().isEmpty() && simulated.stream().filter(it -> it.has(Fact.STOPPED)).count() < 2) {
-                    simulated.add(simulate(variation));
-                }
-            }
-            while (!trials.suspects().isEmpty() && real.size() < PROCESS_TRIALS) {
-                real.add(tryProcess(start.launch.get()));
-            }
-            return trials;
         }
 
         private Trial tryProcess(LaunchSpec launch) {
@@ -191,33 +172,29 @@ public final class ParityCheck implements AutoCloseable {
             }
         }
 
-        /** Whether a process has the symptom too, once its folder has the files that simulated nodes have left. */
-        private boolean followsFromLeftovers(Symptom symptom) {
+        /** Whether a process has the problem too, once its folder has the files that simulated nodes have left. */
+        private boolean followsFromLeftovers(Problem problem) {
             if (!(sim.runtime(request) instanceof SharedJvm)) {
                 return false; // other Java uses relative names in this JVM only if its process has the same folder
             }
             LaunchSpec launch = start.launch.get();
             try (TemporaryFolder copy = TemporaryFolder.create("maelstrom-parity-")) {
                 LaunchSpec inCopy = new LaunchSpec(launch.words(), copy.path(), launch.environment());
-                return player().nodes().leftovers().copyTo(copy.path()) && !tryProcess(inCopy).avoids(symptom);
+                return player().nodes().leftovers().copyTo(copy.path()) && !tryProcess(inCopy).gotPast(problem);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
 
-        private ProcessDifference describe(Symptom symptom, boolean isReal) {
-            String cause = LoggedMistakes.cause(symptom.text()).filter(_ -> isReal).map(". "::concat).orElse("");
-            boolean needsRealTime = onSimulatedProcesses()
-                    .filter(trial -> isReal ? !trial.shows(symptom) : trial.hasFailed() && !trial.avoids(symptom))
-                    .isPresent();
-            return new ProcessDifference((Printable.brief(symptom.text()) + cause).replaceFirst("\\.$", ""), isReal,
+        private ProcessDifference describe(Problem problem, boolean isReal) {
+            String cause = LoggedMistakes.cause(problem.text()).filter(_ -> isReal).map(". "::concat).orElse("");
+            boolean needsRealTime = false;
+            if (sim.programs().runtime(request) instanceof Preloaded processes) { // they may differ from real ones, too
+                Trial trial = SimulatedTrial.FIRST.run(new Player(processes.nodes(), context.patience()), options);
+                needsRealTime = isReal ? !trial.has(problem) : trial.hasFailed() && !trial.gotPast(problem);
+            }
+            return new ProcessDifference((Printable.brief(problem.text()) + cause).replaceFirst("\\.$", ""), isReal,
                     needsRealTime);
-        }
-
-        private Optional<Trial> onSimulatedProcesses() {
-            return sim.programs().runtime(request) instanceof Preloaded processes
-                    ? Optional.of(Variation.FIRST.run(new Player(processes.nodes(), context.patience()), options))
-                    : Optional.empty();
         }
     }
 }

@@ -1,7 +1,6 @@
 package bench.engine.parity;
 
 import module java.base;
-import bench.engine.parity.Trial.Fact;
 import bench.history.Event;
 import bench.net.EventLoop;
 import bench.net.Node;
@@ -24,7 +23,7 @@ final class ProcessTrial implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(5);
     /** A node has this long for init on upstream Maelstrom. A process that has computed for longer counts as idle. */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    /** For a step at which the simulated nodes are silent. Nearly always the process is, too, and the user waits. */
+    /** For a request that simulated nodes leave unanswered. Nearly always the process does too, and the user waits. */
     private static final long SHORT_GRACE_MILLIS = 500;
     /** If they have thrown an exception that the process has not shown, a difference is more likely. */
     private static final long LONG_GRACE_MILLIS = 2_000;
@@ -32,15 +31,15 @@ final class ProcessTrial implements AutoCloseable {
     private final TrialRecorder recorder = new TrialRecorder();
     private final List<Node> nodes = new ArrayList<>();
     private final Thread thread;
-    /** Since the last step, and since the last request. */
-    private volatile Idleness atStep = new Idleness(0, 0);
-    private Idleness atRequest = new Idleness(0, 0);
+    /** Since the last expected reply, and since the last request. */
+    private volatile Idleness sinceReply = new Idleness(0, 0);
+    private Idleness sinceRequest = new Idleness(0, 0);
 
-    /** For how long the processes have been idle while a counter of their progress had this value. */
-    private record Idleness(int progress, long millis) {
+    /** For how long the processes have been idle while a counter of replies or requests had this value. */
+    private record Idleness(int counter, long millis) {
 
         Idleness tick(int now, boolean isIdle) {
-            return new Idleness(now, now != progress ? 0 : millis + (isIdle ? TICK_MILLIS : 0));
+            return new Idleness(now, now != counter ? 0 : millis + (isIdle ? TICK_MILLIS : 0));
         }
     }
 
@@ -58,7 +57,7 @@ final class ProcessTrial implements AutoCloseable {
                 return nodes.getLast();
             };
             watch(loop);
-            Duration forTimers = Variation.FOR_TIMERS.multipliedBy(2);
+            Duration forTimers = SimulatedTrial.FOR_TIMERS.multipliedBy(2);
             Testbed bed = new Testbed(options, loop, launcher, new WallClocks(), false, recorder).withoutTimeouts();
             recorder.ended(new TestRun(bed, TestRun.Observer.NOBODY)
                     .drivenBy(to -> new TrialClient(recorder, to, Duration.ZERO).run(options, forTimers)).run());
@@ -71,10 +70,10 @@ final class ProcessTrial implements AutoCloseable {
         loop.after(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS), () -> {
             boolean isIdle = nodes.stream().noneMatch(node -> node.isStarved(TIMEOUT));
             Trial trial = recorder.trial();
-            atStep = atStep.tick(trial.steps(), isIdle);
-            atRequest = atRequest.tick(trial.outcomes().size(), isIdle);
-            boolean hasCrashed = trial.symptoms().anyMatch(symptom -> symptom.kind() == Symptom.Kind.CRASH);
-            if (hasCrashed || atRequest.millis >= TIMEOUT.toMillis()) {
+            sinceReply = sinceReply.tick(trial.progress(), isIdle);
+            sinceRequest = sinceRequest.tick(trial.outcomes().size(), isIdle);
+            boolean hasCrashed = trial.problems().anyMatch(problem -> problem.type() == Problem.Type.CRASH);
+            if (hasCrashed || sinceRequest.millis >= TIMEOUT.toMillis()) {
                 throw new CancellationException("no reply will come");
             }
             watch(loop);
@@ -84,10 +83,10 @@ final class ProcessTrial implements AutoCloseable {
     /** Waits until the processes have done enough to be compared with this simulated trial, and ends them. */
     Trial awaitMatchFor(Trial simulated) {
         await(trial -> {
-            if (simulated.symptoms().allMatch(trial::shows)) {
-                return trial.steps() >= simulated.essentialSteps();
+            if (simulated.problems().allMatch(trial::has)) {
+                return trial.progress() >= simulated.requiredProgress();
             }
-            return simulated.hasFailed() && trial.steps() == simulated.steps() && !trial.has(Fact.COMPLETE)
+            return simulated.hasFailed() && trial.progress() == simulated.progress() && !trial.has(Trial.Flag.COMPLETE)
                     && hasIdled(simulated.throwsMoreThan(trial) ? LONG_GRACE_MILLIS : SHORT_GRACE_MILLIS);
         });
         close();
@@ -96,13 +95,13 @@ final class ProcessTrial implements AutoCloseable {
 
     /** Whether the processes get through all requests without a longer wait. */
     boolean completesPromptly() {
-        await(trial -> trial.has(Fact.COMPLETE) || hasIdled(SHORT_GRACE_MILLIS));
-        return recorder.trial().has(Fact.COMPLETE);
+        await(trial -> trial.has(Trial.Flag.COMPLETE) || hasIdled(SHORT_GRACE_MILLIS));
+        return recorder.trial().has(Trial.Flag.COMPLETE);
     }
 
     private boolean hasIdled(long millis) {
-        Idleness idleness = atStep;
-        return idleness.progress == recorder.trial().steps() && idleness.millis >= millis;
+        Idleness idleness = sinceReply;
+        return idleness.counter == recorder.trial().progress() && idleness.millis >= millis;
     }
 
     private void await(Predicate<Trial> condition) {

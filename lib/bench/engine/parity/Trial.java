@@ -1,72 +1,63 @@
 package bench.engine.parity;
 
 import module java.base;
-import bench.engine.parity.Symptom.Kind;
 
 /**
- * What nodes have done with the requests of a {@link TrialClient}. Their start is the first step, and each expected
- * reply is another one.
+ * What happened after one start of the nodes, while they got the requests of a {@link TrialClient}.
  *
- * @param outcomes       that of the start, and then one for each request, also for one that is sent again
- * @param essentialSteps those that are worth a wait in real time: the quick ones, and the first of each type
+ * @param outcomes         that of the start, and then one for each request, also for one that is sent again
+ * @param progress         how far the nodes got: 1 for their start, and 1 more for each expected reply
+ * @param requiredProgress how far a process must get to be compared with this trial. The rest would take it too long
  */
-record Trial(List<Outcome> outcomes, int steps, int essentialSteps, Set<Fact> facts) {
+record Trial(List<Outcome> outcomes, int progress, int requiredProgress, Set<Flag> flags) {
 
     /** What has gone wrong from one request to the next, and the names of the timeouts that were logged meanwhile. */
-    record Outcome(List<Symptom> symptoms, Set<String> timeouts) { }
+    record Outcome(List<Problem> problems, Set<String> timeouts) { }
 
-    enum Fact {
+    enum Flag {
         /** All requests have got their expected replies. */
         COMPLETE,
-        /** The nodes have run on after the last step, so that their timers could fire. */
-        OUTLASTED_TIMERS,
+        /** The nodes have run on after the last request, so that their timers could fire. */
+        WAITED_FOR_TIMERS,
         /** A future has swallowed an exception. A process would not show that, but only what follows from it. */
         HIDDEN_EXCEPTION,
-        /** Java itself has refused to start. */
-        NO_JVM,
-        /** The simulator had to stop a node, which takes seconds. */
-        STOPPED
+        JVM_DID_NOT_START,
+        /** The simulator had to stop a node that hung, which takes seconds. */
+        HUNG
     }
 
-    boolean has(Fact fact) {
-        return facts.contains(fact);
+    boolean has(Flag flag) {
+        return flags.contains(flag);
     }
 
-    Stream<Symptom> symptoms() {
-        return outcomes.stream().flatMap(outcome -> outcome.symptoms.stream());
+    Stream<Problem> problems() {
+        return outcomes.stream().flatMap(outcome -> outcome.problems.stream());
     }
 
-    boolean shows(Symptom symptom) {
-        return symptoms().anyMatch(symptom::isLike);
+    boolean has(Problem problem) {
+        return problems().anyMatch(problem::isSameAs);
     }
 
-    /** A timeout excuses the outcome of its own request, unless the other side logs it too, and so has the same. */
-    boolean showsWithoutExcuse(Symptom symptom, Trial other) {
-        List<String> common = other.outcomes.stream().flatMap(outcome -> outcome.timeouts.stream()).toList();
-        return outcomes.stream().filter(outcome -> common.containsAll(outcome.timeouts))
-                .anyMatch(outcome -> outcome.symptoms.stream().anyMatch(symptom::isLike));
+    /** Whether the nodes got past the point where another trial had this problem, and never had it themselves. */
+    boolean gotPast(Problem problem) {
+        return !has(problem) && (progress > problem.progress()
+                || progress == problem.progress() && has(Flag.WAITED_FOR_TIMERS) && !problem.isOfRequest());
     }
 
-    /** Whether the nodes have got beyond the symptom of another trial without it. */
-    boolean avoids(Symptom symptom) {
-        return !shows(symptom) && (steps > symptom.step()
-                || steps == symptom.step() && has(Fact.OUTLASTED_TIMERS) && !symptom.kind().isOfRequest());
-    }
-
-    /** Whether it has a crash or an exception that the other trial has not shown. */
+    /** Whether it has a crash or an exception that the other trial does not have. */
     boolean throwsMoreThan(Trial other) {
-        return has(Fact.HIDDEN_EXCEPTION) && !other.has(Fact.HIDDEN_EXCEPTION)
-                || symptoms().anyMatch(symptom -> !symptom.kind().isOfRequest() && !other.shows(symptom));
+        return has(Flag.HIDDEN_EXCEPTION) && !other.has(Flag.HIDDEN_EXCEPTION)
+                || problems().anyMatch(problem -> !problem.isOfRequest() && !other.has(problem));
     }
 
-    /** Whether a symptom has ended the requests. */
+    /** Whether a problem has ended the requests. */
     boolean hasFailed() {
-        return symptoms().anyMatch(symptom -> symptom.kind() != Kind.EXCEPTION);
+        return problems().anyMatch(problem -> problem.type() != Problem.Type.LOGGED_EXCEPTION);
     }
 
-    Trial without(Kind kind) {
+    Trial without(Problem.Type type) {
         return new Trial(outcomes.stream().map(outcome -> new Outcome(
-                outcome.symptoms.stream().filter(symptom -> symptom.kind() != kind).toList(), outcome.timeouts))
-                .toList(), steps, essentialSteps, facts);
+                outcome.problems.stream().filter(problem -> problem.type() != type).toList(), outcome.timeouts))
+                .toList(), progress, requiredProgress, flags);
     }
 }

@@ -11,7 +11,7 @@ import bench.workload.model.QuietRun.Transport;
 final class TrialClient implements Transport {
 
     /** Each model has sent every type of request by then. */
-    private static final int MAX_STEPS = 30;
+    private static final int MAX_PROGRESS = 30;
     /** The pauses between this many tries add up to five seconds, which is enough for an election. */
     private static final int MAX_TRIES = 11;
     /** A node may refuse a request now and then, which the model does not allow. */
@@ -23,8 +23,7 @@ final class TrialClient implements Transport {
     private int tries;
     private Optional<Sent> last = Optional.empty();
 
-    private record Sent(Invocation request, Exchange exchange) {
-    }
+    private record Sent(Invocation request, Exchange exchange) { }
 
     /** @param pace the pause before each request */
     TrialClient(TrialRecorder recorder, Transport nodes, Duration pace) {
@@ -33,23 +32,19 @@ final class TrialClient implements Transport {
         this.pace = pace;
     }
 
-    /** @param forTimers how long the nodes run on after the script */
+    /** @param forTimers how long the nodes run on after the last request */
     void run(TestOptions options, Duration forTimers) {
         recorder.started();
         options.newQuietRun().drive(this, options.without());
         if (last.orElse(null) instanceof Sent(Invocation request, Exchange exchange)) {
-            if (tries > 0) {
-                recorder.rejected(exchange);
-            } else {
-                recorder.completed();
-            }
-            nodes.perform(forTimers, exchange.request().node(), request).ifPresent(recorder::outlastedTimers);
+            recorder.finished(exchange, tries == 0);
+            nodes.perform(forTimers, exchange.request().node(), request).ifPresent(recorder::waitedForTimers);
         }
     }
 
     @Override
     public Optional<Exchange> perform(Duration pause, String node, Invocation request) {
-        if (recorder.trial().steps() == MAX_STEPS || tries == MAX_TRIES) {
+        if (recorder.trial().progress() == MAX_PROGRESS || tries == MAX_TRIES) {
             return Optional.empty();
         }
         recorder.asked(((Map<?, ?>) RequestExpectation.of(request.value()).body()).get("type").toString());

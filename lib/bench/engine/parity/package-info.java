@@ -1,8 +1,9 @@
 /**
  * Checks that a Java program does in the bench's JVM what it does in a JVM of its own, as upstream Maelstrom starts it.
+ * {@link ParityCheck} starts the node twice, lists the outcomes of the same requests, and compares the lists.
  *
- * <p>A {@code Trial} has the outcomes of the requests of the workload's model, which are sent one at a time.
- * {@code ProcessTrial} makes one on processes in real time, and a {@code Variation} one in virtual time.
- * {@link ParityCheck} makes as many as a {@code TrialComparison} needs, and {@code ParityCache} keeps the result.
+ * <p>One start is a {@code Trial}: {@code SimulatedTrial} makes it in virtual time, and {@code ProcessTrial} in real
+ * time. In both, {@code TrialClient} sends the requests, and {@code TrialRecorder} lists their outcomes.
+ * {@code TrialComparison} tells a difference from chance, and {@code ParityCache} keeps the result.
  */
 package bench.engine.parity;

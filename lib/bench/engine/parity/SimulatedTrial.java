@@ -4,8 +4,8 @@ import module java.base;
 import bench.engine.sim.Player;
 import bench.node.NodeDisks;
 import bench.node.NodeFactory;
-import bench.node.threads.StallPlaces;
 import bench.node.threads.ThreadedProgram;
+import bench.node.threads.StallPlaces;
 import bench.run.SimulatedLauncher;
 import bench.run.Simulator;
 import bench.run.TestOption;
@@ -13,25 +13,25 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
 /**
- * One way to make a {@link Trial} in virtual time. The variations differ as real runs do: in their random numbers, the
- * speed of the machine, and the order of threads. So what all of them show depends on none of these.
+ * Makes a {@link Trial} in virtual time. The instances differ as real runs do: in their random numbers, the speed of
+ * the machine, and the order of threads. So a problem that all of them have depends on none of these.
  *
  * @param paceMillis    the pause before each request
  * @param serviceMillis how long a service such as lin-kv takes
  * @param slowThreads   chooses threads by their numbers, which are 1 for the main thread, and then count up
  */
-record Variation(long seed, int paceMillis, int serviceMillis, IntPredicate slowThreads) {
+record SimulatedTrial(long seed, int paceMillis, int serviceMillis, IntPredicate slowThreads) {
 
-    static final Variation FIRST = new Variation(1, 0, 0, _ -> false);
-    static final List<Variation> OTHERS = List.of(
-            new Variation(2, 10, 10, _ -> false),
-            new Variation(3, 100, 200, _ -> false),
-            new Variation(4, 300, 2_000, _ -> false),
-            new Variation(5, 500, 0, _ -> false),
-            new Variation(6, 0, 0, thread -> thread == 1),
-            new Variation(7, 0, 0, thread -> thread != 1),
-            new Variation(8, 0, 0, thread -> thread % 2 == 0),
-            new Variation(9, 0, 0, thread -> thread % 2 == 1));
+    static final SimulatedTrial FIRST = new SimulatedTrial(1, 0, 0, _ -> false);
+    static final List<SimulatedTrial> OTHERS = List.of(
+            new SimulatedTrial(2, 10, 10, _ -> false),
+            new SimulatedTrial(3, 100, 200, _ -> false),
+            new SimulatedTrial(4, 300, 2_000, _ -> false),
+            new SimulatedTrial(5, 500, 0, _ -> false),
+            new SimulatedTrial(6, 0, 0, thread -> thread == 1),
+            new SimulatedTrial(7, 0, 0, thread -> thread != 1),
+            new SimulatedTrial(8, 0, 0, thread -> thread % 2 == 0),
+            new SimulatedTrial(9, 0, 0, thread -> thread % 2 == 1));
 
     /** Most timers fire within a second. */
     static final Duration FOR_TIMERS = Duration.ofMillis(1_200);
@@ -48,7 +48,7 @@ record Variation(long seed, int paceMillis, int serviceMillis, IntPredicate slow
                     to -> new TrialClient(recorder, to, Duration.ofMillis(paceMillis)).run(options, FOR_TIMERS));
             recorder.ended(run);
             if (!run.gaveUp() || player.fallback().isEmpty()) { // or else each run that gets there falls back by itself
-                recorder.blameSilence();
+                recorder.recordUnanswered();
             }
         }
         return recorder.trial();
