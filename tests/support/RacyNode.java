@@ -5,6 +5,7 @@ import bench.engine.sim.Player;
 import bench.node.jvm.JavaOptions;
 import bench.node.jvm.NodeConsole;
 import bench.node.threads.ThreadedProgram;
+import bench.node.threads.stall.StallPlaces;
 import bench.rules.SimVersion;
 import bench.run.TestOptions;
 import bench.search.pool.SimulationPool;
@@ -67,7 +68,7 @@ record RacyNode(String name, String source) {
                 .map(type -> Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())));
         return new Player(new ThreadedProgram(new ThreadedProgram.Command(
                 Stream.concat(Stream.of(classes), jackson).toList(), name, List.of(), new JavaOptions(List.of()),
-                Map.of(), classes), SimVersion.rulesOf(simVersion)), PATIENCE);
+                Map.of(), classes), SimVersion.rulesOf(simVersion), StallPlaces.DRAWN), PATIENCE);
     }
 
     /** The search of its level, without shrinking. Without a number of runs, it keeps to its budget. */

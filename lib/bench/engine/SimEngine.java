@@ -25,7 +25,8 @@ import bench.node.external.ExternalSimNode;
 import bench.node.jvm.InJvmEligibility;
 import bench.node.jvm.JavaOptions;
 import bench.node.jvm.Purity;
-import bench.node.threads.StallPlaces;
+import bench.node.threads.stall.ExactStall;
+import bench.node.threads.stall.StallPlaces;
 import bench.program.BuildException;
 import bench.program.NotSimulatableException;
 import bench.program.java.Build;
@@ -251,8 +252,9 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
         NodeRuntime runtime = runtime(request);
         return new Player(switch (runtime) {
             case Unsupported(String reason) -> throw new NotSimulatableException(reason);
-            case PatchedGo _ when StallPlaces.of(stallAt) instanceof StallPlaces.Exact -> throw new BuildException(
-                    "--stall-at " + stallAt.getFirst() + ": for a Go program, name only the line");
+            case PatchedGo _ when stallAt.stream().anyMatch(at -> ExactStall.parse(at).isPresent()) ->
+                    throw new BuildException("--stall-at " + stallAt.getFirst()
+                            + ": for a Go program, name only the line");
             case PatchedGo go -> ExternalSimNode.patchedGo(programs.stallingAt(go, stallAt));
             case ThreadedJvm jvm ->
                     stallAt.isEmpty() ? jvm.program() : jvm.program().stallingAt(StallPlaces.of(stallAt));

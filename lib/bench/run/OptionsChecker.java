@@ -7,7 +7,7 @@ import module java.base;
 import bench.base.UsageException;
 import bench.check.elle.ConsistencyModels;
 import bench.net.Service;
-import bench.node.threads.ExactStall;
+import bench.node.threads.stall.ExactStall;
 import bench.rules.Rule;
 import bench.workload.OperationType;
 import bench.workload.Workloads;

@@ -5,7 +5,7 @@ import bench.engine.sim.Player;
 import bench.node.NodeDisks;
 import bench.node.NodeFactory;
 import bench.node.threads.ThreadedProgram;
-import bench.node.threads.StallPlaces;
+import bench.node.threads.stall.StallPlaces;
 import bench.run.SimulatedLauncher;
 import bench.run.Simulator;
 import bench.run.TestOption;
@@ -39,7 +39,7 @@ record SimulatedTrial(long seed, int paceMillis, int serviceMillis, IntPredicate
     Trial run(Player player, TestOptions test) {
         TestOptions options = test.withSeed(seed).with(TestOption.SERVICE_LATENCY, serviceMillis);
         NodeFactory nodes = player.nodes() instanceof ThreadedProgram program
-                ? program.stallingAt(new StallPlaces.InThreads(slowThreads)) : player.nodes();
+                ? program.stallingAt(StallPlaces.inThreads(slowThreads)) : player.nodes();
         TrialRecorder recorder = new TrialRecorder();
         try (NodeDisks disks = NodeDisks.temporary()) {
             RunResult run = Simulator.runQuietly(options,

@@ -12,6 +12,7 @@ import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.jvm.JavaOptions;
 import bench.node.threads.ThreadedProgram;
+import bench.node.threads.stall.StallPlaces;
 import bench.program.Program;
 import bench.program.java.JavaCommand;
 import bench.rules.Rule;
@@ -130,7 +131,7 @@ public final class JvmProbe {
         try {
             program = new ThreadedProgram(new ThreadedProgram.Command(command.classpath(), command.mainClass(),
                     command.args(), new JavaOptions(command.options()), command.environment(),
-                    command.folder().orElse(request.workingFolder(context))), rules);
+                    command.folder().orElse(request.workingFolder(context))), rules, StallPlaces.DRAWN);
         } catch (IllegalArgumentException e) {
             return new NeedsProcesses("The program's classes cannot be loaded in-process: " + e.getMessage());
         }

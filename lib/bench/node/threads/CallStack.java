@@ -4,7 +4,7 @@ import module java.base;
 import bench.finding.Frame;
 
 /** Finds the program's own lines in the stack of one of its threads. */
-record CallStack(ThreadedProgram program) {
+public record CallStack(ThreadedProgram program) {
     /** Each stall walks a stack, which is several times faster without the methods, and in one batch. */
     private static final StackWalker CLASSES = StackWalker.getInstance(
             Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.DROP_METHOD_INFO), 32);
@@ -48,7 +48,7 @@ record CallStack(ThreadedProgram program) {
     }
 
     /** The place of the current thread. */
-    Optional<String> line() {
+    public Optional<String> line() {
         return place(new Throwable().getStackTrace());
     }
 

@@ -5,8 +5,8 @@ import bench.history.Cause;
 import bench.node.stack.Task;
 
 /** What the {@link Scheduler} knows of one thread of the program. */
-final class Fiber {
-    final int number;
+public final class Fiber {
+    public final int number;
     final NodeThread thread;
     final Semaphore turn = new Semaphore(0);
     /** The virtual thread that runs it, from its start to its end. */
@@ -24,7 +24,7 @@ final class Fiber {
     int probe;
 
     /** What has last woken it, and what it works for. */
-    Cause cause = Cause.START;
+    public Cause cause = Cause.START;
     Task task;
 
     /** How many static initializers it is in. There, the JVM keeps a virtual thread on its carrier. */
@@ -34,7 +34,7 @@ final class Fiber {
     /** How many streams it was evaluating when it began a parallel one; empty once that is known to have ended. */
     OptionalInt streamsAroundParallel = OptionalInt.empty();
 
-    Work work = new Work(0);
+    public Work work = new Work(0);
 
     /** Why a thread does not run. */
     enum Reason {
@@ -46,7 +46,7 @@ final class Fiber {
     Fiber(int number, NodeThread thread) {
         this.number = number;
         this.thread = thread;
-        this.probe = (int) Stalls.mix(number) | 1;
+        this.probe = (int) Scheduler.mix(number) | 1;
         this.task = new Task(number, Task.UNKNOWN.number(), Cause.START, List.of());
     }
 

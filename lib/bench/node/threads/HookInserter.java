@@ -38,7 +38,7 @@ final class HookInserter implements CodeTransform {
         this.hasStalls = redirector.sites().areIn(method);
         this.catchBlocks = original.exceptionHandlers().stream().filter(handler -> handler.catchType().isPresent())
                 .map(ExceptionCatch::handler).collect(Collectors.toSet());
-        this.site = (int) Stalls.mix((name + method.methodType()).hashCode());
+        this.site = (int) Scheduler.mix((name + method.methodType()).hashCode());
     }
 
     static CodeBuilder call(CodeBuilder code, String hook, String descriptor) {

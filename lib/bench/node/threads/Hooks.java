@@ -25,7 +25,7 @@ public final class Hooks {
 
     public static void mayStall(int site) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.stalls.reach(site);
+            node.machine.mayStall(site);
         }
     }
 

@@ -74,7 +74,7 @@ public final class JdkSubstitutes {
     }
 
     public static int advanceProbe(int probe) {
-        ThreadedNode.current().scheduler.running().probe = (int) Stalls.mix(probe) | 1;
+        ThreadedNode.current().scheduler.running().probe = (int) Scheduler.mix(probe) | 1;
         return getProbe();
     }
 

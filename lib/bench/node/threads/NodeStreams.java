@@ -12,7 +12,7 @@ import bench.node.SimulationAbortedException;
 import bench.node.jvm.LineSplitter;
 
 /** The stdin, stdout and stderr of one node. */
-final class NodeStreams {
+public final class NodeStreams {
     private static final String CLOSED = "Stream closed";
 
     private final LineSplitter messages = new Output();
@@ -50,15 +50,15 @@ final class NodeStreams {
         }
     }
 
-    boolean isReader(Fiber fiber) {
+    public boolean isReader(Fiber fiber) {
         return lastReader.isPresent() && lastReader.get() == fiber;
     }
 
-    long messagesRead() {
+    public long messagesRead() {
         return messagesRead;
     }
 
-    boolean hasSpoken() {
+    public boolean hasSpoken() {
         return hasSpoken;
     }
 

@@ -30,7 +30,7 @@ final class ProcessState {
     ProcessState(ThreadedProgram program, NodeContext around) {
         this.loader = program.loaderForNode();
         this.folder = program.command().folder();
-        this.pid = Stalls.mix(~around.random().seed()) % MAX_PID;
+        this.pid = Scheduler.mix(~around.random().seed()) % MAX_PID;
         this.libraries = program.libraries();
         this.givenEnvironment = program.command().environment();
         this.environment = new Lazy<>(() -> {

@@ -10,7 +10,7 @@ import bench.rules.Rule;
  * Passes the turn among the threads of one node, and back to the simulator when all of them wait. Exactly one of them
  * is awake at any time, and the seed chooses among those that are ready.
  */
-final class Scheduler {
+public final class Scheduler {
     static final long NEVER = Long.MAX_VALUE;
 
     /** Threads that keep waking each other must not stop the clock. A real switch takes about a microsecond. */
@@ -41,6 +41,14 @@ final class Scheduler {
 
     Scheduler(ThreadedNode node) {
         this.node = node;
+    }
+
+    /** A number that is not negative, and unlike those for similar arguments. This is SplitMix64. */
+    public static long mix(long value) {
+        long bits = value + 0x9e3779b97f4a7c15L;
+        bits = (bits ^ bits >>> 30) * 0xbf58476d1ce4e5b9L;
+        bits = (bits ^ bits >>> 27) * 0x94d049bb133111ebL;
+        return (bits ^ bits >>> 31) >>> 1;
     }
 
     // ---- the simulator's side ----
@@ -160,7 +168,7 @@ final class Scheduler {
     }
 
     /** Whether any threads are in a stall. */
-    boolean hasStalled() {
+    public boolean hasStalled() {
         return stallsEndNanos > node.now();
     }
 
@@ -170,7 +178,7 @@ final class Scheduler {
     }
 
     /** When a thread other than the running one can next run, unless a message comes first. */
-    long nextTurnNanos() {
+    public long nextTurnNanos() {
         return !ready.isEmpty() ? node.now() : timers.isEmpty() ? NEVER : timers.first().deadlineNanos;
     }
 
@@ -227,7 +235,7 @@ final class Scheduler {
             simulatorsTurn.release();
             return;
         }
-        Fiber next = ready.remove((int) (Stalls.mix(node.seed() + node.now() + switches) % ready.size()));
+        Fiber next = ready.remove((int) (Scheduler.mix(node.seed() + node.now() + switches) % ready.size()));
         running = next;
         next.turn.release();
     }

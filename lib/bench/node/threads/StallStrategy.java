@@ -1,10 +1,12 @@
 package bench.node.threads;
 
-import module java.base;
-
 /** Decides where the threads of one node stall, and for how long. */
-interface StallStrategy {
-    StallStrategy NEVER = (_, _) -> 0;
+public interface StallStrategy {
+
+    /** Makes the strategy of each node of a run. Most of them stall only if the run is under stress. */
+    interface Factory {
+        StallStrategy create(ThreadedNode node, boolean isStressed);
+    }
 
     /**
      * Is told of each step that a thread makes. Returns for how long it should stall before this one, or 0.

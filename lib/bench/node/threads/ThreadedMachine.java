@@ -8,7 +8,7 @@ import bench.node.jvm.SimulatedMachine;
 import bench.node.stack.LineListener;
 import bench.rules.Rule;
 
-/** The clock of a node with threads. It also takes a thread off its processor if that computes or polls for long. */
+/** The clock of a node with threads. It also takes a thread off its processor if that stalls, or runs for long. */
 final class ThreadedMachine extends SimulatedMachine {
     /** A thread gives way after this many iterations, for a nanosecond each. No real processor is much faster. */
     static final int ITERATIONS_PER_SLICE = 1 << 17;
@@ -30,14 +30,23 @@ final class ThreadedMachine extends SimulatedMachine {
     /** Linux's timer slack. With shorter waits, a loop around one would hardly move the clock. */
     private static final long MIN_WAIT_NANOS = 50_000;
 
+    private static final ClassValue<Boolean> IS_LOCKING = new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+            return RedirectTable.LOCKING.has(type.getName());
+        }
+    };
+
     private final ThreadedNode node;
+    private final StallStrategy stalls;
     /** What the slices have cost that the threads have used up, in empty iterations. */
     private long busyIterations;
     private long lastReadingNanos;
 
-    ThreadedMachine(ThreadedNode node, NodeContext around, ThreadedProgram program) {
+    ThreadedMachine(ThreadedNode node, NodeContext around, ThreadedProgram program, StallStrategy stalls) {
         super(around, program.command().options(), program.leftovers());
         this.node = node;
+        this.stalls = stalls;
         properties().setProperty("user.dir", program.command().folder().toString());
         if (node.follows(Rule.LOGGING_IN_JVM)) { // the default since Log4j 2.24; all nodes would share their MBeans
             properties().putIfAbsent("log4j2.disable.jmx", "true");
@@ -138,8 +147,24 @@ final class ThreadedMachine extends SimulatedMachine {
         return node.scheduler.halt();
     }
 
+    /** The running thread is at this site. A stall takes virtual time, so the next request can arrive meanwhile. */
+    void mayStall(int site) {
+        Fiber fiber = node.scheduler.running();
+        fiber.work.accesses++;
+        long nanos = node.scheduler.alive().size() > 1 ? stalls.nanosBefore(fiber, site) : 0;
+        if (nanos > 0 && mayPreempt(fiber)) {
+            stalls.begins(fiber, nanos);
+            node.scheduler.stall(nanos);
+        }
+    }
+
+    /** Whether the running thread has no real lock, for which another one would wait outside the simulation. */
+    private static boolean mayPreempt(Fiber fiber) {
+        return fiber.initializers == 0 && fiber.selfLocking.isEmpty() && !CallStack.has(IS_LOCKING::get);
+    }
+
     private void preempt(Fiber fiber, long nanos) {
-        if (Stalls.mayPreempt(fiber)) {
+        if (mayPreempt(fiber)) {
             node.scheduler.await(Fiber.Reason.PREEMPTION, after(nanos));
         }
     }

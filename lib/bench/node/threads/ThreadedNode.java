@@ -16,19 +16,18 @@ import bench.node.jvm.rewrite.Machine;
 import bench.rules.Rule;
 
 /** A node that is an ordinary Java program in the bench's JVM. Its parts stand in for the process around it. */
-final class ThreadedNode extends SimulatedNode {
+public final class ThreadedNode extends SimulatedNode {
     private static final InheritableThreadLocal<ThreadedNode> CURRENT = new InheritableThreadLocal<>();
     /** Recent values of CURRENT, by the low bits of a thread's id. Each hook asks, and an array is faster. */
     private static final ThreadedNode[] RECENT = new ThreadedNode[256];
 
-    final CallStack stack;
-    final Scheduler scheduler = new Scheduler(this);
+    public final CallStack stack;
+    public final Scheduler scheduler = new Scheduler(this);
     final ThreadedMachine machine;
     final ProcessState process;
-    final NodeStreams streams;
+    public final NodeStreams streams;
     final ThreadObserver observer;
     final Monitors monitors;
-    final Stalls stalls;
     final HiddenExceptions exceptions = new HiddenExceptions(this);
     /** Above 0 while the running thread executes rewritten code that is no part of the node's work. */
     int suspensions;
@@ -41,17 +40,16 @@ final class ThreadedNode extends SimulatedNode {
     private Optional<Object> main = Optional.empty();
     private Optional<String> failureOfMain = Optional.empty();
 
-    ThreadedNode(ThreadedProgram program, NodeContext around, StallPlaces places) {
+    ThreadedNode(ThreadedProgram program, NodeContext around, StallStrategy.Factory strategies) {
         super(around.loop());
         this.command = program.command();
         this.around = around;
         this.stack = new CallStack(program);
-        this.machine = new ThreadedMachine(this, around, program);
+        this.machine = new ThreadedMachine(this, around, program, strategies.create(this, around.stalls()));
         this.process = new ProcessState(program, around);
         this.streams = new NodeStreams(this, around);
         this.observer = new ThreadObserver(this, around);
         this.monitors = new Monitors(scheduler, observer);
-        this.stalls = new Stalls(this, around, places);
     }
 
     // ---- the simulator's side ----
@@ -192,19 +190,19 @@ final class ThreadedNode extends SimulatedNode {
         return runningCarrier().orElse(null) == Thread.currentThread();
     }
 
-    boolean follows(Rule rule) {
+    public boolean follows(Rule rule) {
         return stack.program().rules().contains(rule);
     }
 
-    String id() {
+    public String id() {
         return around.id();
     }
 
-    long now() {
+    public long now() {
         return clock.now();
     }
 
-    long seed() {
+    public long seed() {
         return around.random().seed();
     }
 

@@ -22,6 +22,7 @@ public final class ThreadedProgram implements NodeFactory {
 
     private final Command command;
     private final Set<Rule> rules;
+    private final StallStrategy.Factory stalls;
     private final URLClassLoader files;
     private final SharedLibraries libraries;
     private final RewrittenClasses classes;
@@ -37,16 +38,18 @@ public final class ThreadedProgram implements NodeFactory {
     }
 
     /** @param rules those of all its runs, because they decide how classes are rewritten */
-    public ThreadedProgram(Command command, Set<Rule> rules) {
-        this(command, rules, ThreadRewriter.Part.PROGRAM, command.classpath().stream()
+    public ThreadedProgram(Command command, Set<Rule> rules, StallStrategy.Factory stalls) {
+        this(command, rules, stalls, ThreadRewriter.Part.PROGRAM, command.classpath().stream()
                 .noneMatch(entry -> ClassFiles.hasStatics(entry, name -> !RedirectTable.SHARED.has(name))));
     }
 
-    private ThreadedProgram(Command command, Set<Rule> rules, ThreadRewriter.Part own, boolean isStateless) {
+    private ThreadedProgram(Command command, Set<Rule> rules, StallStrategy.Factory stalls, ThreadRewriter.Part own,
+                            boolean isStateless) {
         this.command = command;
         this.rules = rules;
         this.logConfiguration = command.options().words().stream().filter(word -> word.matches("-D.*log.*=(file:)?/.*"))
                 .map(word -> word.replaceFirst(".*/", "")).filter(CONFIGURATION.asMatchPredicate()).findFirst();
+        this.stalls = stalls;
         this.files = new URLClassLoader(command.classpath().stream().map(Script::url).toArray(URL[]::new),
                 ClassLoader.getPlatformClassLoader());
         this.libraries = SharedLibraries.of(command.classpath());
@@ -66,10 +69,10 @@ public final class ThreadedProgram implements NodeFactory {
 
     @Override
     public SimulatedNode create(NodeContext around) {
-        return new ThreadedNode(this, around, new StallPlaces.Drawn());
+        return new ThreadedNode(this, around, stalls);
     }
 
-    public NodeFactory stallingAt(StallPlaces places) {
+    public NodeFactory stallingAt(StallStrategy.Factory places) {
         return new NodeFactory() {
             @Override
             public SimulatedNode create(NodeContext around) {
@@ -85,7 +88,8 @@ public final class ThreadedProgram implements NodeFactory {
 
     @Override
     public ThreadedProgram reportingLines() {
-        return new ThreadedProgram(command, rules, ThreadRewriter.Part.PROBED_PROGRAM, commonLoader.isPresent());
+        return new ThreadedProgram(command, rules, stalls, ThreadRewriter.Part.PROBED_PROGRAM,
+                commonLoader.isPresent());
     }
 
     @Override

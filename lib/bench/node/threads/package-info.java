@@ -10,8 +10,8 @@
  * it on a virtual thread, but only while the {@code Scheduler} gives it the turn. It keeps the turn until it waits, and
  * then the seed chooses the next one. When all wait, the {@code ThreadedNode} returns to the simulator.
  *
- * <p><b>Races.</b> {@code Stalls} holds a thread up, as an operating system may: {@code StallSites} says where it can,
- * and a {@code StallStrategy} where it does. Memory is always consistent, and a call of the JDK is one step unless it
+ * <p><b>Races.</b> {@code ThreadedMachine} holds a thread up, as an operating system may: {@code StallSites} says where
+ * it can, and {@code stall/} where it does. Memory is always consistent, and a call of the JDK is one step unless it
  * waits or calls the program. So each schedule is one that a real JVM allows, but not each of those can occur.
  *
  * <p><b>Explaining.</b> {@code ThreadObserver} follows which request a thread works for, and reports lines and waits in

@@ -7,9 +7,9 @@ import bench.engine.SimEngine;
 import bench.engine.sim.NodeRuntime;
 import bench.engine.sim.Player;
 import bench.node.NodeFactory;
-import bench.node.threads.ExactStall;
-import bench.node.threads.StallPlaces;
 import bench.node.threads.ThreadedProgram;
+import bench.node.threads.stall.ExactStall;
+import bench.node.threads.stall.StallPlaces;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.search.RecordedRun;
@@ -40,7 +40,7 @@ public final class StallRemover {
         this.engine = engine;
         this.request = request;
         this.costs = CostModel.of(engine, request);
-        NodeFactory watched = program.stallingAt(new StallPlaces.Watched(stalls::add));
+        NodeFactory watched = program.stallingAt(StallPlaces.watched(stalls::add));
         this.failing = RecordedRun.of(request.options(),
                 new Player(watched, engine.context().patience(), engine.invariants(), Optional.empty(),
                         engine.longTurns()));

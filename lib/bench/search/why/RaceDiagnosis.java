@@ -5,7 +5,7 @@ import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.engine.sim.NodeRuntime;
 import bench.history.Journal;
-import bench.node.threads.ExactStall;
+import bench.node.threads.stall.ExactStall;
 
 /** Finds out whether a failure needs a thread or a goroutine that stalls. Its messages alone do not show that. */
 public final class RaceDiagnosis {

@@ -6,6 +6,7 @@ import bench.base.io.FileTree;
 import bench.node.NodeFactory;
 import bench.node.jvm.JavaOptions;
 import bench.node.threads.ThreadedProgram;
+import bench.node.threads.stall.StallPlaces;
 import bench.rules.SimVersion;
 import org.junit.jupiter.api.DynamicTest;
 
@@ -52,7 +53,8 @@ record SampleProgram(String mainClass, List<Path> classpath) {
 
     ThreadedProgram load(int simVersion) {
         return new ThreadedProgram(new ThreadedProgram.Command(classpath, mainClass, List.of(),
-                new JavaOptions(List.of()), Map.of(), classpath.getFirst()), SimVersion.rulesOf(simVersion));
+                new JavaOptions(List.of()), Map.of(), classpath.getFirst()), SimVersion.rulesOf(simVersion),
+                StallPlaces.DRAWN);
     }
 
     List<String> samples() throws IOException {

@@ -3,8 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.node.threads.StallPlaces;
 import bench.node.threads.ThreadedProgram;
+import bench.node.threads.stall.StallPlaces;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,7 +17,7 @@ class StallsTest {
 
     private static List<String> stallsOf(ThreadedProgram program, int seed, String sample) {
         List<String> stalls = new ArrayList<>();
-        new SampleRun(seed).finish(program.stallingAt(new StallPlaces.Watched(it -> stalls.add("" + it))), sample);
+        new SampleRun(seed).finish(program.stallingAt(StallPlaces.watched(it -> stalls.add("" + it))), sample);
         return stalls;
     }
 

@@ -8,7 +8,7 @@ import bench.engine.EngineKind;
 import bench.engine.sim.Player;
 import bench.history.Event;
 import bench.node.jvm.NodeConsole;
-import bench.node.threads.ExactStall;
+import bench.node.threads.stall.ExactStall;
 import bench.report.explain.Explanation;
 import bench.report.explain.trace.TraceTable;
 import bench.run.TestOptions;

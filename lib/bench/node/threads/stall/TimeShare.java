@@ -1,6 +1,4 @@
-package bench.node.threads;
-
-import module java.base;
+package bench.node.threads.stall;
 
 /** Keeps the stalls of a node to a tenth of the time, as in Go. Stalls at the same time count once. */
 final class TimeShare {

@@ -1,4 +1,4 @@
-package bench.node.threads;
+package bench.node.threads.stall;
 
 import module java.base;
 

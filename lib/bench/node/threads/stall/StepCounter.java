@@ -1,6 +1,8 @@
-package bench.node.threads;
+package bench.node.threads.stall;
 
 import module java.base;
+import bench.node.threads.Fiber;
+import bench.node.threads.ThreadedNode;
 
 /** Names the steps of a node's threads by their source lines, to record stalls and to repeat them. */
 final class StepCounter {

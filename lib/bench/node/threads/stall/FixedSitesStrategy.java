@@ -1,6 +1,10 @@
-package bench.node.threads;
+package bench.node.threads.stall;
 
 import module java.base;
+import bench.node.threads.Fiber;
+import bench.node.threads.Scheduler;
+import bench.node.threads.StallStrategy;
+import bench.node.threads.ThreadedNode;
 
 /**
  * The stalls of {@code --sim-version 2}. The seed chooses sites for the whole run, and each thread stalls at each of
@@ -29,7 +33,7 @@ final class FixedSitesStrategy implements StallStrategy {
     /** @param lines if there are any, threads stall only there */
     FixedSitesStrategy(ThreadedNode node, List<String> lines) {
         int scale = lines.isEmpty() ? 1 : LISTED_SCALE;
-        RandomGenerator random = new SplittableRandom(Stalls.mix(node.seed()));
+        RandomGenerator random = new SplittableRandom(Scheduler.mix(node.seed()));
         this.node = node;
         this.lines = lines;
         this.share = new TimeShare(scale * BURST_NANOS);
@@ -44,13 +48,13 @@ final class FixedSitesStrategy implements StallStrategy {
         boolean stalls = isChosen(site) && share.allows(node.now(), 0) && node.streams.hasSpoken()
                 && (stallsReader || !node.streams.isReader(fiber)) && fiber.work.countPass(site) == 1
                 && (lines.isEmpty() || node.stack.line().filter(lines::contains).isPresent());
-        return stalls ? 1 + Stalls.mix(seed + site + node.now()) % maxNanos : 0;
+        return stalls ? 1 + Scheduler.mix(seed + site + node.now()) % maxNanos : 0;
     }
 
     /** A listed line has several sites, and a race may need one thread to stall at the last and another at none. */
     private boolean isChosen(int site) {
-        return lines.isEmpty() ? Stalls.mix(seed + site) % sparseness == 0
-                : Stalls.mix(seed + site - node.now()) % 2 == 0;
+        return lines.isEmpty() ? Scheduler.mix(seed + site) % sparseness == 0
+                : Scheduler.mix(seed + site - node.now()) % 2 == 0;
     }
 
     @Override

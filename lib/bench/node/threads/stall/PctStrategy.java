@@ -1,7 +1,12 @@
-package bench.node.threads;
+package bench.node.threads.stall;
 
 import module java.base;
 import bench.history.Cause;
+import bench.node.threads.Fiber;
+import bench.node.threads.Scheduler;
+import bench.node.threads.StallStrategy;
+import bench.node.threads.ThreadedNode;
+import bench.node.threads.Work;
 
 /**
  * Chooses where threads stall. It is inspired by probabilistic concurrency testing (PCT; Burckhardt et al., ASPLOS
@@ -59,7 +64,7 @@ final class PctStrategy implements StallStrategy {
     }
 
     PctStrategy(ThreadedNode node) {
-        RandomGenerator random = new SplittableRandom(Stalls.mix(node.seed()));
+        RandomGenerator random = new SplittableRandom(Scheduler.mix(node.seed()));
         this.node = node;
         this.seed = random.nextLong();
         this.ofMessages = new Executions(draw(CHANGE_POINTS, random), MIN_STEPS);
@@ -99,12 +104,12 @@ final class PctStrategy implements StallStrategy {
         }
         double probability = kind.changePoints * weight / kind.maxSteps;
         return pass == 1 && stallsAtFirstUse(site)
-                || Stalls.mix(hash(site, work.beginNanos / epochNanos) - pass) < probability * Long.MAX_VALUE;
+                || Scheduler.mix(hash(site, work.beginNanos / epochNanos) - pass) < probability * Long.MAX_VALUE;
     }
 
     /** As when a JVM loads a class, this also holds up the threads that come just after the first. */
     private boolean stallsAtFirstUse(int site) {
-        return Stalls.mix(seed + site) % firstUseSparseness == 0
+        return Scheduler.mix(seed + site) % firstUseSparseness == 0
                 && node.now() - firstUseNanos.computeIfAbsent(site, _ -> node.now()) <= shortNanos;
     }
 
@@ -120,7 +125,7 @@ final class PctStrategy implements StallStrategy {
     }
 
     private long hash(int site, long time) {
-        return Stalls.mix(Stalls.mix(seed + site) + time);
+        return Scheduler.mix(Scheduler.mix(seed + site) + time);
     }
 
     private Executions kindOf(Fiber fiber) {
