@@ -14,6 +14,7 @@ import bench.verify.TestResult;
  * The file that {@code --junit} names: results as JUnit writes them. GitLab, Jenkins and the usual actions of GitHub
  * show such a file. There is no common schema, so it has only what all of them read. GitLab shows the text of a failure
  * and not its message, others show the message first: that is why the first line stands in both.
+ * The JDK's XMLStreamWriter would write other bytes: in text, it escapes neither quotes nor control characters.
  */
 public record JUnitFile(Path file) {
 
