@@ -90,7 +90,8 @@ class ParityCheckTest {
     }
 
     private static void assertOnProcesses(String printed, String... reason) {
-        assertEquals(2, printed.split(PROCESSES, -1).length, printed);
+        int notes = printed.contains("Search ") && printed.contains("Everything looks good") ? 2 : 1; // again at a pass
+        assertEquals(notes + 1, printed.split(PROCESSES, -1).length, printed);
         assertHas(printed, reason);
     }
 
