@@ -35,9 +35,4 @@ public record ClockStep(String node, long backMillis) implements FaultTarget {
     public List<String> nodes() {
         return List.of(node);
     }
-
-    /** Such as {@code the wall clock of n1 was set back by 800 ms}. */
-    public String describe() {
-        return "the wall clock of %s was set back by %d ms".formatted(node, backMillis);
-    }
 }

@@ -6,6 +6,7 @@ import bench.check.Phrases;
 import bench.history.ClockStep;
 import bench.history.Event;
 import bench.history.FaultTarget;
+import bench.history.FaultType;
 import bench.history.FaultType.Property;
 import bench.history.KillPoint;
 import bench.history.Partition;
@@ -15,24 +16,23 @@ import bench.history.format.Keyword;
 /** The faults of a run with their times: partitions, outages of nodes, and everything else that the nemesis did. */
 public final class FaultHistory {
 
-    private final List<PastCut> cuts = new ArrayList<>();
     private final List<Event.Fault> beginnings = new ArrayList<>();
-    private final List<Outage> outages = new ArrayList<>();
-    private final List<String> clockSteps = new ArrayList<>();
-    private final List<String> others = new ArrayList<>();
     /** By the name of the fault; kills and pauses by that and the node, as in {@code kill n0}. */
-    private final Map<String, Begun> begun = new LinkedHashMap<>();
+    private final Map<String, Period> open = new LinkedHashMap<>();
+    private final List<Period> ended = new ArrayList<>();
 
-    /** A fault that has begun but not ended. */
-    private record Begun(long nanos, Event.Fault fault) {
-    }
+    /** @param endNanos {@code Long.MAX_VALUE} as long as it lasts */
+    private record Period(Event.Fault fault, long beginNanos, long endNanos) {
 
-    /** A node was killed or paused. */
-    private record Outage(long fromNanos, String line) {
-    }
+        boolean isOutage() {
+            return fault.type().has(Property.STOPS_NODE);
+        }
 
-    /** A partition of the network, with its times. */
-    private record PastCut(Partition cut, String span) {
+        /** Partitions are listed first, then outages, and steps of a clock last. */
+        int group() {
+            FaultTarget target = fault.target();
+            return target instanceof Partition ? 0 : isOutage() ? 1 : target instanceof ClockStep ? 3 : 2;
+        }
     }
 
     private static String words(ClockStep step) {
@@ -47,36 +47,25 @@ public final class FaultHistory {
         }
         beginnings.add(event);
         if (event.type().has(Property.STOPS_NODE)) {
-            event.target().nodes().forEach(node -> begun.put(event.name() + " " + node, new Begun(nanos,
-                    event.target() instanceof KillPoint ? event
-                            : new Event.Fault(event.type(), true, FaultTarget.of(node)))));
+            for (String node : event.target().nodes()) {
+                FaultTarget own = event.target() instanceof KillPoint point ? point : FaultTarget.of(node);
+                open.put(event.name() + " " + node,
+                        new Period(new Event.Fault(event.type(), true, own), nanos, Long.MAX_VALUE));
+            }
         } else {
-            begun.put(event.name(), new Begun(nanos, event));
+            open.put(event.name(), new Period(event, nanos, Long.MAX_VALUE));
         }
     }
 
     /** Notes the end of an outage. Only kills by the nemesis are one: the bench kills all nodes at the end. */
     void note(long nanos, Event.NodeChange change) {
-        begun.keySet().stream().filter(key -> begun.get(key).fault().isEndedBy(change)).toList()
+        open.keySet().stream().filter(key -> open.get(key).fault.isEndedBy(change)).toList()
                 .forEach(key -> end(key, nanos));
     }
 
-    private void end(String fault, long nanos) {
-        Begun since = begun.remove(fault);
-        if (since == null) {
-            return;
-        }
-        String span = nanos == Long.MAX_VALUE ? "from " + Times.seconds(since.nanos()) + " on"
-                : Times.span(since.nanos(), nanos);
-        switch (since.fault().target()) {
-            case Partition cut -> cuts.add(new PastCut(cut, span));
-            case Skew skew -> others.add(fault + ": " + skew.describe() + ", " + span);
-            case ClockStep step -> clockSteps.add(fault + ": " + words(step) + ", " + span);
-            case KillPoint point -> outages.add(new Outage(since.nanos(), "killed: " + point.write() + ", " + span));
-            case FaultTarget.Nodes(List<String> nodes) when nodes.isEmpty() -> others.add(fault + ": " + span);
-            case FaultTarget.Nodes(List<String> nodes) -> outages.add(new Outage(since.nanos(),
-                    (since.fault().type().has(Property.LOSES_MEMORY) ? "killed: " : "paused: ") + nodes.getFirst()
-                            + ", " + span));
+    private void end(String key, long nanos) {
+        if (open.remove(key) instanceof Period period) {
+            ended.add(new Period(period.fault, period.beginNanos, nanos));
         }
     }
 
@@ -115,15 +104,27 @@ public final class FaultHistory {
 
     /** Ends all open faults, at the end of the run. A node that is down by then never worked again. */
     public void close(long nanos) {
-        List.copyOf(begun.keySet()).forEach(fault -> end(fault, fault.contains(" ") ? Long.MAX_VALUE : nanos));
-        outages.sort(Comparator.comparingLong(Outage::fromNanos));
+        List.copyOf(open.keySet()).forEach(key -> end(key, open.get(key).isOutage() ? Long.MAX_VALUE : nanos));
+        ended.sort(Comparator.comparingInt(Period::group).thenComparingLong(it -> it.isOutage() ? it.beginNanos : 0));
     }
 
     /** All faults, one line each, without partitions that separated nothing. */
     List<String> lines(List<String> nodes) {
-        return Stream.of(cuts.stream().filter(past -> !past.cut().isEmpty())
-                        .map(past -> "partition: " + past.cut().describe(nodes) + ", " + past.span()),
-                outages.stream().map(Outage::line), others.stream(), clockSteps.stream())
-                .flatMap(lines -> lines).toList();
+        return ended.stream().filter(period -> !(period.fault.target() instanceof Partition cut && cut.isEmpty()))
+                .map(period -> subjectOf(period, nodes) + (period.endNanos == Long.MAX_VALUE
+                        ? "from " + Times.seconds(period.beginNanos) + " on"
+                        : Times.span(period.beginNanos, period.endNanos))).toList();
+    }
+
+    private static String subjectOf(Period period, List<String> nodes) {
+        FaultType type = period.fault.type();
+        String name = !period.isOutage() ? period.fault.name() : type.has(Property.LOSES_MEMORY) ? "killed" : "paused";
+        String target = switch (period.fault.target()) {
+            case Partition cut -> cut.describe(nodes);
+            case Skew skew -> skew.describe();
+            case ClockStep step -> words(step);
+            case KillPoint _, FaultTarget.Nodes _ -> period.fault.target().write();
+        };
+        return name + ": " + (target.isEmpty() ? "" : target + ", ");
     }
 }

@@ -20,11 +20,6 @@ public record SourceExcerpt(String text, String file, int line, int firstLine, L
         return new Frame(file, line);
     }
 
-    /** The line that is meant. */
-    public String statement() {
-        return line - firstLine < code.size() ? code.get(line - firstLine).strip() : "";
-    }
-
     /** The code with line numbers, and with {@code >} in front of the line that is meant. */
     public List<String> listing() {
         String format = "%s %" + Integer.toString(firstLine + code.size() - 1).length() + "d | %s";
