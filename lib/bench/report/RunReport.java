@@ -11,6 +11,7 @@ import bench.engine.Engine.Request;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
+import bench.finding.Frame;
 import bench.history.format.EdnMap;
 import bench.node.NodeFailure;
 import bench.program.BinAdvice;
@@ -92,10 +93,8 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
                         rendered.isEmpty() || all.getFirst().detail().equals(new Detail.CauseOf(finding))));
             } else if (finding.detail() instanceof NodeFailure failure) {
                 Path log = Store.nodeLog(run.store().orElseThrow().folder(), finding.nodes().getFirst());
-                Explanation crash = CrashExplainer.tell(failure, explainer.run,
-                        LastWords.of(HelperLine.withoutCodes(LastWords.end(log))));
-                Explanation located = crash.finding().stack().isEmpty() ? crash : CrashExplainer.withCode(crash,
-                        SourceAnnotator.ofLoggedStack(crash.finding().stack(), sources.get()));
+                Explanation located = explainFailure(failure, explainer.run,
+                        HelperLine.withoutCodes(LastWords.end(log)), sources);
                 rendered.add(BinAdvice.afterCrash(program.get().file(), context)
                         .map(why -> located.withHint(List.of(why))).orElse(located));
             } else {
@@ -108,6 +107,23 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         traceFirst(rendered, explainer);
         return new RunReport(run, explainer, new Explanations(rendered), Optional.empty(),
                 new Lazy<>(() -> explainer.run.profiler().profile(Sample.NONE)), Optional.empty());
+    }
+
+    /** Points to the first frame of the user's program, however many frames of libraries lie above it. */
+    private static Explanation explainFailure(NodeFailure failure, Run run, String log, Supplier<SourceFiles> sources) {
+        Explanation told = CrashExplainer.tell(failure, run, LastWords.of(log));
+        boolean hasExited = CrashExplainer.hasExited(failure);
+        List<Frame> stack = new ArrayList<>(told.finding().stack());
+        if (hasExited) {
+            stack.addAll(LastWords.stack(log)); // an exception keeps only the frames that are logged next to it
+        }
+        if (stack.isEmpty()) {
+            return told;
+        }
+        List<SourceExcerpt> code = SourceAnnotator.ofLoggedStack(stack, sources.get());
+        Explanation located = CrashExplainer.withCode(told, code);
+        return hasExited && !code.isEmpty() ? located.withLog(LastWords.withFrame(log, code.getFirst().frame()))
+                : located;
     }
 
     private static void traceFirst(List<Explanation> rendered, RunExplainer explainer) {

@@ -153,6 +153,27 @@ class SourceLinesTest {
 
     @Tag("slow")
     @Test
+    void aCrashDeepInJavasLibraryShowsTheProgramsFrame() throws IOException {
+        Path program = Files.writeString(folder.resolve("Deep.java"), """
+                import java.util.*;
+                public class Deep {
+                    public static void main(String[] args) {
+                        new Scanner(System.in).nextLine();
+                        Comparator<String> order = Comparator.naturalOrder();
+                        for (int i = 0; i < 100; i++) {
+                            order = order.thenComparing(Comparator.naturalOrder());
+                        }
+                        order.compare(null, "a");
+                    }
+                }
+                """);
+        String out = run(TWO_ECHOES, "Deep.java");
+        assertNames(out, "log points", program, "order.compare(");
+        assertTrue(out.contains("Deep.main(Deep.java:9)"), out);
+    }
+
+    @Tag("slow")
+    @Test
     @EnabledOnOs(OS.LINUX)
     void aMessageToNobodyShowsTheLineThatSentIt() throws IOException {
         String out = runPythonEcho("print(json.dumps({'src': 'n0', 'dest': 'n9', 'body': {}}), flush=True)");

@@ -56,6 +56,10 @@ public record Explanation(Finding finding, String label, List<String> text, List
         return new Explanation(finding, label, text, better, value, log, source, trace);
     }
 
+    public Explanation withLog(List<String> other) {
+        return new Explanation(finding, label, text, hint, value, other, source, trace);
+    }
+
     public Explanation withValue(String other) {
         return new Explanation(finding, label, text, hint, other, log, source, trace);
     }

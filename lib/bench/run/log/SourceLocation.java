@@ -20,7 +20,8 @@ public record SourceLocation(String file, int line) {
             + "|/lib/python\\d|/site-packages/|node_modules|/rustc/|/\\.cargo/"
             + "|^(?:Maelstrom|Thread|Method)\\.java$).*");
 
-    private static final String LAST_CALL_LAST = "most recent call last";
+    /** What Python says above a stack trace, whose innermost frame comes last. */
+    public static final String LAST_CALL_LAST = "most recent call last";
 
     /** The place in the program's own code that was reached last; empty if the log names none. */
     public static Optional<SourceLocation> in(String log) {

@@ -53,11 +53,6 @@ public final class CrashExplainer implements Journal {
                 : new CrashExplainer(broken, run).tell(log);
     }
 
-    /** The stack trace at the end of a crashed node's log, innermost first. */
-    public static List<Frame> loggedStack(Explanation story) {
-        return SourceLocation.stackIn(String.join("\n", story.log()));
-    }
-
     /** Shows the code at which a node has crashed, in place of the hint that names it. */
     public static Explanation withCode(Explanation story, List<SourceExcerpt> code) {
         return story.withSource(code).withHint(
@@ -120,10 +115,14 @@ public final class CrashExplainer implements Journal {
         return broken.mistake().values().getFirst();
     }
 
-    /** The frames of the exception that has left a request unanswered; none for any other failure. */
+    /** The frames of the exception that has ended the node, or left a request unanswered; none for other failures. */
     private List<Frame> stack() {
-        return broken.mistake().values().stream().findFirst().orElse(null) instanceof Thrown.Origin(List<Frame> stack)
-                ? stack : printedInstead().map(Thrown::stack).orElse(List.of());
+        if (broken.mistake().values().stream().findFirst().orElse(null) instanceof Thrown.Origin(List<Frame> stack)) {
+            return stack;
+        }
+        Optional<Thrown> cause = hasExited(broken) ? thrown.map(printed -> printed.exception().get())
+                : printedInstead();
+        return cause.map(Thrown::stack).orElse(List.of());
     }
 
     private Explanation tell(List<String> log) {

@@ -97,10 +97,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
     private Located locateBroken(Explanation story, NodeFailure broken, Consumer<Journal> events) {
         List<Explanation> stories = List.of(story);
         if (CrashExplainer.hasExited(broken)) {
-            Explanation withCrash = CrashExplainer.withCode(story, SourceAnnotator.ofLoggedStack(
-                    CrashExplainer.loggedStack(story), SourceFiles.of(request, engine.context())));
-            return broken.exit().isEmpty()
-                    ? Located.unchanged(List.of(withCrash)) : annotated(withCrash, events, Optional.empty());
+            return broken.exit().isEmpty() ? Located.unchanged(stories) : annotated(story, events, Optional.empty());
         } else if (broken.kind().isRunaway() || broken.kind() == NodeFailure.Kind.OVERLOAD) {
             return locate(stories, events, Optional.of(broken), annotator -> {
                 Explanation annotated = annotator.annotate(story);

@@ -1,8 +1,10 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
+import bench.finding.Frame;
 import bench.report.explain.log.LastWords;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +31,39 @@ class LastWordsTest {
         List<String> shown = LastWords.of(log);
         assertEquals("0.007 s  " + reason, shown.getFirst());
         assertEquals(12, shown.size());
+    }
+
+    private static String timed(String log) {
+        return log.lines().map(line -> "0.007 s  " + line + "\n").collect(Collectors.joining());
+    }
+
+    /** @param library a frame that stands 200 times between the reason and the program's own frame */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            panic: boom | `sort.f()\\n\t/go/src/sort/sort.go:9` | `main.f()\\n\t/app/node.go:7 +0x1d` | node.go
+            x.Error: boom | `\tat x.Library.f(Unknown Source)` | `\tat Node.f(Node.java:7)` | Node.java
+            Error: boom | `    at f (/app/node_modules/x.js:9:1)` | `    at f (/app/node.js:7:1)` | node.js
+            """)
+    void theOwnFrameOfADeepStackIsFoundAndQuoted(String reason, String library, String own, String file) {
+        String earlier = "Error: harmless\n\tat Node.g(Node.java:3)\n";
+        String log = timed(earlier + (reason + "\n" + (library + "\n").repeat(200) + own).translateEscapes());
+        Frame frame = LastWords.stack(log).getFirst();
+        assertEquals(file + ":7", Path.of(frame.file()).getFileName() + ":" + frame.line());
+        List<String> quoted = timed(own.translateEscapes()).lines().toList();
+        List<String> shown = LastWords.withFrame(log, frame);
+        assertEquals(quoted, shown.subList(shown.size() - quoted.size(), shown.size()));
+    }
+
+    @Test
+    void theInnermostFrameOfADeepTracebackIsItsLast() {
+        String log = timed("Traceback (most recent call last):\n"
+                + "  File \"/app/node.py\", line 3, in f\n    g()\n".repeat(30)
+                + "  File \"/app/node.py\", line 7, in g\n    copy(x)\n"
+                + "  File \"/usr/lib/python3.12/copy.py\", line 9, in copy\n    copy(y)\n".repeat(200)
+                + "TypeError: x");
+        Frame frame = LastWords.stack(log).getFirst();
+        assertEquals(new Frame("/app/node.py", 7), frame);
+        assertEquals(LastWords.of(log), LastWords.withFrame(log, frame));
     }
 
     /** Rust's error crates put headings between the reason and the frames. */
