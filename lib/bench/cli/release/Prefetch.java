@@ -8,6 +8,7 @@ import bench.course.Catalogue;
 import bench.course.ReferenceRun;
 import bench.course.Solution;
 import bench.engine.jepsen.RealMaelstrom;
+import bench.node.go.GoParser;
 import bench.node.go.GoPatchException;
 import bench.node.go.PatchedGoBuild;
 import bench.node.go.RaceBuild;
@@ -88,6 +89,7 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
     private void prepareGo(Path folder) {
         try {
             PatchedGoBuild.onPath(builder.context(), builder.cache()).prepare(folder);
+            new GoParser(builder.context(), builder.cache(), folder).build();
         } catch (GoPatchException e) {
             builder.context().out().println("Go programs cannot use the patched runtime: " + e.getMessage());
         }

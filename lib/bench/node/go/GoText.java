@@ -2,8 +2,11 @@ package bench.node.go;
 
 import module java.base;
 
-/** Reads and edits the text of a user's Go file, without a parser. */
-public final class GoText {
+/**
+ * Reads and edits the text of a user's Go file for {@link StallRewriter}. Released seeds depend on where these patterns
+ * allow a stall, so they must not change. Everything else asks {@link GoParser}.
+ */
+final class GoText {
 
     /** The name under which a rewritten file imports the patched runtime. */
     static final String RUNTIME = "maelstromRuntime";
@@ -16,7 +19,7 @@ public final class GoText {
     }
 
     /** The lines of a file, with blanks for comments and with underscores for strings. */
-    public static List<String> codeLines(String source) {
+    static List<String> codeLines(String source) {
         return List.of(COMMENT_OR_LITERAL.matcher(source).replaceAll(found -> mask(found.group())).split("\n", -1));
     }
 
@@ -28,7 +31,7 @@ public final class GoText {
     }
 
     /** How many more brackets of any kind this code opens than it closes. */
-    public static int openedBrackets(String code) {
+    static int openedBrackets(String code) {
         return code.replaceAll("[^(\\[{]", "").length() - code.replaceAll("[^)\\]}]", "").length();
     }
 

@@ -2,6 +2,7 @@
  * Virtual time inside Go's runtime. {@code virtual_time.go} and {@code go_changes.txt} are the patch,
  * {@link PatchedGoBuild} applies it, and {@link GoRuntimeProcess} talks to the result. In a replay,
  * {@code virtual_trace.go} reports stacks to {@link GoTrace}, and in a {@link CoverageBuild} also its lines.
+ * {@link GoParser} puts the probes for those lines into the user's files, and outlines the files for a listing.
  *
  * <p>The patch is applied with {@code go build -overlay}, which also works for a toolchain that Go has downloaded for a
  * {@code go.mod}.

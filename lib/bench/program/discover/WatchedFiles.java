@@ -42,9 +42,10 @@ public final class WatchedFiles {
         return own.stream().flatMap(file -> withImports(file, context.absoluteFolder())).distinct().toList();
     }
 
-    /** A file in a Go module may import the packages in all other folders. */
+    /** A file in a Go module or workspace may import the packages in all other folders. */
     private static Stream<Path> withImports(Path file, Path folder) {
-        if (file.toString().endsWith(".go") && Files.exists(folder.resolve("go.mod"))) {
+        boolean isGoProject = Files.exists(folder.resolve("go.mod")) || Files.exists(folder.resolve("go.work"));
+        if (file.toString().endsWith(".go") && isGoProject) {
             return Stream.concat(Stream.of(file), sourcesIn(folder).stream()
                     .filter(other -> other.toString().endsWith(".go") && !other.getParent().equals(file.getParent())));
         }

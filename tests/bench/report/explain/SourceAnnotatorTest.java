@@ -10,6 +10,7 @@ import bench.history.Journal;
 import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.node.stack.ThreadState.LockHolder;
+import bench.program.Program;
 import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.source.SourceAnnotator;
@@ -57,8 +58,9 @@ class SourceAnnotatorTest {
 
     private List<SourceExcerpt> excerpts(Explanation story) {
         Consumer<Journal> replay = journal -> events.forEach(event -> journal.record(0, event));
-        return new SourceAnnotator(replay, new MessageGraph(replay), stacks,
-                new SourceFiles(List.of(file), folder), _ -> Trace.NONE).annotate(story).source();
+        SourceFiles files = SourceFiles.of(new Program.Executable(file, List.of()), Contexts.in(folder));
+        return new SourceAnnotator(replay, new MessageGraph(replay), stacks, files, _ -> Trace.NONE).annotate(story)
+                .source();
     }
 
     private List<String> sentences() {

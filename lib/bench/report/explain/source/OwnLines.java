@@ -62,8 +62,7 @@ final class OwnLines implements Replay {
 
     @Override
     public List<Trace.Code> code(Collection<Frame> executed) {
-        return executed.stream().distinct().map(lines::get).flatMap(files::listable).distinct()
-                .map(line -> new Trace.Code(files.frame(line).file(), line.number(), files.printable(line)))
+        return files.listing(executed.stream().distinct().map(lines::get).toList()).stream()
                 .sorted(Comparator.comparing(Trace.Code::file).thenComparingInt(Trace.Code::line)).toList();
     }
 }

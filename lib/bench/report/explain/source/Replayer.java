@@ -14,6 +14,7 @@ import bench.engine.sim.Player;
 import bench.node.NodeFactory;
 import bench.node.external.ExternalSimNode;
 import bench.node.go.CoverageBuild;
+import bench.node.go.GoParser;
 import bench.node.preload.hook.StackHook;
 import bench.run.TestOptions;
 
@@ -32,8 +33,11 @@ record Replayer(SimEngine engine, Request request) {
     }
 
     SourceFiles files() {
-        return engine.runtime(request) instanceof PatchedGo go ? SourceFiles.of(go.source(), engine.context())
-                : SourceFiles.of(request, engine.context());
+        if (engine.runtime(request) instanceof PatchedGo go) {
+            GoParser parser = new GoParser(engine.context(), engine.programs().builder().cache(), go.source().folder());
+            return SourceFiles.of(go.source(), engine.context()).outlinedBy(parser);
+        }
+        return SourceFiles.of(request, engine.context());
     }
 
     /** Why the program's stacks cannot be recorded, as the end of a sentence; empty if they can. */

@@ -5,13 +5,17 @@ import bench.base.Context;
 import bench.base.text.Printable;
 import bench.engine.Engine.Request;
 import bench.finding.Frame;
+import bench.node.go.GoParser;
+import bench.node.go.LineOutline;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
+import bench.program.go.GoModules;
 import bench.program.java.HelperClasses;
 import bench.program.java.JavaCommand;
 import bench.program.java.Sources;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.CodeExcerpts;
+import bench.report.explain.trace.Trace;
 
 /** The source files of the program under test. It tells them from those of libraries, and quotes from them. */
 public final class SourceFiles {
@@ -36,10 +40,11 @@ public final class SourceFiles {
     private final Path workingFolder;
     private final JvmSources jvmSources;
     /** Empty unless the program was given as Go source in a module. */
-    private final Optional<Path> goModule;
+    private final Optional<GoModules> goModules;
     private final Map<String, Optional<Path>> resolved = new HashMap<>();
     private final Map<Path, List<String>> texts = new TreeMap<>();
     private final Map<String, Path> filesByShownName = new HashMap<>();
+    private Optional<GoParser> goParser = Optional.empty();
 
     /** A line in one of these files, counted from 1. */
     record Line(Path file, int number) {
@@ -47,15 +52,20 @@ public final class SourceFiles {
 
     /** @param named the files that the command line names, or a script includes. Stacks may lead to more */
     public SourceFiles(List<Path> named, Path workingFolder) {
-        this(named, workingFolder, new JvmSources(named, List.of(), List.of()));
+        this(named, workingFolder, new JvmSources(named, List.of(), List.of()), Optional.empty());
     }
 
-    private SourceFiles(List<Path> named, Path workingFolder, JvmSources jvmSources) {
+    private SourceFiles(List<Path> named, Path workingFolder, JvmSources jvmSources, Optional<GoModules> goModules) {
         this.named = named;
         this.jvmSources = jvmSources;
         this.workingFolder = workingFolder;
-        this.goModule = named.stream().filter(file -> file.toString().endsWith(".go")).findFirst()
-                .flatMap(SourceFiles::goModuleOf);
+        this.goModules = goModules;
+    }
+
+    /** Lets the {@link #listing} have outlines of the files in Go. */
+    SourceFiles outlinedBy(GoParser parser) {
+        goParser = Optional.of(parser);
+        return this;
     }
 
     /** The frames that are in the user's own files. */
@@ -105,26 +115,14 @@ public final class SourceFiles {
         }
     }
 
-    /** The real path of the nearest {@code go.mod} above a file. */
-    private static Optional<Path> goModuleOf(Path file) {
-        try {
-            return Stream.iterate(file.toRealPath().getParent(), Objects::nonNull, Path::getParent)
-                    .map(folder -> folder.resolve("go.mod")).filter(Files::exists).findFirst();
-        } catch (IOException e) {
-            return Optional.empty(); // the program was built elsewhere
-        }
-    }
-
     private boolean isLibrary(Path file) {
-        if (goModule.isPresent() && !goModule.equals(goModuleOf(file))) {
-            return true;
-        }
         for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
             if (folder.endsWith("src") && Files.exists(folder.resolve(GO_RUNTIME))) {
                 return true;
             }
         }
-        return LIBRARY.matcher(file.toString()).find() || HelperClasses.containsFile(file.toFile().getName());
+        return LIBRARY.matcher(file.toString()).find() || HelperClasses.containsFile(file.toFile().getName())
+                || goModules.isPresent() && !goModules.get().contains(file);
     }
 
     private Optional<Path> load(Path file) {
@@ -154,10 +152,18 @@ public final class SourceFiles {
                 .mapToObj(number -> new Line(line.file, number));
     }
 
-    /** The lines from which a trace's listing chooses. In Go, it finds functions and constants in the whole file. */
-    Stream<Line> listable(Line line) {
-        return !line.file.toString().endsWith(".go") ? around(line)
-                : IntStream.rangeClosed(1, texts.get(line.file).size()).mapToObj(number -> new Line(line.file, number));
+    /** The lines from which a trace's listing chooses: those around the executed ones, and all that have an outline. */
+    List<Trace.Code> listing(List<Line> executed) {
+        List<Path> files = executed.stream().map(Line::file).distinct().toList();
+        Map<Line, LineOutline> outlines = new HashMap<>();
+        goParser.ifPresent(parser -> parser.outlines(files).forEach((file, ofLines) -> {
+            for (int i = 0; i < Math.min(ofLines.size(), texts.get(file).size()); i++) {
+                outlines.put(new Line(file, i + 1), ofLines.get(i));
+            }
+        }));
+        return Stream.concat(executed.stream().flatMap(this::around), outlines.keySet().stream()).distinct()
+                .map(line -> new Trace.Code(name(line.file), line.number, printable(line),
+                        Optional.ofNullable(outlines.get(line)))).toList();
     }
 
     /** The line with the name under which its file is shown. */
@@ -212,7 +218,9 @@ public final class SourceFiles {
                 .toList();
         List<Path> places = Stream.concat(named.stream().filter(file -> !WatchedFiles.isInstalled(file, context)),
                 Stream.of(folder)).toList();
+        Optional<GoModules> goModules = named.stream().filter(file -> file.toString().endsWith(".go")).findFirst()
+                .flatMap(file -> GoModules.around(file, context));
         return new SourceFiles(named, folder,
-                new JvmSources(named, java.map(JavaCommand::classpath).orElse(List.of()), places));
+                new JvmSources(named, java.map(JavaCommand::classpath).orElse(List.of()), places), goModules);
     }
 }

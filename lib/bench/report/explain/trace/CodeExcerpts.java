@@ -72,7 +72,7 @@ public final class CodeExcerpts {
         return lines;
     }
 
-    private static Stream<Frame> range(String file, int first, int last) {
+    static Stream<Frame> range(String file, int first, int last) {
         return IntStream.rangeClosed(first, last).mapToObj(number -> new Frame(file, number));
     }
 

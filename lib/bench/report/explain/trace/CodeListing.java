@@ -2,6 +2,7 @@ package bench.report.explain.trace;
 
 import module java.base;
 import bench.finding.Frame;
+import bench.node.go.LineOutline;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace.Code;
 import bench.report.explain.trace.Trace.Coverage;
@@ -80,24 +81,33 @@ final class CodeListing {
      * set-up may matter. If only stacks were recorded, any line of their functions may.
      */
     private List<Frame> goContext(List<Frame> decidingSetup) {
-        Map<String, GoOutline> outlines = GoOutline.allIn(trace.listing());
         List<Frame> named = shown.stream().flatMap(Step::namedLines).toList();
         boolean hasOnlySends = trace.coverage() == Coverage.SENDS;
         List<Frame> lines = new ArrayList<>(wanted);
         if (!hasOnlySends) {
             lines.addAll(decidingSetup);
-            lines.addAll(excerpts.around(setupSteps().flatMap(CodeListing::linesOf).filter(line ->
-                    outlines.get(line.file()) instanceof GoOutline go && !go.isInMain(line.line())).toList(), 1));
+            lines.addAll(excerpts.around(setupSteps().flatMap(CodeListing::linesOf)
+                    .filter(line -> outlineOf(line).filter(outline -> !outline.inMain()).isPresent()).toList(), 1));
         }
         for (Frame line : List.copyOf(lines)) {
-            if (outlines.get(line.file()) instanceof GoOutline go) {
-                boolean needsFunction = hasOnlySends && (named.contains(line) || !go.isInMain(line.line()));
-                (needsFunction ? go.function(line.line()) : go.statement(line.line())).forEach(lines::add);
+            if (outlineOf(line).orElse(null) instanceof LineOutline outline) {
+                boolean needsFunction = hasOnlySends && (named.contains(line) || !outline.inMain());
+                for (LineOutline.Span span : needsFunction ? List.of(outline.function()) : outline.statement()) {
+                    CodeExcerpts.range(line.file(), span.first(), span.last()).forEach(lines::add);
+                }
             }
         }
         Set<String> used = namesIn(lines);
-        outlines.values().forEach(go -> go.definitions(used).forEach(lines::add));
+        for (Frame line : code.keySet()) {
+            if (outlineOf(line).filter(outline -> !Collections.disjoint(used, outline.defines())).isPresent()) {
+                lines.add(line);
+            }
+        }
         return lines;
+    }
+
+    private Optional<LineOutline> outlineOf(Frame line) {
+        return Optional.ofNullable(code.get(line)).flatMap(Code::outline);
     }
 
     private Set<String> namesIn(List<Frame> lines) {

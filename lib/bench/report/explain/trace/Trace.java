@@ -2,7 +2,9 @@ package bench.report.explain.trace;
 
 import module java.base;
 import bench.finding.Frame;
+import bench.node.go.LineOutline;
 import bench.report.explain.SourceExcerpt;
+import com.fasterxml.jackson.annotation.JsonInclude;
 
 /**
  * The steps of a run up to a finding, or of a scenario that passes, in the order of the journal.
@@ -94,8 +96,22 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
         }
     }
 
-    /** A line of the program, with its indentation. */
-    public record Code(String file, int line, String text) { }
+    /**
+     * A line of the program, with its indentation.
+     *
+     * @param outline present if Go's parser has read its file when the trace was recorded
+     */
+    public record Code(String file, int line, String text,
+                       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LineOutline> outline) {
+
+        public Code {
+            outline = Objects.requireNonNullElse(outline, Optional.empty());
+        }
+
+        public Code(String file, int line, String text) {
+            this(file, line, text, Optional.empty());
+        }
+    }
 
     /**
      * One event, with its reply and its repetitions if these are folded into it. A message stands where it arrived, or
