@@ -25,6 +25,9 @@ record LineUse(Set<Frame> plumbing, Set<Frame> ofStart, Map<Frame, Set<String>> 
                 plumbing.addAll(turn.lines());
             }
         });
+        // A line that sets a timer during init can also be the whole function of that timer.
+        linesOf(turns, turn -> turn.cause() == Cause.TIMER && turn.lines().size() == 1)
+                .filter(line -> !types.containsKey(line)).forEach(plumbing::remove);
         Set<Frame> ofStart = new LinkedHashSet<>(linesOf(turns, turn -> turn.cause() == Cause.START).toList());
         if (hasOwnLoop) { // a line that registers a lambda also runs it, and must not look like a part of the loop
             linesOf(turns, turn -> turn.cause() != Cause.START).forEach(ofStart::remove);
