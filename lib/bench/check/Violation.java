@@ -17,9 +17,10 @@ import bench.history.format.Json;
  * @param proof      what they prove
  * @param others     how much else is wrong in the same way
  * @param showsAtEnd whether it needs the state in which the run ends, so that a trace goes on after the operations
+ * @param premises   further operations without which the checker would not report it. Shrinking begins with them, too
  */
 public record Violation(String anomaly, List<Object> values, List<Op> operations, Proof proof, Others others,
-                        boolean showsAtEnd) {
+                        boolean showsAtEnd, List<Op> premises) {
 
     /** The anomaly of a history in which no transaction depends on another. Right nodes show it in short runs, too. */
     public static final String NOTHING_TO_JUDGE = "empty-transaction-graph";
@@ -98,12 +99,16 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
     }
 
     public Violation(String anomaly, List<Object> values, List<Op> operations, Proof proof, Others others) {
-        this(anomaly, values, operations, proof, others, false);
+        this(anomaly, values, operations, proof, others, false, List.of());
     }
 
     /** Marks a violation that only the final state of its run proves. */
     public Violation atEnd() {
-        return new Violation(anomaly, values, operations, proof, others, true);
+        return new Violation(anomaly, values, operations, proof, others, true, premises);
+    }
+
+    public Violation withPremises(List<Op> needed) {
+        return new Violation(anomaly, values, operations, proof, others, showsAtEnd, needed);
     }
 
     /** The numbers of the messages among its values. */

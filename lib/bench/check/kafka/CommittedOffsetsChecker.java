@@ -26,6 +26,7 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
 
     public static final String LOST_COMMIT = "lost-commit";
 
+    private static final String UNCOMMITTED_OFFSET = "uncommitted-offset";
     private static final String COMMIT = "commit_offsets";
     private static final String LIST = "list_committed_offsets";
 
@@ -45,6 +46,8 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
 
     private final List<WrongListing> invented = new ArrayList<>();
     private final List<WrongListing> stale = new ArrayList<>();
+    /** What a verdict on stale listings rests on: the first few of them, and the first listing with an offset. */
+    private final List<Comparison> deciding = new ArrayList<>();
     private int acknowledged;
     private boolean hasListedAnOffset;
     /** After a fault, a replica may be behind for any length of time, or may have lost its memory. */
@@ -77,10 +80,25 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     }
 
     /** The part of a {@code commit_offsets} that concerns one key. */
-    private record Commit(Request request, long offset) {
+    private record Commit(Request request, String key, long offset) {
 
         boolean isAcknowledged() {
             return request.acknowledgedNanos != Long.MAX_VALUE;
+        }
+    }
+
+    /** A listing, and a commit that it shows or misses. */
+    private record Comparison(Request listing, Commit commit) {
+
+        /** The operations that repeat both. A client commits what it has polled, and polls what it was assigned. */
+        Stream<Op> operations(History history) {
+            Stream<Op> polls = commit.request.completion.stream().flatMap(poll -> Stream.concat(
+                    history.invocations().filter(op -> op.f().equals("assign") && op.process() == poll.process()
+                            && op.index() < poll.index()).reduce((_, later) -> later).stream(), Stream.of(poll)));
+            Stream<Op> sends = history.invocations()
+                    .filter(op -> op.f().equals("send") && OpRecords.of(op).messages().containsKey(commit.key))
+                    .limit(2); // the first may get the offset 0, which counts as none
+            return Stream.of(sends, polls, listing.completion.stream()).flatMap(each -> each);
         }
     }
 
@@ -124,7 +142,7 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
             if (request.type().equals(COMMIT)) {
                 request.body.path("offsets").forEachEntry((key, offset) ->
                         commits.computeIfAbsent(key, _ -> new ArrayList<>())
-                                .add(new Commit(request, offset.asLong(0))));
+                                .add(new Commit(request, key, offset.asLong(0))));
             }
         }
     }
@@ -149,13 +167,17 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
 
     private void checkListing(Request request, Event.Send reply, JsonNode offsets, long nanos) {
         String firstInvented = null;
-        WrongListing firstStale = null;
+        Commit firstMissed = null;
         Map<String, MissingCommit> lacking = new HashMap<>();
         for (JsonNode asked : request.body.path("keys")) {
             String key = asked.asString("");
             long offset = offsets.path(key).asLong(0);
             List<Commit> ofKey = commits.getOrDefault(key, List.of());
-            hasListedAnOffset |= offset > 0;
+            if (offset > 0 && !hasListedAnOffset) {
+                hasListedAnOffset = true;
+                ofKey.stream().filter(commit -> commit.offset == offset).findFirst()
+                        .ifPresent(shown -> deciding.add(new Comparison(request, shown)));
+            }
             if (offset > 0 && ofKey.stream().noneMatch(commit -> commit.offset == offset)) {
                 firstInvented = firstInvented != null ? firstInvented : listing(request, key, offsets, nanos)
                         + ", but no client had committed that offset.";
@@ -163,17 +185,21 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
                 lostCommit(request.node, offset, ofKey).ifPresent(lost -> lacking.put(key, new MissingCommit(offset,
                         listing(request, key, offsets, nanos) + despite(lost, request),
                         List.of(lost.request.message, reply), lost.request.completion)));
-            } else if (!hadFault && !hadLateMessage && firstStale == null) {
-                firstStale = replacing(request.node, offset, ofKey)
+            } else if (!hadFault && !hadLateMessage && firstMissed == null) {
+                firstMissed = replacing(request.node, offset, ofKey)
                         .filter(commit -> commit.request.acknowledgedNanos < request.sentNanos - GRACE_NANOS)
-                        .findFirst().map(missed -> new WrongListing(request,
-                                listing(request, key, offsets, nanos) + despite(missed, request),
-                                List.of(missed.request.message))).orElse(null);
+                        .findFirst().orElse(null);
             }
         }
         Optional.ofNullable(firstInvented).ifPresent(sentence -> invented.add(new WrongListing(request, sentence,
                 isAuditing ? List.of(reply) : List.of())));
-        Optional.ofNullable(firstStale).ifPresent(stale::add);
+        if (firstMissed != null) {
+            stale.add(new WrongListing(request, listing(request, firstMissed.key, offsets, nanos)
+                    + despite(firstMissed, request), List.of(firstMissed.request.message)));
+            if (stale.size() <= FEWEST_STALE_REPLIES) {
+                deciding.add(new Comparison(request, firstMissed));
+            }
+        }
         // Of equal listings the first is kept, so that a trace ends before the retries.
         missingOn(request.node).forEach((key, earlier) ->
                 lacking.computeIfPresent(key, (_, now) -> now.listed == earlier.listed ? earlier : now));
@@ -235,14 +261,21 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     /** A polled message that nobody sent explains wrong offsets, too. */
     @Override
     public List<Violation> violations(History history, List<Violation> audited) {
-        return DurabilityChecker.unwritten(history, OpRecords::accesses).map(List::of).orElseGet(this::violations);
+        return DurabilityChecker.unwritten(history, OpRecords::accesses).map(List::of)
+                .orElseGet(() -> violations().stream().map(each -> withPremises(each, history)).toList());
+    }
+
+    /** The proof names one stale listing, but a run with only that one passes. */
+    private Violation withPremises(Violation violation, History history) {
+        return violation.anomaly().equals(UNCOMMITTED_OFFSET) ? violation
+                : violation.withPremises(deciding.stream().flatMap(each -> each.operations(history)).toList());
     }
 
     /** What is wrong with the replies so far. */
     public List<Violation> violations() {
         List<Violation> violations = new ArrayList<>();
         if (!invented.isEmpty()) {
-            violations.add(violation("uncommitted-offset", invented));
+            violations.add(violation(UNCOMMITTED_OFFSET, invented));
         }
         if (stale.size() >= FEWEST_STALE_REPLIES) {
             violations.add(hasListedAnOffset ? violation(LOST_COMMIT, stale)

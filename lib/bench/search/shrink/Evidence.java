@@ -2,7 +2,6 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.check.KeyAccess;
-import bench.check.Violation;
 import bench.check.kafka.OpRecords;
 import bench.history.History;
 import bench.history.Op;
@@ -48,7 +47,8 @@ public record Evidence(SortedSet<Integer> proof, Set<Integer> tries, long endNan
             return run.history().invocations().reduce((_, later) -> later).stream().toList();
         }
         return cause.shownBy(run.verdicts()).values().stream().flatMap(each -> each.violations().stream())
-                .findFirst().map(Violation::operations).orElse(List.of());
+                .limit(1).flatMap(first -> Stream.concat(first.premises().stream(), first.operations().stream()))
+                .toList();
     }
 
     /** A poll that returns nothing has no key. An operation of a kind that never has one may matter for any key. */

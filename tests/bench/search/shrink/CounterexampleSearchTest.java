@@ -143,6 +143,29 @@ class CounterexampleSearchTest {
         assertOnlyFailedBy(player, large, shrink(large, player).orElseThrow());
     }
 
+    /** Only clients list this many keys, and it takes three of their listings to fail a run. */
+    @Tag("slow")
+    @Test
+    void aVerdictThatNeedsSeveralWrongRepliesKeepsThemAll() throws IOException {
+        Path script = Files.writeString(folder.resolve("hasty.java"), """
+                void main() {
+                    Maelstrom.serve(node -> new Logs(node) {
+                        Map<String, Long> list(List<String> keys) {
+                            return keys.size() > 4 ? Map.of() : super.list(keys);
+                        }
+                    });
+                }
+                """);
+        Player player = Scripts.compile(List.of(script, Shell.home().resolve("tests/broken/Logs.java")), folder)
+                .player("hasty");
+        RecordedRun large = RecordedRun.of(Scripts.parse(List.of("-w", "kafka", "--node-count", "1", "--concurrency",
+                "4n", "--time-limit", "15", "--rate", "500", "--require", "safety", "--sim-version", "4"), 1), player);
+        assertEquals(List.of("lost-commit"), large.result().cause().anomalies());
+        String stored = shrink(large, player).orElseThrow();
+        assertTrue(stored.lines().count() < 40, stored);
+        assertOnlyFailedBy(player, large, stored);
+    }
+
     @Test
     void theExceptionStays() throws IOException {
         RunResult small = shrunkRun("if (request.message() == 3) throw new IllegalStateException()");
