@@ -6,7 +6,6 @@ import bench.check.Status;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.InvestigationPrinter;
-import bench.cli.print.ProfilePrinter;
 import bench.cli.print.WhyPrinter;
 import bench.report.RunReport;
 import bench.run.TestOptions;
@@ -33,6 +32,7 @@ public final class FailingRun {
     private final InvestigationPrinter progress;
     private final Investigation investigation;
     private final CounterexamplePrinter printer;
+    private final FindingPrinter findings;
 
     public FailingRun(TestService service, TestPlan test) {
         this.context = service.engines().context();
@@ -40,21 +40,25 @@ public final class FailingRun {
         this.progress = new InvestigationPrinter(context, test);
         this.investigation = service.investigate(test, progress);
         this.printer = new CounterexamplePrinter(context);
+        this.findings = new FindingPrinter(context.out());
     }
 
-    /** Shrinks a stored run, and adds the smaller scenario to its folder. */
-    public void shrink(Path folder) throws IOException {
+    /** Shrinks a stored run, and adds the smaller scenario to its folder. Returns whether that has failed, too. */
+    public boolean shrink(Path folder) throws IOException {
         RecordedRun run = investigation.record();
         Reason cause = run.result().cause();
         if (cause.isValid()) {
             printer.notRepeated(Status.INVALID, cause);
-            return;
+            return false;
         }
         RunReport report = investigation.explain(smallest(run, false));
         Scenario scenario = showScenario(report, cause);
         investigation.race(report).ifPresent(printer::race);
         keep(scenario, folder.resolve(SHRUNK));
-        new FindingPrinter(context.out()).print(report.findings());
+        if (findings.print(report.findings())) {
+            printCommandAgain(folder.resolve(SHRUNK));
+        }
+        return !report.findings().errors().isEmpty();
     }
 
     /** Shows the scenario of a stored run, and adds it to its folder. */
@@ -67,7 +71,9 @@ public final class FailingRun {
     public void store(Reason reason) throws IOException, InterruptedException {
         RunReport report = investigation.replay(spec.options());
         store(report, showScenario(report, reason), FAILING);
-        new FindingPrinter(context.out()).print(report.findings());
+        if (findings.print(report.findings())) {
+            printCommandAgain(report.folder().resolve(FAILING));
+        }
     }
 
     /** Finds the step at which the run went wrong, and stores the run as small as it can be. */
@@ -77,10 +83,9 @@ public final class FailingRun {
         WhyPrinter.replayed(context.out(), spec.options(), cause);
         Optional<RunReport> shown = Optional.empty();
         if (cause.isOnlyLimits()) {
-            RunReport report = investigation.explain(spec.options());
-            new ProfilePrinter(context.out(), report.profile().get()).printFailure(report.findings());
+            findings.printProfile(investigation.explain(spec.options()));
         } else if (!cause.isValid() && spec.options().isQuietRun()) { // no schedule is to blame
-            new FindingPrinter(context.out()).printAllSteps(investigation.explain(spec.options()).findings());
+            findings.printAllSteps(investigation.explain(spec.options()).findings());
         } else if (!cause.isValid()) {
             boolean isScenario = spec.options().hasPlan();
             TestOptions small = isScenario ? run.scenario() : smallest(run, true);
@@ -90,10 +95,17 @@ public final class FailingRun {
             WhyPrinter.print(context.out(), step.answer(), step.steps());
             WhyText.write(report.folder(), step.answer(), step.steps());
             store(report, scenario, SHRUNK);
-            new FindingPrinter(context.out()).printAllSteps(report.findings());
+            if (findings.printAllSteps(report.findings())) {
+                printCommandAgain(report.folder().resolve(SHRUNK));
+            }
             shown = Optional.of(report);
         }
         return investigation.result(cause.ending(), shown);
+    }
+
+    private void printCommandAgain(Path scenario) {
+        context.out().println();
+        printer.replayCommand(scenario, spec.bin());
     }
 
     private TestOptions smallest(RecordedRun run, boolean isStored) {

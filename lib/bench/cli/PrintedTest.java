@@ -5,6 +5,8 @@ import bench.base.Context;
 import bench.base.shell.Arguments;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.TestPrinter;
+import bench.run.result.Judge;
+import bench.verify.TestPlan;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
@@ -33,9 +35,13 @@ public record PrintedTest(TestService service, TestSpec spec, Arguments why, Opt
         expected.ifPresent(verdict ->
                 new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
         if (spec.shrinkTime().isPresent() && !result.isValid()) {
-            printer.printFailure();
-            new FailingRun(service, printer.plan().withOptions(result.run().orElseThrow().test()))
-                    .shrink(result.store().orElseThrow());
+            if (Judge.exceedsOnlyLimits(result.results())) {
+                printer.printFailure(); // only the whole run has a profile that explains its cost
+            }
+            TestPlan failing = printer.plan().withOptions(result.run().orElseThrow().test());
+            if (!new FailingRun(service, failing).shrink(result.store().orElseThrow())) {
+                printer.printFailure();
+            }
             printer.printNextStep(result);
         } else {
             printer.printExplanation(result, why);

@@ -19,11 +19,11 @@ import bench.report.StoredRun;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
+import bench.report.explain.LastScreen;
 import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.source.SourceLocator;
-import bench.report.explain.trace.TraceTable;
 import bench.run.SteppedRun;
 import bench.run.result.RunResult;
 import bench.run.storage.RunLogs;
@@ -96,10 +96,10 @@ final class ClusterRun {
         new StoredRun(store.folder()).report(context.installation(), results,
                 new Explanations(List.of(failed)).and(mistakes.findings()),
                 store.recording(), mistakes.explainer());
-        return mistakes.findings().ranked().stream().map(ClusterRun::text).filter(text -> !failure.contains(text))
-                .map(text -> text + "\n").collect(Collectors.joining())
-                + (failed.trace().steps().isEmpty() ? ""
-                        : "Up to the last request:" + TraceTable.forMessage(failed.trace()) + "\n")
+        String head = mistakes.findings().ranked().stream().map(ClusterRun::text)
+                .filter(text -> !failure.contains(text)).map(text -> text + "\n").collect(Collectors.joining());
+        return (failed.trace().steps().isEmpty() ? head
+                : LastScreen.forMessage(failure, head + "Up to the last request:", failed.trace()) + "\n")
                 + "Report: " + context.shown(store.folder().resolve("report.html"));
     }
 

@@ -6,7 +6,7 @@ import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.engine.Engines;
 import bench.node.jvm.NodeConsole;
-import bench.report.explain.trace.TraceTable;
+import bench.report.explain.LastScreen;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -35,8 +35,9 @@ public final class Levels {
         Context context = Context.ofProcess();
         TestResult result = run(context, Catalogue.require(level), program, seed, List.of(invariants));
         if (!result.isValid()) {
+            String story = String.join("\n", result.story());
             throw new AssertionError("%s does not pass level %s.\n%s%s".formatted(program, level,
-                    String.join("\n", result.story()) + TraceTable.forMessage(result.findings().trace()),
+                    LastScreen.forMessage(story, story, result.findings().trace()),
                     result.report().map(report -> "\nReport: " + context.shown(report)).orElse("")));
         }
     }

@@ -106,8 +106,12 @@ public final class CounterexamplePrinter {
     }
 
     public void stored(Path scenario, String bin) {
+        out.println("Scenario    " + context.shown(scenario));
+        replayCommand(scenario, bin);
+    }
+
+    public void replayCommand(Path scenario, String bin) {
         String shown = context.shown(scenario).toString();
-        out.println("Scenario    " + shown);
         out.println("Replay      maelstrom test --scenario " + ShellWords.join(List.of(shown, "--bin", bin)));
     }
 

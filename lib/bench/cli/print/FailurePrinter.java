@@ -80,7 +80,8 @@ public final class FailurePrinter {
                 && runs.deciding().filter(report -> report.with(result.findings()).failsByCost()).isEmpty();
     }
 
-    public void printExplanation() {
+    /** @param findings prints to the same stream as this printer */
+    public void printExplanation(FindingPrinter findings) {
         if (hasFound(Code.MAP_RACE)) {
             out.println("\n" + out.bad(out.fitted("✗ Go's race detector found " + foundBySearch() + ".", 4)));
             new RacePrinter(context).printFatal(runs.finder().orElseThrow().races().orElseThrow());
@@ -89,8 +90,8 @@ public final class FailurePrinter {
                 new RacePrinter(context).printHarmful(runs.finder().orElseThrow().races().orElseThrow());
             }
             runs.deciding().filter(it -> it.run().ending().isFailure() || runs.shrunk().isPresent()).ifPresentOrElse(
-                    report -> new FindingPrinter(out).print(report.with(result.findings())),
-                    () -> new FindingPrinter(out).print(result.findings()));
+                    report -> findings.print(report.with(result.findings())),
+                    () -> findings.print(result.findings()));
         }
     }
 

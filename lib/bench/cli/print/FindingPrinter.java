@@ -11,13 +11,19 @@ import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
+import bench.report.explain.LastScreen;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.TraceTable;
 
-/** Prints errors and warnings: the first with its trace, and a line for each further one. */
-public record FindingPrinter(TerminalStream out) {
+/**
+ * Prints errors and warnings: the first with its trace, and a line for each further one. The methods that return a
+ * boolean say whether an error has filled the {@link LastScreen}, so that the command above it has scrolled away.
+ *
+ * @param isPaged whether the reader sees the beginning first, as on the screen of {@code watch}
+ */
+public record FindingPrinter(TerminalStream out, boolean isPaged) {
 
     private static final int MAX_TITLES = 3;
     /** A wider table is hard to follow from a step to its source line. */
@@ -25,41 +31,62 @@ public record FindingPrinter(TerminalStream out) {
     /** Further in than the lines of a note, which begin below its first word. */
     private static final int NOTE_INDENT = 8;
 
-    public void print(Explanations findings) {
-        print(findings.shownProblems(), TraceTable::bounded);
+    public FindingPrinter(TerminalStream out) {
+        this(out, false);
+    }
+
+    public boolean print(Explanations findings) {
+        return print(findings.shownProblems(), TraceTable::bounded);
     }
 
     /** Prints the errors of a run with their trace, or with its profile if it has failed by its cost. */
-    public void print(RunReport report) {
-        if (report.failsByCost()) {
-            new ProfilePrinter(out, report.profile().get()).printFailure(report.findings());
-        } else {
-            print(report.findings());
+    public boolean print(RunReport report) {
+        return report.failsByCost() ? printProfile(report) : print(report.findings());
+    }
+
+    /** Prints the errors of a run with its profile. */
+    public boolean printProfile(RunReport report) {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        new ProfilePrinter(out.redirectedTo(text), report.profile().get()).printFailure(report.findings());
+        out.writeBytes(text.toByteArray());
+        boolean isLong = !isPaged && text.toString(StandardCharsets.UTF_8).lines().count() > LastScreen.ROWS;
+        if (isLong) {
+            printTitle(report.findings().problems().getFirst());
         }
+        return isLong;
     }
 
     /** Prints the first finding with all of its steps, however large its run is. */
-    public void printAllSteps(Explanations findings) {
-        print(findings.shownProblems().stream().limit(1).toList(), TraceTable::all);
+    public boolean printAllSteps(Explanations findings) {
+        return print(findings.shownProblems().stream().limit(1).toList(), TraceTable::all);
     }
 
-    private void print(List<Explanation> problems, Function<TraceTable, List<String>> layout) {
+    private boolean print(List<Explanation> problems, Function<TraceTable, List<String>> layout) {
         if (problems.isEmpty()) {
-            return;
+            return false;
         }
         Explanation first = problems.getFirst();
-        printTitle(first);
-        details(first).forEach(line -> out.println(fitted(line)));
-        printTrace(layout.apply(table(first)));
-        if (problems.size() > 1 && !first.trace().steps().isEmpty()) {
-            out.println();
+        List<String> headline = title(first).lines().toList();
+        List<String> table = layout.apply(table(first));
+        List<String> head = new ArrayList<>(headline);
+        details(first).forEach(line -> fitted(line).lines().forEach(head::add));
+        List<String> foot = new ArrayList<>();
+        titles(problems.subList(1, problems.size())).forEach(title -> title.lines().forEach(foot::add));
+        if (!table.isEmpty()) {
+            head.add("");
         }
-        titles(problems.subList(1, problems.size())).forEach(out::println);
+        if (!table.isEmpty() && !foot.isEmpty()) {
+            foot.addFirst("");
+        }
+        LastScreen screen = new LastScreen(headline, head, table, foot);
+        boolean endsOutput = !isPaged && first.finding().severity() == Severity.ERROR;
+        printRows(endsOutput ? screen.rows() : screen.rowsFromTop());
+        return endsOutput && screen.isLong();
     }
 
     /** Prints only the trace. */
     void printSteps(Explanation explanation) {
-        printTrace(table(explanation).bounded());
+        printRows(table(explanation).bounded());
     }
 
     /** Prints the findings without a trace. */
@@ -91,9 +118,13 @@ public record FindingPrinter(TerminalStream out) {
     }
 
     private void printTitle(Explanation explanation) {
+        out.println("\n" + title(explanation));
+    }
+
+    private String title(Explanation explanation) {
         boolean isError = explanation.finding().severity() == Severity.ERROR;
         String title = (isError ? "✗ " : "  Warning: ") + Printable.lines(explanation.title());
-        out.println("\n" + (isError ? out.bad(fitted(title)) : out.doubtful(fitted(title))));
+        return isError ? out.bad(fitted(title)) : out.doubtful(fitted(title));
     }
 
     /** Beside a trace, the rule that a violation breaks is left to the report. */
@@ -106,7 +137,7 @@ public record FindingPrinter(TerminalStream out) {
             if (!excerpt.text().equals(explanation.title())) {
                 lines.add(excerpt.text());
             }
-            if (explanation.trace().steps().isEmpty()) { // otherwise the listing below the trace marks the line
+            if (explanation.trace().steps().isEmpty()) { // otherwise the listing of the trace marks the line
                 excerpt.listing().forEach(line -> lines.add("  " + line));
             }
         }
@@ -119,7 +150,7 @@ public record FindingPrinter(TerminalStream out) {
                 Math.min(out.columns(), MAX_COLUMNS));
     }
 
-    private void printTrace(List<String> lines) {
+    private void printRows(List<String> lines) {
         if (!lines.isEmpty()) {
             out.println();
         }

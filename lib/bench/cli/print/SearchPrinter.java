@@ -102,7 +102,6 @@ record SearchPrinter(Context context, TestSpec spec) {
     void print(TestEvent.Shrunk event, boolean isVerdictPrinted, LocalDateTime commandBegan) {
         CounterexamplePrinter printer = new CounterexamplePrinter(context);
         Counterexample small = event.counterexample();
-        RunResult original = small.original();
         boolean isRepeated = small.isShownBy(event.replay().run());
         small.shrunk().ifPresent(printer::shrunk);
         if (isVerdictPrinted) {
@@ -111,11 +110,14 @@ record SearchPrinter(Context context, TestSpec spec) {
             new Summary(context).print(event.replay(), commandBegan, false);
         }
         printCaveats(event);
-        context.out().println((small.test().hasPlan() ? "Before it was shrunk:  " : "Repeat      ")
-                + command(original.test()));
+        context.out().println(repeatLine(small));
         if (isRepeated && small.mayBeSmaller()) {
             context.out().println("With --shrink, that command spends more time on shrinking the run.");
         }
+    }
+
+    String repeatLine(Counterexample small) {
+        return (small.test().hasPlan() ? "Before it was shrunk:  " : "Repeat      ") + command(small.original().test());
     }
 
     /** Prints what the trace of a counterexample does not say. */

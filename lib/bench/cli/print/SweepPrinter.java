@@ -72,7 +72,12 @@ public record SweepPrinter(Context context, boolean isShard) {
         });
         tally.stricterChecks().forEach(note ->
                     out.println("Note        " + String.join(" ", FindingText.of(note).text())));
-        tally.failures().stream().findFirst().ifPresent(first -> out.println("Repeat      "
+        printCommand(tally);
+    }
+
+    /** Prints the command that repeats the first failure. */
+    public void printCommand(Tally tally) {
+        tally.failures().stream().findFirst().ifPresent(first -> context.out().println("Repeat      "
                 + (first.test() != null ? SeedText.shorten(first.test()) : command(tally, first.seed()))));
     }
 

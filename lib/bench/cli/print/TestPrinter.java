@@ -68,6 +68,8 @@ public final class TestPrinter implements TestListener {
     private boolean isInterrupted;
     /** The last run, until its errors are printed. */
     private Optional<RunReport> pending = Optional.empty();
+    /** The line with the command that repeats that run, if it has been printed. */
+    private Optional<String> repeatLine = Optional.empty();
     /** The findings among the held output that a failure shows, too. */
     private final List<Finding> heldNotes = new ArrayList<>();
     /** Each is printed once, also if planning and then a run tell it, or the test restarts. */
@@ -160,9 +162,9 @@ public final class TestPrinter implements TestListener {
         FailurePrinter failure = new FailurePrinter(context.printingTo(console), test.spec(), result);
         if (showsOnlyFailure && isWatched) { // the session ends with its keys
             failure.printCommand();
-            failure.printExplanation();
+            failure.printExplanation(new FindingPrinter(console));
         } else if (showsOnlyFailure) {
-            failure.printExplanation();
+            failure.printExplanation(new FindingPrinter(console));
             console.println();
             failure.printCommand();
         } else {
@@ -181,7 +183,8 @@ public final class TestPrinter implements TestListener {
         if (run.test().isQuietRun() && !run.test().hasPlan()) {
             TestOptions repeated = result.ranOn(EngineKind.SIM) ? run.test()
                     : run.test().reset(TestOption.SEED, TestOption.SIM_VERSION);
-            out.println("Repeat      " + new SearchPrinter(context, test.spec()).command(repeated));
+            repeatLine = Optional.of("Repeat      " + new SearchPrinter(context, test.spec()).command(repeated));
+            out.println(repeatLine.get());
         } else if (result.ranOn(EngineKind.SIM) && !run.test().hasPlan() && run.failure().isEmpty()
                 && !Judge.exceedsOnlyLimits(result.results())) {
             out.println("Find the step that caused it:  "
@@ -211,9 +214,12 @@ public final class TestPrinter implements TestListener {
 
     /** Prints the errors of the last run with their trace or its profile, if it has any. */
     public void printFailure() {
-        pending.filter(report -> !report.findings().errors().isEmpty())
-                .ifPresent(new FindingPrinter(out)::print);
+        boolean hasErrors = pending.isPresent() && !pending.get().findings().errors().isEmpty();
+        if (hasErrors && new FindingPrinter(out).print(pending.get())) {
+            repeatLine.ifPresent(line -> out.println("\n" + line));
+        }
         pending = Optional.empty();
+        repeatLine = Optional.empty();
     }
 
     /** Nothing is printed after this: the nodes are dying, too, and the test would blame them for it. */
@@ -269,7 +275,9 @@ public final class TestPrinter implements TestListener {
             }
             case TestEvent.FoundSmaller _ -> { }
             case TestEvent.Shrunk shrunk -> {
-                new SearchPrinter(context, test.spec()).print(shrunk, isVerdictPrinted, began);
+                SearchPrinter printer = new SearchPrinter(context, test.spec());
+                printer.print(shrunk, isVerdictPrinted, began);
+                repeatLine = Optional.of(printer.repeatLine(shrunk.counterexample()));
                 isVerdictPrinted = false;
                 isShrunk = true;
                 pending = Optional.of(shrunk.replay());

@@ -50,10 +50,17 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
         Map.Entry<Long, Path> first = swept.stored.firstEntry();
         if (first != null && test.spec().shrinkTime().isPresent()) {
             investigate(swept.failing.orElseThrow()).shrink(first.getValue());
+            printCommandAgain(swept);
         } else if (first != null && options.hasPlan() && !search.isShard()) {
             investigate(swept.failing.orElseThrow()).show(first.getValue());
         }
         return swept.tally.worst().ending();
+    }
+
+    /** The scenario and the trace of the first failure push its command off the screen. */
+    void printCommandAgain(Swept swept) {
+        cli.context.out().println();
+        new SweepPrinter(cli.context, false).printCommand(swept.tally);
     }
 
     private Status exhaust(HuntOptions.Bounds bounds) throws IOException, InterruptedException {

@@ -126,11 +126,13 @@ final class TestInvocation {
         require(search.exhaustive().isEmpty(),
                 "why explains one run: use test --exhaustive to find a failing run and save its scenario");
         ManyRuns many = manyRuns(search, test);
-        Optional<TestPlan> failing = search.seeds().isPresent() ? many.sweep().failing() : Optional.of(test);
+        Optional<ManyRuns.Swept> swept = search.seeds().isPresent() ? Optional.of(many.sweep()) : Optional.empty();
+        Optional<TestPlan> failing = swept.isPresent() ? swept.get().failing() : Optional.of(test);
         if (failing.isEmpty()) {
             return Status.VALID.status();
         }
         TestResult result = new FailingRun(service, failing.get()).explain();
+        swept.ifPresent(many::printCommandAgain);
         input.flags.output.publish(context, result);
         return result.ending().status();
     }

@@ -71,7 +71,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
     private static Explanations printFailure(Context context, TestSpec tested, TestResult result) throws IOException {
         FailurePrinter failure = new FailurePrinter(context, tested, result);
         if (!failure.needsOnlyFindings()) {
-            failure.printExplanation();
+            failure.printExplanation(new FindingPrinter(context.out(), true));
         }
         context.out().println();
         failure.printVerdict();
@@ -120,7 +120,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
 
         private void sendProfile(RunReport report) {
             ByteArrayOutputStream profile = new ByteArrayOutputStream();
-            new FindingPrinter(wrapping(profile)).print(report);
+            new FindingPrinter(wrapping(profile), true).print(report);
             updates.accept(new OverLimit(profile.toString(StandardCharsets.UTF_8)));
         }
 

@@ -99,9 +99,9 @@ final class ScreenView implements CourseView {
     private Screen.Page pageOf(Account shown) {
         return out -> {
             if (showsAllSteps && shown.findings().trace().extent() != Trace.Extent.WHOLE) {
-                new FindingPrinter(out).printAllSteps(shown.findings());
+                new FindingPrinter(out, true).printAllSteps(shown.findings());
             } else {
-                new FindingPrinter(out).print(shown.findings());
+                new FindingPrinter(out, true).print(shown.findings());
             }
             printLines(shown.text(), out);
         };

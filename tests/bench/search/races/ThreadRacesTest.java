@@ -61,7 +61,8 @@ class ThreadRacesTest {
 
         assertFalse(result.isValid());
         Explanation leading = result.findings().errors().getFirst();
-        String screen = leading.title() + leading.lines() + leading.source() + TraceTable.forMessage(leading.trace());
+        String screen = leading.title() + leading.lines() + leading.source()
+                + String.join("\n", new TraceTable(leading.trace(), 120).bounded());
         assertTrue(screen.contains(text), screen);
         assertTrue(screen.contains("// fix:"), screen);
         TraceOracle oracle = new TraceOracle(result.run().orElseThrow().store().orElseThrow().recording()::replay);

@@ -8,11 +8,9 @@ import bench.report.explain.trace.Trace.Extent;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.Trace.Step;
 
-/** Lays a trace out for a console: its steps, and below them the lines that they have executed. */
+/** Lays a trace out for a console: its steps, an empty row, and the lines that the steps have executed. */
 public final class TraceTable {
 
-    /** The width of a trace that is not printed on a terminal. */
-    private static final int COLUMNS = 120;
     /** Of a large run, most steps are far from the failure. */
     private static final int MIN_SELECTED_STEPS = 15;
     /** Beside the essential steps, there is room for a few that led to them, such as a competing write. */
@@ -40,11 +38,6 @@ public final class TraceTable {
         this.withoutFiles = new StepRows(trace, columns, false);
         this.hasOneFile = Stream.concat(trace.steps().stream().flatMap(CodeListing::linesOf),
                 ofFinding.stream().map(SourceExcerpt::frame)).map(Frame::file).distinct().count() == 1;
-    }
-
-    /** For the message of a failed assertion. Each line has a line break in front. */
-    public static String forMessage(Trace trace) {
-        return new TraceTable(trace, COLUMNS).bounded().stream().map("\n"::concat).collect(Collectors.joining());
     }
 
     /** Every step of a small run, and the most important ones of a large run. */
