@@ -58,6 +58,22 @@ class JUnitCommandTest {
         assertTrue(result.out().contains(expected), result::toString);
     }
 
+    @Tag("slow")
+    @Test
+    void aFailureThatManyTestsFollowIsRepeatedAtTheEnd() throws IOException {
+        Files.writeString(folder.resolve("MyTest.java"), """
+                import org.junit.jupiter.api.*;
+                @TestMethodOrder(MethodOrderer.MethodName.class)
+                class MyTest {
+                    @Test void first() { Assertions.fail("it is lost"); }
+                    @RepeatedTest(50) void second() { }
+                }
+                """);
+        String out = MaelstromCommand.run(folder, "junit", "MyTest.java").out();
+        assertEquals(List.of("✗ first()", "    it is lost", "    at MyTest.java:4", "50 passed, 1 failed"),
+                out.lines().toList().reversed().subList(0, 4).reversed());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             MyTest.java | class MyTest {}        | MyTest.java: there is no method with @Test

@@ -55,7 +55,7 @@ class LongFailureTest {
         assertEquals(SCREEN_ROWS, rows.stream().filter(row -> row.contains("sum += ")).count(), result::out);
 
         List<String> screen = rows.subList(rows.size() - SCREEN_ROWS, rows.size());
-        for (String wanted : List.of("✗ [^\\d ].*", " +\\d.* broadcast message=.*", "✗ +\\d.* read.*", label + " .*")) {
+        for (String wanted : List.of("✗ [^\\d ].*", " +\\d.* broadcast message=.*", "✗ +\\d.* read.*", label + ".*")) {
             assertTrue(screen.stream().anyMatch(row -> row.matches(wanted)), () -> wanted + "\n" + result.out());
         }
     }
