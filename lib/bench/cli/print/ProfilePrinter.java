@@ -91,12 +91,14 @@ public record ProfilePrinter(TerminalStream out, Profile profile) {
                 Figures.digits(rows.stream().mapToDouble(Row::bytesPerOperation).sum()), type, place, fate);
     }
 
-    private static String fate(Row row) {
+    private String fate(Row row) {
         List<String> facts = new ArrayList<>();
         row.refused().forEach((code, count) -> share(count, row.count()).ifPresent(share -> facts.add(
                 String.format(Locale.ROOT, "%,d (%s) got error %s", count, share, Printable.brief(code)))));
         share(row.lost(), row.count()).ifPresent(share -> facts.add(share + " were lost"));
-        share(row.repeated(), row.count()).ifPresent(share -> facts.add(share + " repeat an earlier one"));
+        boolean mayResend = profile.messages().stream().anyMatch(it -> it.type().equals(row.type()) && it.lost() > 0);
+        share(row.repeated(), row.count()).ifPresent(share ->
+                facts.add(share + " repeat an earlier one" + (mayResend ? ", which may have been lost" : "")));
         share(row.useless()).ifPresent(share -> facts.add(share + " changed nothing"));
         share(row.timedOut()).map(share -> share + " came after their timeout")
                 .or(() -> share(row.afterRetry(), row.count()).map(share -> share + " came after a retry"))

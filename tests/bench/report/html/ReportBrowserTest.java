@@ -644,7 +644,8 @@ class ReportBrowserTest {
         storeProfile("cas", "swap(key);");
         open();
         assertEquals(List.of("cas to lin-kv 1,000 100 % 2.5 120 a.py:3 swap(key); 300 (30 %) got error 22 "
-                + "1 (below 1 %) was lost 999 (99 %) repeat an earlier one 25 % of a sample of 8 changed nothing "
+                + "1 (below 1 %) was lost 999 (99 %) repeat an earlier one, which may have been lost "
+                + "25 % of a sample of 8 changed nothing "
                 + "50 % of a sample of 40 came after their timeout 20 (2 %) came after a retry 1.25 per send"),
                 rows("#profile"));
         assertEquals(List.of("poll 3 3 – –", "send 800 2 1.5 40", "90 0 1,200"), rows("#latencies"));

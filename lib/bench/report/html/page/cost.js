@@ -57,7 +57,8 @@ function showCost(run, {profile, omitted, hasRates}) {
       + ". Messages to and from clients do not count, as in Maelstrom.";
 
   const rows = profile.messages.slice(0, MAX_PROFILE_ROWS).map(row =>
-      [typeOf(row), ...counts(row.count), bytes([row]), sendingLines(row["sent-at"]), list(fateOf(row, hasRates))]);
+      [typeOf(row), ...counts(row.count), bytes([row]), sendingLines(row["sent-at"]),
+        list(fateOf(row, profile.messages, hasRates))]);
   const rest = profile.messages.slice(MAX_PROFILE_ROWS);
   if (rest.length > 0) {
     rows.push([plural(rest.length, "more row"), ...counts(d3.sum(rest, row => row.count)), bytes(rest), "", ""]);
@@ -81,7 +82,8 @@ function sendingLines(lines) {
 }
 
 /** What became of the messages of a row, in the words of ProfilePrinter in the bench. It leaves no share out. */
-function fateOf(row, hasRates) {
+function fateOf(row, allRows, hasRates) {
+  const mayResend = allRows.some(other => other.type === row.type && other.lost > 0);
   const ofAll = (count, words) => count === 0 ? [] : [`${figure(count)} (${percent(count, row.count)}) ${words}`];
   const ofSample = ({count, sampled}, words) =>
       count === 0 ? [] : [`${percent(count, sampled)} of a sample of ${figure(sampled)} ${words}`];
@@ -89,7 +91,8 @@ function fateOf(row, hasRates) {
     ...Object.entries(row.refused)
         .flatMap(([code, count]) => ofAll(count, `got error ${shorten(code, MAX_TYPE_LENGTH)}`)),
     ...ofAll(row.lost, row.lost === 1 ? "was lost" : "were lost"),
-    ...ofAll(row.repeated, `${row.repeated === 1 ? "repeats" : "repeat"} an earlier one`),
+    ...ofAll(row.repeated, `${row.repeated === 1 ? "repeats" : "repeat"} an earlier one`
+        + (mayResend ? ", which may have been lost" : "")),
     ...ofSample(row.useless, "changed nothing"),
     ...ofSample(row["timed-out"], "came after their timeout"),
     ...ofAll(row["after-retry"], "came after a retry"),
