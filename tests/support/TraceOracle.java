@@ -118,7 +118,10 @@ final class TraceOracle {
                 require(above.nanos() <= step.nanos()
                         && position >= above.position() + (above.node().isEmpty() ? 1 : 0), "order: it came earlier");
             }
-            if (!step.node().isEmpty()) {
+            if (step.kind() == Trace.Kind.PERIODIC) {
+                checkPeriodic();
+                return errors;
+            } else if (!step.node().isEmpty()) {
                 checkReplayed();
                 return errors;
             }
@@ -129,6 +132,16 @@ final class TraceOracle {
                 journal.messageAt(position).ifPresentOrElse(this::checkMessage, this::checkOtherEvent);
             }
             return errors;
+        }
+
+        /** The journal must have that many messages of each type in the step's time. */
+        private void checkPeriodic() {
+            Map<String, Long> counts = through(position, until.orElseThrow()).boxed()
+                    .flatMap(at -> journal.messageAt(at).stream())
+                    .collect(Collectors.groupingBy(JournalFacts.Sent::type, Collectors.counting()));
+            SERIES_PART.matcher(step.text()).results().filter(part -> !part.group(2).equals("a")).forEach(part ->
+                    require(Long.parseLong(part.group(1)) <= counts.getOrDefault(part.group(2), 0L),
+                            "count: there were only " + counts));
         }
 
         private void checkReplayed() {
@@ -344,7 +357,9 @@ final class TraceOracle {
             until.ifPresent(end -> require(equal.stream().anyMatch(at -> time(at).equals(end)), "time: none was then"));
 
             // Equal messages may be spread over several steps, of which only a whole trace has all.
-            if (trace.extent() == Trace.Extent.WHOLE && !equal.isEmpty()) {
+            boolean isSummedUp = trace.steps().stream().anyMatch(other -> other.kind() == Trace.Kind.PERIODIC
+                    && other.text().contains("× " + first.type()));
+            if (trace.extent() == Trace.Extent.WHOLE && !equal.isEmpty() && !isSummedUp) {
                 int shown = trace.steps().stream().filter(other -> other.messages().stream().map(journal::message)
                         .anyMatch(it -> repeats(first, it.places().getFirst()))).mapToInt(TraceOracle::total).sum();
                 long due = equal.stream().filter(at -> at <= trace.steps().getLast().position()

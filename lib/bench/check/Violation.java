@@ -18,12 +18,16 @@ import bench.history.format.Json;
  * @param others     how much else is wrong in the same way
  * @param showsAtEnd whether it needs the state in which the run ends, so that a trace goes on after the operations
  * @param premises   further operations without which the checker would not report it. Shrinking begins with them, too
+ * @param turn       for an invariant, the turn of a node after which it did not hold
  */
 public record Violation(String anomaly, List<Object> values, List<Op> operations, Proof proof, Others others,
-                        boolean showsAtEnd, List<Op> premises) {
+                        boolean showsAtEnd, List<Op> premises, Optional<NodeTurn> turn) {
 
     /** The anomaly of a history in which no transaction depends on another. Right nodes show it in short runs, too. */
     public static final String NOTHING_TO_JUDGE = "empty-transaction-graph";
+
+    public record NodeTurn(String node, long nanos) {
+    }
 
     /** Words the proof: first the claim, then the reasons, one line each. */
     @FunctionalInterface
@@ -99,16 +103,21 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
     }
 
     public Violation(String anomaly, List<Object> values, List<Op> operations, Proof proof, Others others) {
-        this(anomaly, values, operations, proof, others, false, List.of());
+        this(anomaly, values, operations, proof, others, false, List.of(), Optional.empty());
     }
 
     /** Marks a violation that only the final state of its run proves. */
     public Violation atEnd() {
-        return new Violation(anomaly, values, operations, proof, others, true, premises);
+        return new Violation(anomaly, values, operations, proof, others, true, premises, turn);
     }
 
     public Violation withPremises(List<Op> needed) {
-        return new Violation(anomaly, values, operations, proof, others, showsAtEnd, needed);
+        return new Violation(anomaly, values, operations, proof, others, showsAtEnd, needed, turn);
+    }
+
+    public Violation after(String node, long nanos) {
+        return new Violation(anomaly, values, operations, proof, others, showsAtEnd, premises,
+                Optional.of(new NodeTurn(node, nanos)));
     }
 
     /** The numbers of the messages among its values. */

@@ -85,6 +85,7 @@ public final class InvariantChecker implements Journal {
         Stream<String> firstSent = turn.sent.stream().filter(send -> send.src().equals(turn.node)).limit(1)
                 .map(send -> "It had just sent to %s: %s".formatted(send.dest(), Phrases.plain(send.body())));
         List<String> lines = Stream.of(Stream.of(claim), details.lines(), firstSent).flatMap(part -> part).toList();
-        return new Violation(BROKEN_INVARIANT, List.copyOf(turn.sent), lastOperation, _ -> lines);
+        return new Violation(BROKEN_INVARIANT, List.copyOf(turn.sent), lastOperation, _ -> lines)
+                .after(turn.node, turn.nanos);
     }
 }

@@ -69,6 +69,6 @@ record ProgressProbe(EventLoop loop, Workload workload, List<String> nodes, RpcC
                         Times.seconds(end.time()), Phrases.because(end)),
                 "After the test, such requests failed for %s more, with no fault and no other client."
                         .formatted(Times.seconds(timeout.nanos())));
-        return new Violation(anomaly, List.of(), List.of(end), _ -> lines);
+        return new Violation(anomaly, List.of(), List.of(end), _ -> lines).atEnd();
     }
 }

@@ -13,11 +13,16 @@ import bench.node.SimulatedNode;
  * @param fields    empty unless it is a script in this JVM
  * @param isWhole   whether every change of its fields and files would show in this copy
  * @param tasks     see {@link SnapshotReader#tasksOf}
- * @param fileBytes the size of each file on its disk, by its name; empty if that is not known
+ * @param files     those on its disk, by name; empty if they are not known
  */
 record NodeState(String node, Optional<Parts> fields, boolean isWhole, Set<Object> tasks,
-                 Optional<Map<String, Long>> fileBytes) {
+                 Optional<Map<String, FileState>> files) {
     private static final int MAX_FILES = 100;
+    /** A state is read after each line, so of a larger file only the size counts. Such a file is mostly a log. */
+    private static final int MAX_COMPARED_BYTES = 4096;
+
+    record FileState(long bytes, int hash) {
+    }
 
     /** @param disk empty if the node has not used it */
     static NodeState of(String id, SimulatedNode node, Optional<Path> disk, StateBudget budget) {
@@ -25,25 +30,34 @@ record NodeState(String node, Optional<Parts> fields, boolean isWhole, Set<Objec
         Optional<Parts> fields = node.state()
                 .map(main -> SnapshotReader.fieldsOf(main, node.handlers(), () -> isWhole.set(false), budget::spend));
         Set<Object> tasks = SnapshotReader.tasksOf(node.handlers());
-        Optional<Map<String, Long>> fileBytes = disk.isEmpty() ? Optional.of(Map.of()) : sizes(disk.get());
-        boolean hasNoContent = fileBytes.isPresent() && fileBytes.get().values().stream().allMatch(size -> size == 0);
-        return new NodeState(id, fields, isWhole.get() && !tasks.isEmpty() && hasNoContent, tasks, fileBytes);
+        Optional<Map<String, FileState>> files = disk.isEmpty() ? Optional.of(Map.of()) : filesOn(disk.get());
+        boolean hasNoContent = files.isPresent() && files.get().values().stream().allMatch(file -> file.bytes == 0);
+        return new NodeState(id, fields, isWhole.get() && !tasks.isEmpty() && hasNoContent, tasks, files);
     }
 
     /** Empty if there are too many to compare, because a part of them would mislead. */
-    private static Optional<Map<String, Long>> sizes(Path disk) {
+    private static Optional<Map<String, FileState>> filesOn(Path disk) {
         try (Stream<Path> all = Files.walk(disk)) {
             List<Path> files = all.filter(Files::isRegularFile).limit(MAX_FILES + 1).toList();
-            return files.size() > MAX_FILES ? Optional.empty() : Optional.of(files.stream().collect(
-                    Collectors.toMap(file -> disk.relativize(file).toString(), file -> file.toFile().length())));
+            if (files.size() > MAX_FILES) {
+                return Optional.empty();
+            }
+            Map<String, FileState> states = new HashMap<>();
+            for (Path file : files) {
+                long bytes = Files.size(file);
+                int hash = bytes > MAX_COMPARED_BYTES ? 0 : Arrays.hashCode(Files.readAllBytes(file));
+                states.put(disk.relativize(file).toString(), new FileState(bytes, hash));
+            }
+            return Optional.of(states);
         } catch (IOException | UncheckedIOException e) {
             return Optional.empty();
         }
     }
 
     Turn.Change changeSince(NodeState before) {
-        boolean areFilesKnown = fileBytes.isPresent() && before.fileBytes.isPresent();
-        if (!fields.equals(before.fields) || areFilesKnown && !fileBytes.equals(before.fileBytes)) {
+        if (files.isPresent() && before.files.isPresent() && !files.equals(before.files)) {
+            return Turn.Change.FILE;
+        } else if (!fields.equals(before.fields)) {
             return Turn.Change.SOME;
         }
         return isWhole && before.isWhole && tasks.equals(before.tasks) ? Turn.Change.NONE : Turn.Change.UNKNOWN;
@@ -56,15 +70,16 @@ record NodeState(String node, Optional<Parts> fields, boolean isWhole, Set<Objec
 
     /** The files that have shrunk or vanished. One that grows loses nothing. */
     Stream<Change> fileLossesSince(NodeState before) {
-        Map<String, Long> old = before.fileBytes.orElse(Map.of());
-        Map<String, Long> now = fileBytes.orElse(old);
-        return old.keySet().stream().sorted().filter(name -> now.getOrDefault(name, -1L) < old.get(name))
+        Map<String, FileState> old = before.files.orElse(Map.of());
+        Map<String, FileState> now = files.orElse(old);
+        return old.keySet().stream().sorted()
+                .filter(name -> !now.containsKey(name) || now.get(name).bytes < old.get(name).bytes)
                 .map(name -> new Change("%s's file %s".formatted(node, Printable.text(name)),
-                        Nouns.count(old.get(name), "byte") + " → " + size(now.get(name))));
+                        Nouns.count(old.get(name).bytes, "byte") + " → " + size(now.get(name))));
     }
 
-    private static String size(Long bytes) {
-        return bytes == null ? "deleted" : bytes == 0 ? "empty" : Nouns.count(bytes, "byte");
+    private static String size(FileState file) {
+        return file == null ? "deleted" : file.bytes == 0 ? "empty" : Nouns.count(file.bytes, "byte");
     }
 
     Optional<Map<String, String>> fieldTexts() {

@@ -33,9 +33,9 @@ public record Turn(String node, long nanos, Trigger trigger, List<Long> sent, Li
         static final Trigger START = new Trigger(Cause.START, Task.UNKNOWN, false, Optional.empty());
     }
 
-    /** Whether it has changed the node's fields, files or timers. That is unknown unless all of them were read. */
+    /** Whether it has changed the node's fields or timers, or even a file. That is unknown unless all were read. */
     public enum Change {
-        NONE, UNKNOWN, SOME
+        NONE, UNKNOWN, SOME, FILE
     }
 
     /**
@@ -47,6 +47,12 @@ public record Turn(String node, long nanos, Trigger trigger, List<Long> sent, Li
 
         Effect(String subject, String text, Optional<Frame> line) {
             this(subject, text, line, Optional.empty());
+        }
+
+        private boolean isUndoneBy(Effect later) {
+            return change.orElse(null) instanceof Snapshot.Change put && put.isOfItems() && put.removed().isEmpty()
+                    && later.change.orElse(null) instanceof Snapshot.Change take && take.added().isEmpty()
+                    && subject.equals(later.subject) && put.added().equals(take.removed());
         }
 
         private Effect withLines(Function<Frame, Optional<Frame>> mapping) {
@@ -89,6 +95,41 @@ public record Turn(String node, long nanos, Trigger trigger, List<Long> sent, Li
             }
         }
         return joined;
+    }
+
+    /**
+     * Joins each turn that takes something out of a field with the turn that has put it there and so woken it, and
+     * leaves both changes out. A queue between two threads then shows no more than a call would.
+     */
+    public static List<Turn> withoutQueueing(List<Turn> turns) {
+        List<Turn> result = new ArrayList<>();
+        for (Turn turn : turns) {
+            boolean isJoined = false;
+            for (int i = result.size() - 1; i >= 0 && !isJoined && result.get(i).nanos == turn.nanos; i--) {
+                Turn earlier = result.get(i);
+                List<Effect> queueing = earlier.queueingTo(turn);
+                isJoined = !queueing.isEmpty();
+                if (isJoined) {
+                    result.set(i, earlier.followedBy(turn).without(queueing));
+                }
+            }
+            if (!isJoined) {
+                result.add(turn);
+            }
+        }
+        return result;
+    }
+
+    private List<Effect> queueingTo(Turn next) {
+        boolean wakes = node.equals(next.node) && cause().equals(next.cause()) && !next.followsStall();
+        return effects.stream().filter(_ -> wakes)
+                .flatMap(put -> next.effects.stream().filter(put::isUndoneBy).flatMap(take -> Stream.of(put, take)))
+                .toList();
+    }
+
+    private Turn without(List<Effect> some) {
+        return new Turn(node, nanos, trigger, sent, lines, lastBranch, timeout,
+                effects.stream().filter(effect -> !some.contains(effect)).toList(), change, fields, logged, waitsFor);
     }
 
     public Turn followedBy(Turn next) {

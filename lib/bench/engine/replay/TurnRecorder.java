@@ -158,8 +158,10 @@ final class TurnRecorder implements LineListener {
             now.fieldChangesSince(first).limit(MAX_EFFECTS).forEach(change -> effects.add(effect(change, !isRestart)));
         });
         effects.sort(Comparator.comparingInt(effect -> effect.line().map(Frame::line).orElse(Integer.MAX_VALUE)));
-        Turn.Change change = after.isEmpty() ? Turn.Change.UNKNOWN
-                : hasSetTimer || waitsFor.isPresent() ? Turn.Change.SOME : after.get().changeSince(first);
+        Turn.Change change = after.map(now -> now.changeSince(first)).orElse(Turn.Change.UNKNOWN);
+        if (after.isPresent() && change != Turn.Change.FILE && (hasSetTimer || waitsFor.isPresent())) {
+            change = Turn.Change.SOME;
+        }
         return new Turn(node, nanos, trigger, sent, List.copyOf(lines), lastBranch, timeout, effects, change,
                 described.flatMap(NodeState::fieldTexts), logged, waitsFor);
     }

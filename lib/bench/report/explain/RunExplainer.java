@@ -194,7 +194,7 @@ public final class RunExplainer {
      */
     private int rank(Violation violation) {
         if (violation.operations().isEmpty()) {
-            return violation.messages().isEmpty() ? 3 : 1;
+            return violation.messages().isEmpty() && violation.turn().isEmpty() ? 3 : 1;
         } else if (run.hungSince(violation.operations().getFirst()).isPresent()) {
             return 0;
         }

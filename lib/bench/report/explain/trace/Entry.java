@@ -1,6 +1,7 @@
 package bench.report.explain.trace;
 
 import module java.base;
+import bench.check.Violation;
 import bench.engine.replay.Turn;
 import bench.history.Event;
 import bench.history.Op;
@@ -120,6 +121,13 @@ abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault, Entry.
     final boolean isInjected() {
         return isFault() || this instanceof MessageEntry message
                 && (message.isLate || message.isCopy || message.loss().equals(Optional.of(Event.Loss.LOSS)));
+    }
+
+    /** Whether it wakes the node for this turn, is the turn, or is sent in it. */
+    final boolean isOf(Violation.NodeTurn turn) {
+        boolean arrives = this instanceof MessageEntry message && message.hasArrived() && dest.equals(turn.node());
+        return arrives ? nanos() == turn.nanos()
+                : !(this instanceof Log) && src.equals(turn.node()) && begin.nanos == turn.nanos();
     }
 
     final boolean isSetup() {

@@ -1,7 +1,6 @@
 package bench.report.explain.trace;
 
 import module java.base;
-import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.engine.replay.Turn;
@@ -14,7 +13,7 @@ import bench.run.log.LogReader;
  * Works out the {@link Flow} of each step.
  *
  * @param steps all of the trace, in order
- * @param tries see {@link Slice#tries}
+ * @param tries see {@link ProofEvents#tries}
  */
 record FlowBuilder(List<Fold> steps, List<String> nodes, Timeline timeline, ClientNames names, StepLines lines,
                    Map<Entry, Integer> tries) {
@@ -32,7 +31,7 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, Timeline timeline, Clie
         } else if (fold.form == Fold.Form.PERIODIC) {
             List<String> busy = nodes.stream().filter(node -> receivers.contains(node)
                     || fold.entries.stream().anyMatch(entry -> entry.src.equals(node))).sorted().toList();
-            return new Flow(busy, List.of(), Fate.NO_MESSAGE, 0, false, remarks(losses(fold), changes(fold), until));
+            return new Flow(busy, List.of(), Fate.NO_MESSAGE, 0, false, remarks(losses(fold), inertia(fold), until));
         } else if (first instanceof MessageEntry message) {
             return ofMessage(fold, message, receivers);
         }
@@ -126,20 +125,14 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, Timeline timeline, Clie
     }
 
     private static Remark losses(Fold periodic) {
-        long lost = Slice.messagesIn(periodic.entries).filter(message -> message.loss().isPresent()).count();
+        long lost = MessageEntry.among(periodic.entries).filter(message -> message.loss().isPresent()).count();
         return fault(lost > 0 ? lost + " lost" : "");
     }
 
-    /** Names the fields that change in each round, such as a deadline. */
-    private Remark changes(Fold periodic) {
-        List<String> fields = periodic.entries.stream().flatMap(entry -> lines.turns().turnAt(entry).stream())
-                .flatMap(turn -> turn.effects().stream()).map(Turn.Effect::subject).distinct().sorted().toList();
-        if (!fields.isEmpty()) {
-            return plain("changes " + Nouns.list(fields));
-        }
-        boolean isKnown = Slice.messagesIn(periodic.entries).filter(MessageEntry::hasArrived)
+    private Remark inertia(Fold periodic) {
+        boolean isKnown = MessageEntry.among(periodic.entries).filter(MessageEntry::hasArrived)
                 .allMatch(lines.turns()::isInert) && periodic.entries.stream().anyMatch(lines.turns()::isInert);
-        return plain(isKnown ? "changes nothing" : "");
+        return plain(isKnown && periodic.effects().isEmpty() ? "changes nothing" : "");
     }
 
     private static List<Remark> remarks(Remark... candidates) {

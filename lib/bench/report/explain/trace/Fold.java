@@ -1,6 +1,8 @@
 package bench.report.explain.trace;
 
 import module java.base;
+import bench.base.text.Nouns;
+import bench.engine.replay.Snapshot;
 import bench.engine.replay.Turn;
 import bench.report.explain.trace.Trace.Role;
 
@@ -20,7 +22,7 @@ final class Fold {
         REPETITION,
         /** The requests of operations whose own steps are left out: see {@link LikeOperations}. */
         SERIES,
-        /** Events of any kind that change nothing: see {@link PeriodicEvents}. */
+        /** Events of any kind that only repeat earlier ones: see {@link PeriodicEvents}. */
         PERIODIC
     }
 
@@ -55,13 +57,47 @@ final class Fold {
     /** The turns that its first event at each receiver has begun, with those that their folded replies have begun. */
     List<Turn> turns() {
         Set<String> receivers = new HashSet<>();
-        return entries.stream().filter(entry -> !isSummary() && receivers.add(entry.dest))
-                .flatMap(entry -> Stream.concat(Stream.of(entry), hasReply ? entry.reply().stream() : Stream.empty()))
-                .flatMap(entry -> recorded.turnAt(entry).stream()).toList();
+        return entries.stream().filter(entry -> !isSummary() && receivers.add(entry.dest)).flatMap(this::turnsAt)
+                .toList();
+    }
+
+    private Stream<Turn> turnsAt(Entry entry) {
+        return Stream.concat(Stream.of(entry), entry.reply().filter(_ -> hasReply).stream())
+                .flatMap(each -> recorded.turnAt(each).stream());
     }
 
     /** What its turns have changed. The first init only sets the fields up. */
     List<Turn.Effect> effects() {
-        return first().isInit() ? List.of() : turns().stream().flatMap(turn -> turn.effects().stream()).toList();
+        List<Turn.Effect> ofFirst = first().isInit() ? List.of()
+                : turns().stream().flatMap(turn -> turn.effects().stream()).toList();
+        if (form == Form.NEW || form == Form.SERIES) {
+            return ofFirst;
+        }
+        Map<String, List<Turn.Effect>> all = entries.stream().flatMap(this::turnsAt)
+                .flatMap(turn -> turn.effects().stream())
+                .collect(Collectors.groupingBy(Fold::fieldOf, TreeMap::new, Collectors.toList()));
+        return form == Form.REPETITION
+                ? ofFirst.stream().map(effect -> fromFirstToLast(all.get(fieldOf(effect))).orElse(effect)).toList()
+                : all.values().stream().map(same -> fromFirstToLast(same).orElse(same.size() == 1 ? same.getFirst()
+                        : merged(same, Nouns.count(same.size(), "change")))).toList();
+    }
+
+    /** The entries of a map count as one field if their keys are numbers, such as the ids of requests. */
+    static String fieldOf(Turn.Effect effect) {
+        return effect.subject().replaceAll("\\[\\d+]", "[…]");
+    }
+
+    /** Empty unless there are several changes, and each replaces the value of the same field. */
+    private static Optional<Turn.Effect> fromFirstToLast(List<Turn.Effect> all) {
+        List<Snapshot.Change> changes = all.stream().flatMap(effect -> effect.change().stream())
+                .filter(change -> !change.isOfItems() && change.subject().equals(fieldOf(all.getFirst()))).toList();
+        return all.size() == 1 || changes.size() < all.size() ? Optional.empty()
+                : Optional.of(merged(all, changes.getFirst().difference().replaceFirst(" → .*", " → …")
+                        + changes.getLast().difference().replaceFirst(".*(?= → )", "")));
+    }
+
+    private static Turn.Effect merged(List<Turn.Effect> all, String text) {
+        String field = fieldOf(all.getFirst());
+        return new Turn.Effect(field, field + ": " + text, all.getFirst().line(), Optional.empty());
     }
 }

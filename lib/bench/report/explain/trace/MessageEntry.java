@@ -42,6 +42,10 @@ final class MessageEntry extends Entry {
 
     private final Optional<MessageEntry> cause;
 
+    /** A single value in a body. Its name has the message's type and the path, without indexes. */
+    record Field(String name, String value) {
+    }
+
     sealed interface Fate {
     }
 
@@ -80,6 +84,10 @@ final class MessageEntry extends Entry {
         this.isSetup = false;
         this.isCopy = true;
         this.wantsReply = false;
+    }
+
+    static Stream<MessageEntry> among(List<Entry> entries) {
+        return entries.stream().filter(MessageEntry.class::isInstance).map(MessageEntry.class::cast);
     }
 
     @Override
@@ -131,6 +139,18 @@ final class MessageEntry extends Entry {
 
     JsonNode body() {
         return Json.tree(text);
+    }
+
+    /** All values but those of the protocol. */
+    List<Field> fields() {
+        return body().propertyStream().filter(field -> !Header.NAMES.contains(field.getKey()))
+                .flatMap(field -> fieldsOf(type() + "." + field.getKey(), field.getValue())).toList();
+    }
+
+    private static Stream<Field> fieldsOf(String name, JsonNode value) {
+        return value.isArray() ? value.valueStream().flatMap(item -> fieldsOf(name, item))
+                : !value.isObject() ? Stream.of(new Field(name, value.toString()))
+                : value.propertyStream().flatMap(field -> fieldsOf(name + "." + field.getKey(), field.getValue()));
     }
 
     /** Whether it has only the fields of the protocol. */

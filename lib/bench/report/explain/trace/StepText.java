@@ -73,16 +73,29 @@ final class StepText {
         });
     }
 
-    /** Such as {@code 12× send and 3× poll, like those above}. */
+    /** Such as {@code 12× send and 3× ping seq=2…4, like those above}. */
     private static String summary(Fold fold) {
-        Map<String, Integer> counts = new LinkedHashMap<>();
-        fold.entries.forEach(entry -> counts.merge(switch (entry) {
+        Map<String, List<Entry>> byType = fold.entries.stream().collect(Collectors.groupingBy(entry -> switch (entry) {
             case MessageEntry message -> message.type();
             case Entry.Log _ -> "a log line";
             default -> "a timer";
-        }, 1, Integer::sum));
-        return Nouns.list(counts.keySet().stream().map(type -> counts.get(type) + "× " + type).toList())
+        }, LinkedHashMap::new, Collectors.toList()));
+        return Nouns.list(byType.keySet().stream().map(type -> byType.get(type).size() + "× " + type
+                + (fold.form == Fold.Form.PERIODIC ? numbersIn(byType.get(type)) : "")).toList())
                 + ", like those above";
+    }
+
+    /** The first and the last value of each number in which these messages differ. */
+    private static String numbersIn(List<Entry> entries) {
+        if (!(entries.getFirst() instanceof MessageEntry first && entries.getLast() instanceof MessageEntry last)) {
+            return "";
+        }
+        JsonNode from = first.body();
+        JsonNode to = last.body();
+        return fields(from).filter(name -> from.get(name).isNumber() && to.has(name))
+                .filter(name -> !from.get(name).equals(to.get(name)))
+                .map(name -> " %s=%s…%s".formatted(Printable.brief(name), brief(from.get(name)), brief(to.get(name))))
+                .collect(Collectors.joining());
     }
 
     WaitText of(WaitGraph.Chain chain) {

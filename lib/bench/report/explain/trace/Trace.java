@@ -66,7 +66,7 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
         OPERATION,
         /** Many operations in a row that take the same steps as earlier ones. Its messages are their requests. */
         SERIES,
-        /** Many messages and timers of a scenario that passes, which only repeat earlier ones. */
+        /** Many messages and timers that only repeat earlier ones, apart from counters and timestamps. */
         PERIODIC
     }
 

@@ -2,6 +2,7 @@ package bench.report.explain.trace;
 
 import module java.base;
 import bench.base.text.Printable;
+import bench.check.Violation;
 import bench.engine.replay.Turn;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -30,11 +31,12 @@ public final class Tracer {
     private static final int PROOF_RANK = Role.PROOF.ordinal() * RANKS_PER_ROLE;
     /** A trace needs its steps up to this rank, which is that of the nearest fault. */
     static final int MAX_ESSENTIAL_RANK = PROOF_RANK + 1;
-    /** In a whole run of this many steps, a reader finds a value without being told where it is. */
+    /** A reader takes in this many steps at once, and finds a value without being told where it is. */
     private static final int FEW_STEPS = 15;
 
     private final Timeline timeline;
     private final boolean passes;
+    private final ProofEvents named;
     private final Slice slice;
     private final Optional<WriteRoute> route;
     private final List<Op> proof;
@@ -45,14 +47,15 @@ public final class Tracer {
     private final Set<Op> failing = new HashSet<>();
 
     public Tracer(Run run, Finding finding) {
-        this.proof = proofOf(run, finding);
+        boolean isOfTurn = finding.detail() instanceof ViolationDetail it && it.violation().turn().isPresent();
+        this.proof = isOfTurn ? List.of() : proofOf(run, finding);
         this.values = finding.code().equals(Judge.LIMITS) ? proof.stream().map(Op::value).toList() // a slow value
                 : finding.detail(ViolationDetail.class).map(detail -> detail.violation().values()).orElse(List.of());
         this.timeline = new Timeline(run, new HashSet<>(proof));
-        boolean showsAtEnd = finding.detail() instanceof ViolationDetail detail && detail.violation().showsAtEnd();
+        this.named = new ProofEvents(timeline, finding, proof, values);
         this.passes = finding.is(Code.SCENARIO_PASSES);
-        this.slice = passes ? new Slice(timeline) : new Slice(timeline, finding, proof, showsAtEnd, values);
-        this.route = showsAtEnd || passes ? Optional.empty() : WriteRoute.of(run, proof, slice);
+        this.slice = passes ? Slice.ofPass(timeline) : Slice.of(timeline, named);
+        this.route = named.showsAtEnd || passes ? Optional.empty() : WriteRoute.of(run, proof, slice);
         this.nodes = run.nodes();
         slice.roles.forEach((entry, role) -> {
             if (role.isProof()) {
@@ -86,7 +89,8 @@ public final class Tracer {
         List<Entry> moves = trail.map(WriteTrail::entries).orElse(List.of());
         Set<Entry> decisive = new HashSet<>(moves);
         route.ifPresent(it -> decisive.addAll(it.decisive));
-        List<Fold> folds = fold(recorded, decisive);
+        Map<Entry, Role> roles = new HashMap<>(slice.roles);
+        List<Fold> folds = fold(choose(roles, recorded, decisive), roles, recorded, decisive);
         rank(folds);
         route.ifPresent(it -> rankByWrite(folds, it, moves));
         folds.stream().filter(fold -> fold.hasAny(slice.essential))
@@ -105,9 +109,10 @@ public final class Tracer {
                 kept.stream().filter(fold -> !fold.isSummary()).map(Fold::first).toList());
         List<Object> subject = route.map(it -> Collections.singletonList(it.write.access().value())).orElse(values);
         StepText text = new StepText(nodes, subject, timeline, clients);
-        FlowBuilder flows = new FlowBuilder(kept, nodes, timeline, clients, lines, slice.tries);
+        FlowBuilder flows = new FlowBuilder(kept, nodes, timeline, clients, lines, named.tries);
         List<Trace.Step> steps = kept.stream().map(fold -> step(fold, flows.of(fold), text, lines, trail)).toList();
-        boolean isPlain = extent == Extent.WHOLE && kept.size() <= FEW_STEPS;
+        boolean isPlain = extent == Extent.WHOLE && kept.size() <= FEW_STEPS
+                && kept.stream().noneMatch(fold -> fold.form == Fold.Form.PERIODIC);
         List<String> sentences = trail.isPresent() && !isPlain ? trail.get().sentences(kept) : List.of();
         return new Trace(steps, timeline.messageCount, extent, replay.code(steps.stream()
                 .flatMap(step -> Stream.concat(step.namedLines(), step.lines().stream())).toList()), clients.byIndex(),
@@ -120,15 +125,15 @@ public final class Tracer {
         return fold.kind() != Trace.Kind.LOG || fold.first().isError() || fold.role.isProof();
     }
 
-    private List<Fold> fold(TurnEntries recorded, Set<Entry> decisive) {
-        Map<Entry, Role> roles = new HashMap<>(slice.roles);
+    /** The slice, with the route of a write and with the turns that a replay has added. */
+    private List<Entry> choose(Map<Entry, Role> roles, TurnEntries recorded, Set<Entry> decisive) {
         route.ifPresent(it -> it.meanwhile.forEach(entry -> roles.putIfAbsent(entry, Role.CONTEXT)));
         decisive.forEach(entry -> roles.merge(entry, Role.CAUSE, BinaryOperator.minBy(Role::compareTo)));
         List<Entry> entries = new ArrayList<>(slice.entries);
         for (Entry.Replayed entry : recorded.active) {
             Role role = decisive.contains(entry) ? Role.CAUSE : roleOf(entry, recorded);
             if (entry.position() <= slice.end && (role != Role.CONTEXT || slice.isComplete)
-                    && !slice.isLeftOut(entry)) {
+                    && !named.isLeftOut(entry)) {
                 roles.put(entry, role);
                 entries.add(entry);
             }
@@ -138,19 +143,47 @@ public final class Tracer {
         route.ifPresent(it -> entries.removeIf(entry -> it.isIrrelevant(entry) && !slice.essential.contains(entry)
                 && !roles.getOrDefault(entry, Role.CAUSE).isProof()));
         entries.sort(Entry.IN_ORDER);
-        Optional<PeriodicEvents> periodic = passes && slice.isComplete
-                ? Optional.of(new PeriodicEvents(entries, recorded)) : Optional.empty();
-        periodic.ifPresent(events -> events.idle.forEach(roles::remove));
+        named.turn.ifPresent(turn -> endWith(turn, entries, roles));
+        return entries;
+    }
+
+    /** Nothing that follows a broken invariant matters. */
+    private static void endWith(Violation.NodeTurn turn, List<Entry> entries, Map<Entry, Role> roles) {
+        entries.removeIf(entry -> entry.nanos() > turn.nanos() && !entry.isOf(turn));
+        entries.stream().filter(entry -> entry.isOf(turn)).findFirst().ifPresent(failure -> {
+            roles.put(failure, Role.FAILURE);
+            entries.subList(entries.indexOf(failure) + 1, entries.size()).clear();
+        });
+    }
+
+    /** Equal events share a step. If a small run still has too many steps, so do those that only repeat others. */
+    private List<Fold> fold(List<Entry> entries, Map<Entry, Role> roles, TurnEntries recorded, Set<Entry> decisive) {
         List<Fold> folds = FoldBuilder.fold(timeline, entries, roles, recorded);
         if (!slice.isComplete) {
             return folds;
+        } else if (passes || folds.size() > FEW_STEPS) {
+            PeriodicEvents periodic = new PeriodicEvents(entries, recorded, entry -> decisive.contains(entry)
+                    || slice.essential.contains(entry) || slice.has(entry, Role.PROOF)
+                    || roles.get(entry) == Role.FAILURE, stuckSince());
+            periodic.idle.forEach(roles::remove);
+            folds = FoldBuilder.fold(timeline, entries, roles, recorded);
+            folds.addAll(periodic.foldBeside(folds));
         }
-        folds.addAll(periodic.isPresent() ? periodic.get().foldBeside(folds) : idleTimers(recorded, folds));
+        folds.addAll(passes ? List.of() : idleTimers(recorded, folds));
         Set<Op> singled = new HashSet<>(passes ? LikeOperations.withNewAnswers(entries) : failing);
         singled.addAll(proof.size() <= MAX_SINGLED_OPERATIONS ? proof : List.of());
         Stream.concat(decisive.stream(), slice.essential.stream().filter(Entry::isInjected))
                 .forEach(entry -> entry.owner.operation().ifPresent(singled::add));
         return LikeOperations.collapse(folds, singled, recorded);
+    }
+
+    /** If a request fails, where the last fault has ended. The rounds that follow show why nothing recovers. */
+    private long stuckSince() {
+        boolean isRefused = slice.roles.keySet().stream().filter(entry -> slice.has(entry, Role.FAILURE))
+                .anyMatch(entry -> entry.isError() || entry.isClientRequest() || entry instanceof Entry.Operation);
+        return !isRefused ? -1 : slice.entries.stream().filter(Entry.Fault.class::isInstance)
+                .flatMap(fault -> ((Entry.Fault) fault).end.stream()).mapToLong(Entry.Moment::position)
+                .max().orElse(-1);
     }
 
     /** A turn counts if it has sent one of the chosen messages, and a wait or a stall if its operation counts. */
@@ -187,8 +220,9 @@ public final class Tracer {
                 .filter(fold -> fold.form == Fold.Form.NEW && fold.role != Role.FAILURE)
                 .mapToLong(fold -> fold.first().position()).max().orElse(0);
         Map<Map.Entry<String, String>, List<Entry>> byNode = recorded.idle.stream()
-                .filter(entry -> entry.position() > since && entry.position() <= slice.end && !slice.isLeftOut(entry))
+                .filter(entry -> entry.position() > since && entry.position() <= slice.end && !named.isLeftOut(entry))
                 .filter(entry -> route.isEmpty() || !route.get().isIrrelevant(entry))
+                .filter(entry -> named.turn.isEmpty() || entry.nanos() < named.turn.get().nanos())
                 .collect(Collectors.groupingBy(entry -> Map.entry(entry.dest, entry.content()), LinkedHashMap::new,
                         Collectors.<Entry>toList()));
         // Nodes share a step if they do the same equally often.

@@ -25,7 +25,7 @@ final class TurnEntries {
     TurnEntries(Timeline timeline, Replay replay) {
         this.timeline = timeline;
         this.places = new TurnPlaces(timeline, replay.turns());
-        List<Turn> turns = Turn.joined(replay.turns(), Turn::attribution);
+        List<Turn> turns = Turn.joined(Turn.withoutQueueing(replay.turns()), Turn::attribution);
         List<Turn> withoutDelivery = linkToMessages(turns);
         this.lines = LineUse.of(turns, deliveries, replay.hasOwnLoop());
         withoutDelivery.forEach(this::addOwnEntry);

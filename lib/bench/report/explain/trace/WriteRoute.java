@@ -32,11 +32,11 @@ final class WriteRoute {
         this.end = slice.roles.keySet().stream().filter(entry -> slice.roles.get(entry) == Role.FAILURE
                         || slice.roles.get(entry) == Role.PROOF && entry instanceof MessageEntry && !entry.isError())
                 .mapToLong(Entry::position).max().orElseThrow();
-        List<MessageEntry> messages = Slice.messagesIn(slice.entries)
+        List<MessageEntry> messages = MessageEntry.among(slice.entries)
                 .filter(message -> message.nanos() >= write.operation().time()).toList();
         for (MessageEntry message : messages) {
             if (slice.roles.get(message) == Role.FAILURE || message.isOfClient() && isOfWrite(message)) {
-                Slice.causesOf(message).stream().limit(MAX_CAUSES).filter(this::spans).forEach(decisive::add);
+                CauseFinder.chainOf(message).stream().limit(MAX_CAUSES).filter(this::spans).forEach(decisive::add);
             }
         }
         List<MessageEntry> ofServers = messages.stream().filter(message -> !message.isOfClient()).toList();

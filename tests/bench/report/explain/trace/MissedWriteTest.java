@@ -68,7 +68,7 @@ class MissedWriteTest {
                 """.formatted(seed) + others + trouble);
         Shell.Result result = MaelstromCommand.run(folder, "test", "--scenario", "lost.scenario", "--bin", "node.java");
         assertEquals(1, result.status(), result::toString);
-        assertEquals(otherOperations == 0 ? Trace.Extent.LONG : Trace.Extent.SELECTION, trace().extent());
+        assertEquals(otherOperations == 0 ? Trace.Extent.WHOLE : Trace.Extent.SELECTION, trace().extent());
         return result.out();
     }
 

@@ -93,6 +93,48 @@ class ScenarioTraceTest {
     }
 
     @Test
+    void aTurnThatOverwritesAFileIsNotFolded() throws IOException {
+        String node = echoScript("""
+                record Tick() {}
+                int[] ticks = {0};
+                node.hear(Tick.class, (_, _) -> {
+                    try {
+                        Files.writeString(node.disk().resolve("phase"), "" + ++ticks[0] / 20);
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
+                if (node.id().equals("n0")) node.every(100, () -> node.send("n1", new Tick()));
+                """, "");
+        Trace trace = trace(0, node, "-w echo --nodes n0,n1", "4.05 s  n0 echo \"a\"\n");
+        assertTrue(steps(trace, "tick").stream().flatMap(step -> step.changes().stream())
+                .anyMatch(change -> change.contains("+20")), printed);
+    }
+
+    @Test
+    void aMailboxAndAHeartbeatAddNoSteps() throws IOException {
+        Files.writeString(folder.resolve("actor.java"), """
+                final BlockingQueue<String> mailbox = new ArrayBlockingQueue<>(9);
+                long beats;
+                void main() throws Exception {
+                    Executors.newScheduledThreadPool(1)
+                            .scheduleAtFixedRate(() -> mailbox.add(""), 1, 1, TimeUnit.SECONDS);
+                    Thread.startVirtualThread(() -> Stream.generate(IO::readln).forEach(mailbox::add));
+                    while (true) {
+                        String line = mailbox.take();
+                        if (line.isEmpty()) beats++;
+                        else IO.println(line.replace("src", "@").replace("dest", "src").replace("@", "dest")
+                                .replace("msg_id", "in_reply_to").replaceFirst("(type.:.[a-z]+)", "$1_ok")
+                                .replaceAll(",.node_id.:.n0.|,.node_ids.:[^]]*]", "").replace("right", "wrong"));
+                    }
+                }
+                """);
+        Trace trace = trace(1, "actor.java", "-w echo --nodes n0", "30.5 s  n0 echo \"right\"\n");
+        assertTrue(trace.steps().size() <= 4 && !printed.contains("n0.mailbox"), printed);
+        assertTrue(printed.contains("n0.beats: 1 → … → 29"), printed);
+    }
+
+    @Test
     void aLongPassHasNoSteps() throws IOException {
         assertEquals(Trace.NONE, trace(0, FLOODING, "-w broadcast --nodes n0", IntStream.range(2, 30)
                 .mapToObj("%d s  n0 broadcast %<d\n%<d.5 s  n0 read nil\n"::formatted).collect(Collectors.joining())));

@@ -1,0 +1,170 @@
+package bench.report.explain.trace;
+
+import module java.base;
+import bench.check.Violation;
+import bench.finding.Finding;
+import bench.history.Op;
+import bench.history.format.Json;
+import bench.net.Message;
+import bench.node.NodeFailure;
+import bench.report.explain.ViolationDetail;
+import bench.workload.model.QuietRun;
+
+/** The events that a finding names as its proof, the one in which the failure shows, and where its trace ends. */
+final class ProofEvents {
+
+    /** The events of each operation of the run, but for those that are {@linkplain #isLeftOut left out}. */
+    final Map<Op, List<Entry>> byOperation = new LinkedHashMap<>();
+    /** The operations of the proof that the timeline has. */
+    final List<Op> operations;
+    /** Their requests and replies, and the messages or the incident that the finding names, in order. */
+    final List<Entry> named;
+    /** If the finding is about the end of the run, the requests with which the bench has found that, and replies. */
+    final List<MessageEntry> audit;
+    /** The turn after which an invariant did not hold. */
+    final Optional<Violation.NodeTurn> turn;
+    final boolean showsAtEnd;
+    /** For the last try of a request that the quiet run has repeated, how many there were. */
+    final Map<Entry, Integer> tries = new HashMap<>();
+
+    private final Timeline timeline;
+    private final Finding finding;
+    private final Set<Op> retries;
+
+    /** @param values what the finding is about */
+    ProofEvents(Timeline timeline, Finding finding, List<Op> proof, List<Object> values) {
+        Optional<Violation> violation = finding.detail(ViolationDetail.class).map(ViolationDetail::violation);
+        this.timeline = timeline;
+        this.finding = finding;
+        this.turn = violation.flatMap(Violation::turn);
+        this.showsAtEnd = violation.filter(Violation::showsAtEnd).isPresent();
+        timeline.entries.forEach(entry -> entry.owner.operation()
+                .ifPresent(operation -> byOperation.computeIfAbsent(operation, _ -> new ArrayList<>()).add(entry)));
+        this.operations = proof.stream().filter(byOperation::containsKey).toList();
+        Set<Entry> all = turn.isPresent() ? startOf(turn.get()) : namedBy(proof);
+        this.named = timeline.entries.stream().filter(all::contains).toList();
+        this.audit = showsAtEnd ? auditOf(values) : List.of();
+        this.retries = innerRetries();
+        byOperation.keySet().removeAll(retries);
+    }
+
+    /** Whether the finding names the messages that matter. Otherwise any could have carried a value. */
+    boolean namesMessages() {
+        return !finding.messages().isEmpty();
+    }
+
+    private Set<Entry> namedBy(List<Op> proof) {
+        Set<Entry> all = new HashSet<>();
+        operations.forEach(operation -> all.addAll(exchangeOf(operation)));
+        List<MessageEntry> messages = finding.messages().stream().flatMap(id -> timeline.message(id).stream()).toList();
+        all.addAll(messages);
+        if (proof.isEmpty()) {
+            messages.stream().filter(Entry::isSetup).flatMap(message -> message.reply.stream()).filter(Entry::isError)
+                    .forEach(all::add);
+            incident().ifPresent(all::add);
+        }
+        return all;
+    }
+
+    /** The message that woke the node, or else the first that it sent, or else the last event before the turn. */
+    private Set<Entry> startOf(Violation.NodeTurn turn) {
+        return timeline.entries.stream().filter(entry -> entry.isOf(turn)).findFirst()
+                .or(() -> timeline.entries.reversed().stream().filter(entry -> entry.nanos() <= turn.nanos()
+                        && entry instanceof MessageEntry && entry.src.equals(turn.node())).findFirst())
+                .map(Set::of).orElse(Set.of());
+    }
+
+    /** What the node of a finding did at its time, or how that node crashed. */
+    private Optional<Entry> incident() {
+        return timeline.entries.stream().filter(entry -> finding.nodes().indexOf(entry.src) == 0)
+                .filter(entry -> finding.kind() == Finding.Kind.BREAKDOWN
+                        ? entry instanceof Entry.NodeChange change && change.event.why() != null
+                        : finding.nanos().equals(OptionalLong.of(entry.begin.nanos())))
+                .min(Comparator.<Entry, Boolean>comparing(MessageEntry.class::isInstance)
+                        .thenComparing(entry -> !entry.isError()));
+    }
+
+    /** The request that an operation is named after, and how it ended. Without its messages, the operation itself. */
+    List<Entry> exchangeOf(Op operation) {
+        List<Entry> all = byOperation.get(operation);
+        List<Entry> ends = all.stream().filter(Entry.Operation.class::isInstance).toList();
+        List<MessageEntry> requests = MessageEntry.among(all).filter(Entry::isClientRequest).toList();
+        if (requests.isEmpty()) {
+            return ends;
+        }
+        Entry.Operation last = (Entry.Operation) ends.getLast();
+        MessageEntry request = requests.stream().filter(entry -> last.op.isOk() && entry.type().equals(operation.f()))
+                .findFirst().orElse(requests.getLast());
+        return List.of(request, request.reply.isEmpty() || last.isTimeout() ? last : request.reply.get());
+    }
+
+    /** For each key, the last read on each node. A cluster that is stuck has no keys, and fails the last request. */
+    private List<MessageEntry> auditOf(List<Object> keys) {
+        List<MessageEntry> requests = MessageEntry.among(timeline.entries)
+                .filter(entry -> entry.begin.position() > timeline.auditPosition && entry.isClientRequest()).toList();
+        Map<List<Object>, MessageEntry> last = new HashMap<>();
+        for (MessageEntry request : requests) {
+            if (keys.isEmpty()) {
+                last.put(keys, request);
+            } else if (request.reply.filter(reply -> !reply.isError()).isPresent()) {
+                request.body().path("txn").valueStream().map(step -> Json.read(step.path(1))).filter(keys::contains)
+                        .forEach(key -> last.put(List.of(key, request.dest), request));
+            }
+        }
+        return last.values().stream().flatMap(request -> Stream.concat(Stream.of(request), request.reply.stream()))
+                .distinct().sorted(Entry.IN_ORDER).toList();
+    }
+
+    /** The quiet run repeats a request whose reply lags. Its first try and its last one stand for all. */
+    private Set<Op> innerRetries() {
+        if (!(QuietRun.firstTry(operations).orElse(null) instanceof Op first)) {
+            return Set.of();
+        }
+        Set<Op> inner = byOperation.keySet().stream()
+                .filter(op -> op.index() > first.index() && op.index() < operations.getLast().index())
+                .collect(Collectors.toSet());
+        tries.put(exchangeOf(operations.getLast()).getFirst(), inner.size() + 2);
+        return inner;
+    }
+
+    /** Whether it belongs to a request that the bench has only repeated, or to the audit of another key. */
+    boolean isLeftOut(Entry entry) {
+        return entry.owner.isOneOf(retries) || !audit.isEmpty() && timeline.originOf(entry)
+                .filter(it -> it.begin.position() > timeline.auditPosition && !audit.contains(it)).isPresent();
+    }
+
+    /** The last of the named events, or the end of the last operation. The proof must name some. */
+    Entry last() {
+        Entry last = named.getLast();
+        boolean isNamed = last instanceof MessageEntry it && finding.messages().contains(it.id());
+        return isNamed || operations.isEmpty() ? last : exchangeOf(operations.getLast()).getLast();
+    }
+
+    /** The events in which the failure shows. Only a replay can tell that for a {@link #turn}. */
+    List<? extends Entry> failures() {
+        return showsAtEnd ? audit.stream().filter(entry -> entry.reply.isEmpty()).toList()
+                : turn.isPresent() ? List.of() : List.of(last());
+    }
+
+    /** The node at which the proof ends. */
+    String lastNode() {
+        return turn.map(Violation.NodeTurn::node).orElse(Message.isClient(last().dest) ? last().src : last().dest);
+    }
+
+    /** After an exception, the trace still shows what its client got. After a failed init, it shows why that failed. */
+    long endPosition() {
+        Entry last = named.getLast();
+        if (turn.isPresent()) {
+            return timeline.positionAt(turn.get().nanos() + 1);
+        } else if (showsAtEnd) {
+            return audit.isEmpty() ? timeline.auditPosition : audit.getLast().position();
+        } else if (finding.detail() instanceof NodeFailure failure && failure.kind() == NodeFailure.Kind.PROTOCOL) {
+            return timeline.entries.reversed().stream()
+                    .filter(entry -> entry == last || List.of(entry.src, entry.dest).contains(failure.node()))
+                    .findFirst().orElseThrow().position();
+        }
+        Optional<MessageEntry> reply = timeline.originOf(last).flatMap(Entry::reply);
+        return last instanceof Entry.Log && reply.isPresent() ? Math.max(last.position(), reply.get().position())
+                : last.position();
+    }
+}
