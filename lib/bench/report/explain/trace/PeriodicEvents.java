@@ -90,11 +90,11 @@ final class PeriodicEvents {
         boolean bringsValue = entry instanceof MessageEntry message && message.hasArrived()
                 && brought.computeIfAbsent(entry.dest, _ -> new HashSet<>()).addAll(contentOf(message));
         boolean differs = differs(entry);
-        return isFirst || hasNewLine || bringsValue || entry.isOfClient() || entry.isInjected()
+        return isFirst || hasNewLine || entry.isOfClient() || entry.isInjected()
                 || switch (turn.map(Turn::change).orElse(Turn.Change.UNKNOWN)) {
                     case NONE -> differs && !(entry instanceof MessageEntry);
-                    case UNKNOWN -> differs;
-                    case SOME -> !counters.containsAll(changedFields(entry).toList());
+                    case UNKNOWN -> differs || bringsValue;
+                    case SOME -> bringsValue || !counters.containsAll(changedFields(entry).toList());
                     case FILE -> true;
                 };
     }
