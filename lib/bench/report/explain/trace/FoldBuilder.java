@@ -74,14 +74,15 @@ final class FoldBuilder {
         Optional<MessageEntry> reply = entry.reply().filter(it -> canFold(entry, it));
         Key key = key(entry, reply);
         Optional<Fold> fold = roleOf(entry).isProof() ? Optional.empty() : foldToJoin(entry, key);
+        String reached = entry instanceof MessageEntry message && !message.hasArrived() ? "" : entry.dest;
         if (isChosen && seen.add(key)) {
             if (entry.isFault()) {
                 open.clear();
             }
-            open.remove(entry.dest);
+            open.remove(reached);
             fold = Optional.of(fold.orElseGet(() -> begin(entry, key, Fold.Form.NEW, reply.isPresent())));
         } else if (isChosen && fold.isEmpty()) {
-            open.getOrDefault(entry.dest, new HashMap<>()).values().removeIf(other -> other.form == Fold.Form.NEW);
+            open.getOrDefault(reached, new HashMap<>()).values().removeIf(other -> other.form == Fold.Form.NEW);
             fold = Optional.of(begin(entry, key, Fold.Form.REPETITION, reply.isPresent()));
         }
         fold.ifPresent(own -> {

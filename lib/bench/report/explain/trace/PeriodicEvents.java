@@ -105,8 +105,9 @@ final class PeriodicEvents {
         }
         List<MessageEntry.Field> content = Stream.concat(Stream.of(message), message.request.stream())
                 .flatMap(each -> contentOf(each).stream()).toList();
-        return message.hasArrived() ? !content.equals(latest.put(message.link(), content))
+        boolean isUnlikeLast = message.hasArrived() ? !content.equals(latest.put(message.link(), content))
                 : seen.add(List.of(entry.src, message.type(), content));
+        return isUnlikeLast && !content.isEmpty(); // one heartbeat says what all of them say
     }
 
     private List<MessageEntry.Field> contentOf(MessageEntry message) {

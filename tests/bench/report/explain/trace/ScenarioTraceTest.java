@@ -93,6 +93,25 @@ class ScenarioTraceTest {
     }
 
     @Test
+    void withoutFieldsAHeartbeatHasOneExampleThatArrivesAndOneThatIsLost() throws IOException {
+        String node = echoScript("""
+                record Beat(long round) {}
+                var opaque = new ByteArrayOutputStream();
+                node.hear(Beat.class, (_, _) -> opaque.write(1));
+                long[] rounds = {0};
+                node.every(100, () -> node.peers().forEach(peer -> node.send(peer, new Beat(rounds[0]++))));
+                """, "");
+        Trace trace = trace(0, node, "-w echo --nodes n0,n1,n2", """
+                2 s  cut n0 | n1 n2
+                3.02 s  n0 echo "a"
+                4 s  heal
+                6.02 s  n1 echo "b"
+                """);
+        assertEquals(2, steps(trace, "beat").stream().filter(step -> step.kind() != Trace.Kind.PERIODIC).count(),
+                printed);
+    }
+
+    @Test
     void aTurnThatOverwritesAFileIsNotFolded() throws IOException {
         String node = echoScript("""
                 record Tick() {}
