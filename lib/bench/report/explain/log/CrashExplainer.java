@@ -127,7 +127,7 @@ public final class CrashExplainer implements Journal {
 
     private Explanation tell(List<String> log) {
         Optional<String> cause = broken.exit().flatMap(Exit::cause)
-                .or(() -> thrown.map(exception -> Phrases.plain(exception.text()))).or(() -> errorIn(log));
+                .or(() -> thrown.map(exception -> Phrases.plain(exception.text().strip()))).or(() -> errorIn(log));
         List<String> lines = new ArrayList<>();
         boolean hasCrashed = ended.isPresent() && hasExited(broken);
         if (hasCrashed && cause.isPresent()) {
