@@ -180,6 +180,11 @@ public final class SteppedRun implements AutoCloseable {
         return bed.result();
     }
 
+    /** How an invariant was broken. No time passes after that. */
+    public Optional<Violation> brokenInvariant() {
+        return launcher.invariants.violation();
+    }
+
     private void runNow(Runnable action) {
         runUntilStopped(() -> {
             action.run();
@@ -194,7 +199,7 @@ public final class SteppedRun implements AutoCloseable {
                 bed.runLoop();
             }), failure -> bed.abandon(launcher.budget.diagnose(failure)));
         }
-        launcher.invariants.violation().ifPresent(broken -> {
+        brokenInvariant().ifPresent(broken -> {
             throw new AssertionError(String.join("\n", broken.proof().lines(Violation.Clients.BY_PROCESS)));
         });
         bed.failure().ifPresent(failure -> {

@@ -4,6 +4,8 @@ import module java.base;
 import bench.base.Context;
 import bench.base.text.Printable;
 import bench.check.Status;
+import bench.check.Verdict;
+import bench.check.Violation;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Event;
@@ -81,9 +83,7 @@ final class ClusterRun {
     /** Stores the run as a failure. Returns a text that names the nodes' mistakes and the report. */
     String report(String failure) throws IOException {
         RunReport mistakes = mistakes();
-        Explanation traced = mistakes.explainer().trace(FindingText.of(Finding.of(Code.FAILED_TEST)
-                .with("reason", failure)).withOperations(mistakes.run().history().invocations().toList().reversed()
-                .stream().limit(1).toList()));
+        Explanation traced = mistakes.explainer().trace(cause(failure, mistakes));
         Explanation failed = locator.map(lines -> lines.apply(mistakes.explainer()).annotate(traced, this::replay))
                 .orElse(traced);
         EdnMap results = EdnMap.NONE.with("valid?", false);
@@ -98,9 +98,21 @@ final class ClusterRun {
                 store.recording(), mistakes.explainer());
         String head = mistakes.findings().ranked().stream().map(ClusterRun::text)
                 .filter(text -> !failure.contains(text)).map(text -> text + "\n").collect(Collectors.joining());
+        String heading = steps.brokenInvariant().isPresent() ? "Up to that step:" : "Up to the last request:";
         return (failed.trace().steps().isEmpty() ? head
-                : LastScreen.forMessage(failure, head + "Up to the last request:", failed.trace()) + "\n")
+                : LastScreen.forMessage(failure, head + heading, failed.trace()) + "\n")
                 + "Report: " + context.shown(store.folder().resolve("report.html"));
+    }
+
+    /** A broken invariant knows its step. Any other failure is taken to be about the last request. */
+    private Explanation cause(String failure, RunReport mistakes) {
+        RunExplainer explainer = mistakes.explainer();
+        if (steps.brokenInvariant().orElse(null) instanceof Violation broken) {
+            Map<String, Verdict> verdicts = Map.of(broken.anomaly(), Verdict.of(Map.of(), List.of(broken)));
+            return explainer.explain(explainer.findings(verdicts).getFirst(), true);
+        }
+        return FindingText.of(Finding.of(Code.FAILED_TEST).with("reason", failure))
+                .withOperations(mistakes.run().history().invocations().toList().reversed().stream().limit(1).toList());
     }
 
     /**

@@ -7,6 +7,7 @@ import bench.engine.EngineKind;
 import bench.engine.Engines;
 import bench.node.jvm.NodeConsole;
 import bench.report.explain.LastScreen;
+import bench.report.explain.SourceExcerpt;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -35,7 +36,10 @@ public final class Levels {
         Context context = Context.ofProcess();
         TestResult result = run(context, Catalogue.require(level), program, seed, List.of(invariants));
         if (!result.isValid()) {
-            String story = String.join("\n", result.story());
+            List<String> ofSteps = result.findings().trace().steps().stream().flatMap(step -> step.source().stream())
+                    .map(SourceExcerpt::text).toList(); // the trace names these lines at their steps
+            String story = result.story().stream().filter(line -> !ofSteps.contains(line))
+                    .collect(Collectors.joining("\n"));
             throw new AssertionError("%s does not pass level %s.\n%s%s".formatted(program, level,
                     LastScreen.forMessage(story, story, result.findings().trace()),
                     result.report().map(report -> "\nReport: " + context.shown(report)).orElse("")));

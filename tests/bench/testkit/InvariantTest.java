@@ -44,6 +44,23 @@ class InvariantTest {
     }
 
     @Test
+    void theTraceOfAClusterEndsWithTheRestartThatBrokeAnInvariant() throws IOException {
+        Shell.Result run = junit("""
+                record Broadcast(int message) { }
+                boolean[] hadValue = {false};
+                var keeps = Invariant.always("values stay", step ->
+                        (hadValue[0] |= step.node().size("values") > 0) == step.node().size("values") > 0);
+                try (var cluster = Cluster.of("%s").nodes(1).invariants(keeps).start()) {
+                    cluster.request("n0", new Broadcast(7));
+                    cluster.restart("n0");
+                    cluster.advance(Duration.ofSeconds(1));
+                }
+                """.formatted(Shell.home().resolve("broadcast.java")));
+        assertEquals(1, run.status(), run.out() + run.err());
+        assertTrue(run.out().matches("(?s).*Up to that step:.*✗ \\d+ +[\\d.]+ +n0 +restarts.*"), run.out());
+    }
+
+    @Test
     void aClusterChecksFieldsAndMessagesAfterEachStep() throws IOException {
         Shell.Result run = junit("""
                 Consumer<Invariant[]> run = invariants -> {
