@@ -56,7 +56,8 @@ final class TestInput {
         String doubts = validation.notes(bin, flags.test.rangeOfNodes(), stray, typed);
         Program program = BinParser.parse(bin, validation.context());
         String sources = addDefaults(program, validation);
-        return doubts + sources + noteOnBareSeed() + flags.ignored.note()
+        validation.context().err().print(noteOnBareSeed()); // scripts that have such seeds read the other stream
+        return doubts + sources + flags.ignored.note()
                 + StaleBinary.warning(program.file(), validation.context()).map("Note: %s\n"::formatted).orElse("");
     }
 

@@ -159,12 +159,12 @@ class SimVersionTest {
     @CsvSource(textBlock = """
             --seed 1 --max-median 900 --test-count 2,    1
             --seed 1 --max-latency 900,                  1
-            --seed 1 --max-msgs-per-op 90,               0
+            --seed 1 --max-msgs-per-op 90,               1
             --seed 1 --max-latency 900 --sim-version 1,  0
             --seed 1 --max-latency 900 --sim-version 2,  0
             --once --max-latency 900,                    0
             """)
-    void aSeedWithALimitOnLatencyGetsOneNote(String options, int notes) {
+    void aBareSeedGetsOneNote(String options, int notes) {
         String err = run(0, "test -w broadcast --node-count 2 --time-limit 2 --rate 30 --bin BROADCAST " + options)
                 .err();
         assertEquals(notes, err.lines().filter(line -> line.contains(LATEST)).count(), err);
