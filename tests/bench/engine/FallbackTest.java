@@ -83,12 +83,22 @@ class FallbackTest {
         "test --bin node.go --once --test-count 2" + BRIEF,
         "test --bin node.go --seeds 1..2v4" + BRIEF,
         "why --bin node.go --seed 1v4" + BRIEF,
-        "challenge 3a node.go --once --time-limit 2",
         "soak 3a 3b --bin node.go --runs 1"})
     void anUnsupportedGoGetsTheLibraryOnEachCommand(String command) throws IOException {
         assumeLibrary();
         useOldGo("");
         assertOnce(run(shell, 0, command), "Note: node.go ", "Go 1.21", OLD_GO, NO_RACES);
+    }
+
+    @Tag("slow")
+    @Tag("go")
+    @Test
+    void aLevelTellsOfTheLibraryBeforeItsRunsAndAgainWithThePass() throws IOException {
+        assumeLibrary();
+        useOldGo("");
+        String printed = run(shell, 0, "challenge 3a node.go --once --time-limit 2");
+        assertOnce(printed.substring(0, printed.indexOf("Engine: sim")), "Note: node.go ", OLD_GO, NO_RACES);
+        assertOnce(printed.substring(printed.indexOf("✓ Valid")), "Note: node.go ", OLD_GO, NO_RACES);
     }
 
     @Test

@@ -32,7 +32,9 @@ class UnusualJavaTest {
                 Stream.concat(Stream.of(words.split(" ")), Stream.of(script.toString())).toArray(String[]::new));
         assertEquals(0, run.status(), run::toString);
         assertEquals(reason == null, run.out().contains("Engine: sim (in this JVM"), run::toString);
-        assertEquals(reason == null ? 0 : 1, run.out().lines().filter(line -> line.startsWith("Note:")).count());
+        List<String> notes = run.out().lines().filter(line -> line.startsWith("Note:")).toList();
+        assertEquals(reason == null ? List.of() : Collections.nCopies(2, notes.getFirst()), notes,
+                "a fallback is told at once, and again with the pass");
         assertTrue(reason == null || run.out().replaceAll("\\s+", " ").contains(reason), run::toString);
     }
 }

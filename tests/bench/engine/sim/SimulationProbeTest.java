@@ -322,7 +322,7 @@ class SimulationProbeTest {
         String loop = "func main() {\n\tgo func() {\n\t\tfor isNew() {\n\t\t}\n\t}()\n";
         goModule("node", Files.readString(Path.of(source("gossip.go"))).replace("func main() {\n", loop)
                 + "\nfunc isNew() bool {\n\tlock.Lock()\n\tdefer lock.Unlock()\n\treturn self == \"\"\n}\n");
-        assertTrue(valid("./node", brief(2)).out().startsWith("Engine: sim "));
+        assertFinds("(?s)^Note: node runs with the preloaded library.*\nEngine: sim ", valid("./node", brief(2)).out());
     }
 
     /** Neither a clock inside nor the library lets this node get the message that would end its loop. */
