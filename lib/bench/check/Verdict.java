@@ -17,7 +17,7 @@ public record Verdict(Status valid, Map<Keyword, Object> details, List<Violation
 
     /** The verdict on a history that cannot be judged, with the reason. */
     public static Verdict unknown(Map<Keyword, Object> details, String reason) {
-        return new Verdict(Status.UNKNOWN, details, List.of(Violation.of("unknown", reason)));
+        return new Verdict(Status.UNKNOWN, details, List.of(Violation.of(Violation.UNKNOWN, reason)));
     }
 
     /** The details, to be read by name. */

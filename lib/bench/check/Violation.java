@@ -25,6 +25,8 @@ public record Violation(String anomaly, List<Object> values, List<Op> operations
 
     /** The anomaly of a history in which no transaction depends on another. Right nodes show it in short runs, too. */
     public static final String NOTHING_TO_JUDGE = "empty-transaction-graph";
+    /** The anomaly of a checker that has reached no verdict. */
+    public static final String UNKNOWN = "unknown";
 
     public record NodeTurn(String node, long nanos) {
     }

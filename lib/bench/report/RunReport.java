@@ -7,6 +7,7 @@ import bench.base.os.BackgroundTask;
 import bench.check.Anomaly;
 import bench.check.Stats;
 import bench.check.Status;
+import bench.check.Violation;
 import bench.engine.Engine.Request;
 import bench.finding.Code;
 import bench.finding.Detail;
@@ -163,12 +164,13 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         return run.store().orElseThrow().folder();
     }
 
-    /** In a shrunk run, a kind of operation may never succeed only because it is tried once. */
+    /** A shrunk run may try a kind of operation only once, and in vain, or leave a checker too little to judge. */
     public RunReport asPartOf(RunResult original) {
+        Set<String> ofShrinking = new HashSet<>(Set.of(Stats.NEVER_SUCCEEDED, Violation.UNKNOWN));
+        original.reason().anomalies().forEach(ofShrinking::remove);
         Explanations rest = new Explanations(findings.ranked().stream()
-                .filter(each -> !each.finding().code().equals(Stats.NEVER_SUCCEEDED)).toList());
-        return rest.errors().isEmpty() || original.reason().anomalies().contains(Stats.NEVER_SUCCEEDED) ? this
-                : with(rest);
+                .filter(each -> !ofShrinking.contains(each.finding().code())).toList());
+        return rest.errors().isEmpty() ? this : with(rest);
     }
 
     public RunReport with(Explanations other) {

@@ -44,6 +44,15 @@ class InvariantTest {
     }
 
     @Test
+    void aRunThatIsShrunkToNoWriteIsNotBlamedForThat() throws IOException {
+        Shell.Result run = junit("""
+                Levels.assertPasses("3b", "%s", 1, Invariant.always("silence", step -> step.messages().stream()
+                        .noneMatch(sent -> sent.type().equals("digest"))));
+                """.formatted(Shell.home().resolve("broadcast.java")));
+        assertTrue(run.out().contains("invariant: silence") && !run.out().contains("read back"), run.out());
+    }
+
+    @Test
     void theTraceOfAClusterEndsWithTheRestartThatBrokeAnInvariant() throws IOException {
         Shell.Result run = junit("""
                 record Broadcast(int message) { }

@@ -66,7 +66,7 @@ public record Linearizable(long budget) implements Checker {
     }
 
     private static Violation tooHard(Object key, Op last) {
-        return new Violation("unknown", List.of(key), List.of(last), clients -> List.of(
+        return new Violation(Violation.UNKNOWN, List.of(key), List.of(last), clients -> List.of(
                 "Key %s: too many operations overlap to try all orders; gave up at the %s of %s.".formatted(
                         Json.write(key), last.f(), clients.at(last))));
     }
