@@ -2,6 +2,7 @@ package bench.report.explain.source;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.FileTree;
 import bench.base.text.Printable;
 import bench.engine.Engine.Request;
 import bench.finding.Frame;
@@ -60,6 +61,7 @@ public final class SourceFiles {
         this.jvmSources = jvmSources;
         this.workingFolder = workingFolder;
         this.goModules = goModules;
+        named.forEach(this::name); // so that a log and a replay agree on which file has a short name
     }
 
     /** Lets the {@link #listing} have outlines of the files in Go. */
@@ -179,7 +181,7 @@ public final class SourceFiles {
     /** A file outside the working folder is shown without its folder, unless another file has that name already. */
     private String name(Path file) {
         String name = (file.startsWith(workingFolder) ? workingFolder.relativize(file) : file.getFileName()).toString();
-        return filesByShownName.computeIfAbsent(name, _ -> file).equals(file) ? name : file.toString();
+        return FileTree.isSameFile(filesByShownName.computeIfAbsent(name, _ -> file), file) ? name : file.toString();
     }
 
     /** Quotes a line with the two before it and the one after it, without their common indentation. */
