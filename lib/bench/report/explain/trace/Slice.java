@@ -18,7 +18,8 @@ import bench.report.explain.trace.Trace.Role;
  * <li>Context: in a small run, every other event.
  * </ol>
  *
- * <p>An event that is chosen twice keeps the stronger role. The {@link Tracer} then folds the events into steps.
+ * <p>An event that is chosen twice keeps the stronger role. The {@link Tracer} then adds what only a replay knows, such
+ * as the turns of timers and the route of a lost write, and folds the events into steps.
  */
 final class Slice {
 
