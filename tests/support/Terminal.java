@@ -58,6 +58,11 @@ final class Terminal implements AutoCloseable {
         return screen;
     }
 
+    /** Waits until the programs that run in it have ended, so that the shell gets what is typed next. */
+    void awaitShell() {
+        programs().forEach(program -> program.onExit().orTimeout(PATIENCE_NANOS, TimeUnit.NANOSECONDS).join());
+    }
+
     String screen() {
         return tmux("capture-pane", "-p", "-J").replaceAll("\\s+\n", "\n");
     }

@@ -152,6 +152,7 @@ class WatchTest {
         try (Terminal terminal = watch("--bin my_echo.java --engine sim")) {
             terminal.await(READY);
             terminal.press("C-c"); // which also ends the line of commands
+            terminal.awaitShell();
             terminal.type("echo ended with $?");
             terminal.await("ended with 130");
             assertSane(terminal);
