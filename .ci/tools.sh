@@ -33,6 +33,7 @@ procps          command -v ps
 python3         test -x /usr/bin/python3 && python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))'
 rustc           rustc --version
 shellcheck      command -v shellcheck
+strace          command -v strace
 tar             command -v tar
 tmux            command -v tmux
 unzip           command -v unzip

@@ -237,6 +237,7 @@ static long realNumber(long shown) {
 #include "virtual_time/threads.c"
 #include "virtual_time/identity.c"
 #include "virtual_time/proc.c"
+#include "virtual_time/syncs.c"
 #include "virtual_time/paths.c"
 #include "virtual_time/exec.c"
 #include "virtual_time/syscall_filter.c"

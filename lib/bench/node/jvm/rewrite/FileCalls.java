@@ -2,7 +2,10 @@ package bench.node.jvm.rewrite;
 
 import module java.base;
 
-/** Finds the calls that may change a file, and puts the hooks of {@link KillHooks} around them. */
+/**
+ * Finds the calls that may change a file, and puts the hooks of {@link KillHooks} around them. The options with which
+ * they open a file go through {@link SyncSubstitutes}.
+ */
 final class FileCalls {
 
     private static final String STREAM = "(java\\.io|java\\.util\\.zip)\\.(?!String|CharArray|ByteArray)"
@@ -102,6 +105,7 @@ final class FileCalls {
         if (isConstructor()) {
             code.dup();
         }
+        removeSyncOptions(code, arguments);
         arguments.loadAll();
         original.accept(code);
         if (!type.returnType().isPrimitive()) {
@@ -123,6 +127,7 @@ final class FileCalls {
             code.iconst_0().anewarray(OPTIONS.componentType());
         }
         code.invokestatic(HOOKS, "beforeRewrite", OF_FILE_AND_CALL.insertParameterTypes(2, OPTIONS));
+        removeSyncOptions(code, arguments);
         arguments.loadAll();
         original.accept(code);
     }
@@ -134,6 +139,20 @@ final class FileCalls {
                 type.changeParameterType(0, ConstantDescs.CD_Object).changeReturnType(ConstantDescs.CD_void));
         arguments.loadAll();
         original.accept(code);
+    }
+
+    private void removeSyncOptions(CodeBuilder code, Operands arguments) {
+        for (int index = 1; index < type.parameterCount(); index++) {
+            ClassDesc options = type.parameterType(index);
+            boolean isMode = shown.equals("RandomAccessFile.new");
+            if (isMode || options.equals(OPTIONS) || options.equals(ConstantDescs.CD_Set)) {
+                arguments.load(0);
+                arguments.load(index);
+                code.invokestatic(Redirects.describe(SyncSubstitutes.class), "withoutSync",
+                        MethodTypeDesc.of(options, ConstantDescs.CD_Object, options));
+                arguments.store(index);
+            }
+        }
     }
 
     private void reportTargetOfMove(Operands arguments, int target) {

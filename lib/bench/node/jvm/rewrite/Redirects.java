@@ -24,7 +24,8 @@ final class Redirects {
 
     static {
         Stream.of(TimeSubstitutes.class, RandomSubstitutes.class, CollectionSubstitutes.class,
-                        CollectionSubstitutes.Maps.class, PropertySubstitutes.class, LoggingSubstitutes.class)
+                        CollectionSubstitutes.Maps.class, PropertySubstitutes.class, LoggingSubstitutes.class,
+                        SyncSubstitutes.class)
                 .flatMap(type -> Stream.of(type.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Replaces.class)).forEach(Redirects::addSubstitute);
         addConstructorArgument(Random.class, RANDOM, "seed");

@@ -53,7 +53,7 @@ static const short caught[] = {
     SYS_prlimit64, SYS_getpgid, SYS_setpgid, SYS_getsid, SYS_sched_setaffinity, SYS_sched_getparam, SYS_sched_setparam,
     SYS_sched_getscheduler, SYS_sched_setscheduler, SYS_getpriority, SYS_setpriority, SYS_ioprio_get, SYS_ioprio_set,
     SYS_sched_getaffinity, SYS_io_uring_setup, SYS_rt_sigsuspend, SYS_rt_sigtimedwait, SYS_epoll_pwait2,
-    SYS_execve, SYS_execveat,
+    SYS_execve, SYS_execveat, SYS_fsync, SYS_fdatasync, SYS_syncfs, SYS_msync, SYS_sync,
 #ifdef __x86_64__
     SYS_epoll_wait, SYS_poll, SYS_select, SYS_time, SYS_alarm, SYS_pause,
 #endif
@@ -124,6 +124,9 @@ static long doCall(long number, long a, long b, long c, long d, long e, long f) 
     case SYS_rt_sigsuspend: return awaitSignal((void *) a);
     case SYS_rt_sigtimedwait: return takeSignal((void *) a, (void *) b, (void *) c);
     case SYS_sched_getaffinity: return showProcessors(b, (void *) c);
+    case SYS_fsync: case SYS_fdatasync: case SYS_syncfs: return syncFile(number, a);
+    case SYS_msync: return syncMapping(a, b, c);
+    case SYS_sync: return 0;
     case SYS_io_uring_setup: return -ENOSYS;
 #ifdef __x86_64__
     case SYS_epoll_wait: n = epoll_wait(a, (void *) b, c, d); break;
