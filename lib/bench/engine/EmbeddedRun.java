@@ -32,7 +32,8 @@ record EmbeddedRun(Context context, Engine engine, Request request) {
         RunResult run;
         try (Recording recording = store.recording();
                 MessageLimitAlert limit = new MessageLimitAlert(request.options(), context.activities())) {
-            try (NodeLogs logs = new NodeLogs(store); NodeDisks disks = NodeDisks.in(store.folder())) {
+            try (NodeLogs logs = new NodeLogs(store);
+                    NodeDisks disks = NodeDisks.keptIn(store.folder(), store::note)) {
                 Journal all = Journal.all(List.of(new ReplyLinker(recording), logs, limit, observer));
                 run = runner.run(disks::of, new LogLimit(all, context.limits().logMegabytes()));
             }

@@ -12,35 +12,34 @@ import bench.base.os.ShutdownHook;
  * <p>Nodes see their folders under a temporary name, which has the same length in every run: it is in the memory of
  * programs, and addresses follow it.
  *
- * <p>Disks that are not kept lie in memory where the system allows that. A search makes some 100,000 writes, and a node
- * that syncs each of them would otherwise wait for minutes.
+ * <p>During any run, the disks lie in the system's temporary folder. A node can tell file systems apart, by the order
+ * of a listing or by a rename that fails, so a run and its replay must have the same one.
  */
 public final class NodeDisks implements AutoCloseable {
 
     private static final String PREFIX = "maelstrom-";
     private static final Pattern ROOT = Pattern.compile(PREFIX + "[0-9a-f-]{36}");
 
-    private static final Path MEMORY = Path.of("/dev/shm");
-    /** A container may have only 64 MB there, which a correct node could fill. */
-    private static final long MIN_MEMORY_BYTES = 1L << 30;
-
     private final Path root = Path.of(System.getProperty("java.io.tmpdir"), PREFIX + UUID.randomUUID());
-    private final Optional<Path> kept;
+    /** Gets the folder of all disks before it is deleted. */
+    private final Consumer<Path> keeper;
     private final Lock starts = new ReentrantLock();
     private ShutdownHook cleaner;
 
-    private NodeDisks(Optional<Path> kept) {
-        this.kept = kept;
+    private NodeDisks(Consumer<Path> keeper) {
+        this.keeper = keeper;
     }
 
     /** Disks that end with the run. */
     public static NodeDisks temporary() {
-        return new NodeDisks(Optional.empty());
+        return new NodeDisks(_ -> { });
     }
 
-    /** Disks in a run's folder, where people can look at them afterwards. */
-    public static NodeDisks in(Path run) {
-        return new NodeDisks(Optional.of(run.resolve("disks")));
+    /** Disks that move into a run's folder at its end, also after a signal. Empty ones are not kept. */
+    public static NodeDisks keptIn(Path run, Consumer<IOException> onFailure) {
+        return new NodeDisks(root -> FileTree.children(root)
+                .filter(disk -> FileTree.children(disk).findAny().isPresent())
+                .forEach(disk -> FileTree.move(disk, run.resolve("disks").resolve(disk.getFileName()), onFailure)));
     }
 
     /** Whether a file lies on the disk of a node, in any run. */
@@ -54,7 +53,7 @@ public final class NodeDisks implements AutoCloseable {
         try {
             if (cleaner == null) {
                 cleaner = Children.afterKillingAll(this::end);
-                create();
+                Platform.createPrivateFolder(root);
             }
             return Files.createDirectories(root.resolve(node));
         } catch (IOException e) {
@@ -71,46 +70,24 @@ public final class NodeDisks implements AutoCloseable {
 
     private void end() {
         starts.lock(); // and never unlocks it: the JVM is ending, and no node starts any more
-        delete();
+        remove();
     }
 
-    private void create() throws IOException {
-        try {
-            if (kept.isPresent() && !Platform.IS_WINDOWS) { // there, a link needs special rights
-                Files.createSymbolicLink(root, Files.createDirectories(kept.get()));
-                return;
-            } else if (MEMORY.toFile().getUsableSpace() >= MIN_MEMORY_BYTES) {
-                Platform.createPrivateFolder(inMemory());
-                Files.createSymbolicLink(root, inMemory());
-                return;
-            }
-        } catch (IOException e) {
-            // Nothing can be written there, which must not change the verdict.
-        }
-        Platform.createPrivateFolder(root);
+    private void remove() {
+        keeper.accept(root);
+        FileTree.delete(root);
     }
 
-    private Path inMemory() {
-        return MEMORY.resolve(root.getFileName());
-    }
-
-    private void delete() {
-        FileTree.delete(root); // of a link, only the link
-        FileTree.delete(inMemory());
-    }
-
-    /** Deletes the disks, or of those that are kept the empty ones. */
     @Override
     public void close() {
-        if (cleaner != null) {
-            kept.ifPresent(NodeDisks::deleteEmpty);
-            delete();
-            cleaner.close();
+        starts.lock(); // so that a signal does not end the JVM in the middle of the move
+        try {
+            if (cleaner != null) {
+                remove();
+                cleaner.close();
+            }
+        } finally {
+            starts.unlock();
         }
-    }
-
-    private static void deleteEmpty(Path disks) {
-        Stream.ofNullable(disks.toFile().listFiles(File::isDirectory)).flatMap(Stream::of).forEach(File::delete);
-        disks.toFile().delete();
     }
 }

@@ -36,6 +36,17 @@ class InterruptTest {
                 + Shell.home().resolve("tests/good/gossip.py"));
     }
 
+    @Test
+    void theDisksOfAStoredRunAreKept() throws IOException {
+        Python.assumeSimulated();
+        Files.writeString(folder.resolve("node.py"),
+                "import os\nopen(os.environ['MAELSTROM_DISK'] + '/state', 'w').close()\n" + Python.ECHO);
+        assertEndsPlainly("--seed 1v4 -w echo --node-count 2 --rate 1000 --time-limit 100000 --bin 'python3 node.py'");
+        try (Stream<Path> files = Files.walk(folder.resolve("store"))) {
+            assertEquals(2, files.filter(file -> file.endsWith("state")).count());
+        }
+    }
+
     /** The main thread goes on starting nodes while the JVM ends. */
     @Test
     void nodesThatStartMeanwhileEndToo() throws Exception {

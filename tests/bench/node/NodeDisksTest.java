@@ -3,9 +3,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.base.io.TemporaryFolder;
 import bench.node.NodeDisks;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,9 +118,12 @@ class NodeDisksTest {
     @Test
     void aRunKeepsTheFoldersThatHaveFiles() throws IOException {
         Path used;
-        try (NodeDisks disks = NodeDisks.in(folder); NodeDisks others = NodeDisks.temporary()) {
+        try (NodeDisks disks = NodeDisks.keptIn(folder, Assertions::fail); NodeDisks others = NodeDisks.temporary()) {
             used = disks.of("n0");
             Files.writeString(used.resolve("file"), "text");
+            Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toRealPath();
+            assertEquals(temporary, used.toRealPath().getParent().getParent());
+            assertEquals(temporary, others.of("n0").toRealPath().getParent().getParent());
             assertEquals(others.of("n1").toString().length(), disks.of("n1").toString().length());
         }
         assertEquals("text", Files.readString(folder.resolve("disks/n0/file")));
@@ -129,8 +136,23 @@ class NodeDisksTest {
     @Test
     void aRunThatCannotBeStoredHasDisksToo() throws IOException {
         Path file = Files.writeString(folder.resolve("file"), "no folder can be made below this");
-        try (NodeDisks disks = NodeDisks.in(file)) {
-            assertTrue(Files.isDirectory(disks.of("n0")));
+        List<IOException> failures = new ArrayList<>();
+        try (NodeDisks disks = NodeDisks.keptIn(file, failures::add)) {
+            Files.writeString(disks.of("n0").resolve("file"), "text");
+        }
+        assertEquals(1, failures.size());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void theStoreMayBeOnAnotherFileSystem() throws IOException {
+        try (TemporaryFolder run = TemporaryFolder.create(Path.of("/dev/shm"), "run-")) {
+            try (NodeDisks disks = NodeDisks.keptIn(run.path(), Assertions::fail)) {
+                Files.writeString(Files.createDirectory(disks.of("n0").resolve("logs")).resolve("first"), "text");
+                Files.createSymbolicLink(disks.of("n0").resolve("current"), Path.of("logs"));
+            }
+            assertTrue(Files.isSymbolicLink(run.path().resolve("disks/n0/current")));
+            assertEquals("text", Files.readString(run.path().resolve("disks/n0/current/first")));
         }
     }
 }

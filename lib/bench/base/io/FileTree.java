@@ -17,6 +17,23 @@ public final class FileTree {
         }
     }
 
+    /**
+     * Moves a file, or a folder with its contents, also to another file system. A link is moved, not followed.
+     *
+     * @param onFailure gets the reason for each file that stays behind
+     */
+    public static void move(Path source, Path target, Consumer<IOException> onFailure) {
+        try {
+            Files.createDirectories(target.getParent());
+            Files.move(source, target);
+        } catch (DirectoryNotEmptyException _) { // between file systems, the JDK moves only empty folders
+            children(source).forEach(child -> move(child, target.resolve(child.getFileName()), onFailure));
+            source.toFile().delete();
+        } catch (IOException e) {
+            onFailure.accept(e);
+        }
+    }
+
     /** The bytes in a file, or in all readable files below a folder. */
     public static long size(Path path) {
         return !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? path.toFile().length()
