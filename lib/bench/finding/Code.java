@@ -106,6 +106,7 @@ public enum Code {
 
     // Fallbacks.
     REAL_TIME(Kind.FALLBACK, Severity.NOTE),
+    FAILS_BESIDE_OTHERS(Kind.FALLBACK, Severity.NOTE),
     UPSTREAM_ALONE(Kind.FALLBACK, Severity.NOTE),
     BENCH_ALONE(Kind.FALLBACK, Severity.NOTE),
     PRELOADED_LIBRARY(Kind.FALLBACK, Severity.NOTE),

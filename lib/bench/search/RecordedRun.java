@@ -2,22 +2,19 @@ package bench.search;
 
 import module java.base;
 import bench.engine.sim.Player;
-import bench.history.Event;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.history.Journal;
 import bench.run.TestOptions;
+import bench.run.log.LogHead;
 import bench.run.result.RunResult;
 import bench.scenario.ScheduleRecorder;
 
 /**
  * A run with the schedule that replays it: what the shrinker starts from. The history and the schedule stay in
  * memory, with no limit on their size.
- *
- * @param log the first lines that its nodes logged
  */
-public record RecordedRun(RunResult result, ScheduleRecorder schedule, List<Event.Log> log) {
-
-    /** Bounds the memory that a node can fill by logging. */
-    private static final int MAX_LOG_CHARACTERS = 2_000_000;
+public record RecordedRun(RunResult result, ScheduleRecorder schedule, LogHead log) {
 
     /** Simulates a test and records its schedule. */
     public static RecordedRun of(TestOptions test, Player player) {
@@ -39,19 +36,20 @@ public record RecordedRun(RunResult result, ScheduleRecorder schedule, List<Even
 
     private static RecordedRun record(Function<Journal, RunResult> run) {
         ScheduleRecorder schedule = new ScheduleRecorder();
-        List<Event.Log> log = new ArrayList<>();
-        AtomicLong logged = new AtomicLong();
-        RunResult result = run.apply((nanos, event) -> {
-            schedule.record(nanos, event);
-            if (event instanceof Event.Log line && logged.addAndGet(line.line().length() + 1) <= MAX_LOG_CHARACTERS) {
-                log.add(line);
-            }
-        });
+        LogHead log = new LogHead();
+        RunResult result = run.apply(Journal.all(List.of(schedule, log)));
         return new RecordedRun(result, schedule, log);
     }
 
     public TestOptions test() {
         return result.test();
+    }
+
+    /** A finding with what is known of this run's failure, for when no replay shows it. */
+    public Finding describeIn(Code code) {
+        return Finding.of(code).with("cause", result.cause())
+                .with("breakdown", result.failure().map(broken -> broken.node() + " " + broken.reason()).orElse(""))
+                .with("exception", log.firstException().orElse(""));
     }
 
     /** The same run as a test with a plan. */

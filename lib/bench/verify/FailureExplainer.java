@@ -18,8 +18,8 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
     /** Explains the failure of the search, or else that of the last run that was shown. */
     After explain(TestState state) throws IOException, InterruptedException {
         Optional<RecordedRun> ofSearch = state.search().failure();
-        Counterexample small = shrink(ofSearch.orElseGet(() -> recorded(state.result().run().orElseThrow())));
-        TestResult shown = show(small).withFiguresOf(state.result()).foundBy(state.search());
+        RecordedRun failed = ofSearch.orElseGet(() -> recorded(state.result().run().orElseThrow()));
+        TestResult shown = show(shrink(failed), failed).withFiguresOf(state.result()).foundBy(state.search());
         boolean followsWholeRun = !state.result().isValid() && !state.result().run().orElseThrow().test().hasPlan();
         TestResult result = !followsWholeRun ? shown
                 : shown.after(ofSearch.isEmpty() ? state.result() : state.result().ledBy(shown.findings()));
@@ -47,7 +47,7 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
     }
 
     /** Stores and explains the run of a counterexample, and gives the verdict on it. */
-    private TestResult show(Counterexample small) throws IOException, InterruptedException {
+    private TestResult show(Counterexample small, RecordedRun failed) throws IOException, InterruptedException {
         RunResult replay = replay(small);
         if (small.isShownBy(replay)) {
             remembered.keepScenario(small);
@@ -58,8 +58,7 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
         runs.listener.on(shrunk);
         runs.storePage(report);
         TestResult shown = runs.resultOf(report).with(Provenance.of(Optional.of(report), Optional.of(shrunk)));
-        return !shown.isValid() ? shown
-                : shown.and(List.of(Finding.of(Code.VALID_REPLAY).with("cause", small.original().cause())));
+        return !shown.isValid() ? shown : shown.and(List.of(failed.describeIn(Code.VALID_REPLAY)));
     }
 
     /** Says what sizes a failure needed, if shrinking has looked for them. */

@@ -5,6 +5,7 @@ import bench.base.Lazy;
 import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
+import bench.finding.Code;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
@@ -157,6 +158,7 @@ final class FailureSearch {
         if (!runs.parity.admits(run)) {
             return state.after(Outcome.DIFFERS);
         } else if (cores > 1 && !runs.failsAlone(run)) {
+            runs.notice(found.failure().get().describeIn(Code.FAILS_BESIDE_OTHERS));
             return state.after(Outcome.DISTURBED);
         }
         remembered.keep(run);

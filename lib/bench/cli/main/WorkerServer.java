@@ -16,10 +16,10 @@ import bench.cli.watch.WatchJob;
 import bench.engine.EngineKind;
 import bench.engine.SimEngine;
 import bench.engine.sim.Player;
-import bench.history.Journal;
 import bench.node.jvm.AbandonedThreads;
 import bench.program.BuildMemo;
 import bench.run.TestOptions;
+import bench.run.log.LogHead;
 import bench.search.pool.HeapTrimmer;
 import bench.search.pool.SeedPool;
 import bench.search.pool.SeedPool.SeedJob;
@@ -160,7 +160,8 @@ public final class WorkerServer {
         }
         Player player = run.spec().program().equals(job.program()) ? program.player
                 : service.engines().sim().player(run.request());
-        return Tally.of(job.run(), player.play(test, Journal.NOBODY), job.origin()).toLine();
+        LogHead log = new LogHead();
+        return Tally.of(job.run(), player.play(test, log), log, job.origin()).toLine();
     }
 
     private LoadedProgram load(SeedJob job, TestOptions test) throws IOException, InterruptedException {

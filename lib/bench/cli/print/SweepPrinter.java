@@ -5,8 +5,12 @@ import bench.base.Context;
 import bench.base.shell.Arguments;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
+import bench.check.Status;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.report.RunReport;
+import bench.report.StoredRun;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.FindingText;
 import bench.scenario.SeedText;
@@ -70,9 +74,20 @@ public record SweepPrinter(Context context, boolean isShard) {
             Stream.ofNullable(stored.get(failure.seed())).flatMap(SweepPrinter::lastWords)
                     .forEach(line -> out.println("    | " + Printable.brief(line)));
         });
+        tally.failures().stream().filter(failure -> stored.containsKey(failure.seed()))
+                .forEach(failure -> printIfNotRepeated(out, failure, stored.get(failure.seed())));
         tally.stricterChecks().forEach(note ->
                     out.println("Note        " + String.join(" ", FindingText.of(note).text())));
         printCommand(tally);
+    }
+
+    /** The stored files of a failure are those of a replay. Says so if that replay does not show it. */
+    private static void printIfNotRepeated(PrintStream out, Tally.Failure failure, Path replay) {
+        if (new StoredRun(replay).ending().equals(Optional.of(Status.VALID))) {
+            Finding finding = Finding.of(Code.VALID_REPLAY).with("cause", failure.reason())
+                    .with("exception", failure.exception());
+            out.println("Note        " + Printable.text(String.join(" ", FindingText.of(finding).text())));
+        }
     }
 
     /** Prints the command that repeats the first failure. */

@@ -10,6 +10,7 @@ import bench.check.Status;
 import bench.engine.sim.ProcessFallback;
 import bench.finding.Finding;
 import bench.node.NodeFailure;
+import bench.run.log.LogHead;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
 import bench.run.result.StricterCheck;
@@ -52,13 +53,18 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
     /**
      * A seed whose run is not valid.
      *
-     * @param test  the command that repeats it; null if the seed says enough
-     * @param cause why the run broke or has no verdict, in a few words; otherwise empty
+     * @param test      the command that repeats it; null if the seed says enough
+     * @param cause     why the run broke or has no verdict, in a few words; otherwise empty
+     * @param exception the first one of its nodes, which need not be the cause; empty if there was none
      */
-    public record Failure(long seed, Reason reason, String test, String cause) {
+    public record Failure(long seed, Reason reason, String test, String cause, String exception) {
+
+        public Failure(long seed, Reason reason, String test, String cause) {
+            this(seed, reason, test, cause, "");
+        }
 
         public Failure withTest(String command) {
-            return new Failure(seed, reason, command, cause);
+            return new Failure(seed, reason, command, cause, exception);
         }
 
         /** Whether a signal may have ended it, and not the node. */
@@ -97,9 +103,9 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
     }
 
     /** What one run has shown. */
-    public static Tally of(long seed, RunResult played, Series.Origin origin) {
+    public static Tally of(long seed, RunResult played, LogHead log, Series.Origin origin) {
         if (origin == Series.Origin.STARVING_FAULTS) {
-            return !played.isStarvedByFaults() ? of(seed, played, Series.Origin.REQUEST) : new Tally(List.of(),
+            return !played.isStarvedByFaults() ? of(seed, played, log, Series.Origin.REQUEST) : new Tally(List.of(),
                     Seeds.only(seed), 1, List.of(), Counts.of(played), new TreeMap<>(Map.of(seed, STARVED)));
         }
         RunResult run = origin == Series.Origin.REQUEST ? played : played.asVariant();
@@ -109,7 +115,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
         Reason reason = saysNothing ? Reason.valid() : run.reason();
         String warning = reason.isValid() ? warning(run) : "";
         return new Tally(List.of(), Seeds.only(seed), 1, reason.isValid() ? List.of() : List.of(new Failure(seed,
-                reason, null, cause)), Counts.of(run),
+                reason, null, cause, log.firstException().orElse(""))), Counts.of(run),
                 new TreeMap<>(warning.isEmpty() ? Map.of() : Map.of(seed, warning)));
     }
 
@@ -231,6 +237,9 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
             ObjectNode failure = array.addObject().put("seed", each.seed()).put("reason", each.reason().toString());
             Optional.ofNullable(each.test()).ifPresent(test -> failure.put("test", test));
             Optional.of(each.cause()).filter(cause -> !cause.isEmpty()).ifPresent(cause -> failure.put("cause", cause));
+            if (!each.exception().isEmpty()) {
+                failure.put("exception", each.exception());
+            }
         });
         if (!warnings.isEmpty()) {
             ObjectNode bySeed = line.putObject("warnings");
@@ -291,7 +300,7 @@ public record Tally(List<String> command, Seeds seeds, long ran, List<Failure> f
         List<Failure> failures = new ArrayList<>();
         json.required("failures").forEach(failure -> failures.add(new Failure(failure.required("seed").asLong(),
                 Reason.parse(failure.required("reason").asString()), failure.path("test").asString(null),
-                failure.path("cause").asString(""))));
+                failure.path("cause").asString(""), failure.path("exception").asString(""))));
         SortedMap<Long, String> warnings = new TreeMap<>();
         json.path("warnings").properties().forEach(each ->
                 warnings.put(Long.parseLong(each.getKey()), each.getValue().asString()));

@@ -31,7 +31,7 @@ record Symptoms(Set<Object> mistakes, Set<String> consequences, Optional<NodeFai
     static Symptoms of(RecordedRun recorded) {
         RunResult run = recorded.result();
         LoggedMistakes log = new LoggedMistakes();
-        recorded.log().forEach(line -> log.record(0, line));
+        recorded.log().lines().forEach(line -> log.record(0, line));
         Stream<Object> deafness = run.findings(Finding.Kind.DEAF_NODE).stream().map(Symptoms::deafness);
         Stream<String> errors = run.history().clientOps().flatMap(op -> handlerError(op).stream());
         return new Symptoms(Stream.of(deafness, errors, log.exceptionKeys()).<Object>flatMap(each -> each)

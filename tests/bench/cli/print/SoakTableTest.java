@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.check.Status;
 import bench.cli.print.SoakTable;
+import bench.run.log.LogHead;
 import bench.run.result.Reason;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
@@ -17,7 +18,7 @@ class SoakTableTest {
     void aRunWithoutAVerdictIsNoViolationAndSaysWhy() {
         String options = "-w kafka --node-count 1 --time-limit 1 --rate 100 --without poll";
         Scripts.Run run = FakeNode.run(options, FakeNode.answering("{'type': 'send_ok', 'offset': 2000000000000}"));
-        String line = Tally.of(1, run.outcome(), Series.Origin.VARIANT).toLine();
+        String line = Tally.of(1, run.outcome(), new LogHead(), Series.Origin.VARIANT).toLine();
         assertTrue(line.contains("\"reason\":\"unknown: unknown\""), "earlier releases read this: " + line);
 
         SoakTable table = table(Tally.parse(line).failures());

@@ -23,7 +23,7 @@ class LogReaderTest {
                 test -w echo --nodes n0 --seed 1v4
                 ----
                 2 s n0 echo "a"
-                """)), player).log();
+                """)), player).log().lines();
     }
 
     private static List<Thrown> read(List<Event.Log> log, UnaryOperator<Event.Log> change) {
