@@ -66,6 +66,11 @@ public final class Phrases {
         return rest.replaceAll(ANY + "(?:[\\s,;]*" + ANY + ")+", ANY);
     }
 
+    /** The type of an operation's first request. A node never sees Kafka's {@code assign} under that name. */
+    public static String requestType(Op op) {
+        return op.f().equals("assign") ? "list_committed_offsets" : op.f();
+    }
+
     /** Why an operation did not succeed, as a clause to append to its name; empty if the reason is unknown. */
     public static String because(Op op) {
         return switch (op.error()) {

@@ -39,7 +39,8 @@ public record Stats(Set<String> exempt) implements Checker {
         Optional<Op> later = afterAllFaults(ops, history);
         List<Op> proof = Stream.concat(Stream.of(first), later.stream()).toList();
         return new Violation(NEVER_SUCCEEDED, List.of(f), proof, clients -> Stream.concat(Stream.of(
-                "No %s ever succeeded; %d %s tried.".formatted(f, ops.size(), ops.size() == 1 ? "was" : "were"),
+                "No %s ever succeeded; %d %s tried.".formatted(Phrases.requestType(first), ops.size(),
+                        ops.size() == 1 ? "was" : "were"),
                 "The first came from %s%s.".formatted(clients.at(first), Phrases.because(first))),
                 later.stream().map(op -> "After all faults had ended, one came from %s%s."
                         .formatted(clients.at(op), Phrases.because(op)))).toList());
@@ -82,7 +83,7 @@ public record Stats(Set<String> exempt) implements Checker {
         List<Op> failures = history.clientOps().filter(op -> op.isFail() || op.isInfo()).limit(1).toList();
         return new Violation(UNAVAILABLE, List.of(), failures, clients ->
                 Stream.concat(Stream.of(claim), failures.stream().map(op -> "The first to fail was the %s of %s%s."
-                        .formatted(op.f(), clients.at(op), Phrases.because(op)))).toList());
+                        .formatted(Phrases.requestType(op), clients.at(op), Phrases.because(op)))).toList());
     }
 
     private static String percent(double share) {

@@ -66,6 +66,7 @@ public enum Code {
     LEFTOVER_FILES(Kind.CAVEAT, Severity.NOTE),
     BENCH_LATE(Kind.CAVEAT, Severity.NOTE),
     KILL_POINT_MISSED(Kind.CAVEAT, Severity.NOTE),
+    SLOW_DOES_NOTHING(Kind.CAVEAT, Severity.NOTE),
     NODE_NOT_ENDED(Kind.CAVEAT, Severity.NOTE),
     AUDIT_FAILED(Kind.CAVEAT, Severity.NOTE),
     AUDIT_UNANSWERED(Kind.CAVEAT, Severity.NOTE),

@@ -76,6 +76,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         if (!run.test().hasPlan() && !run.test().isQuietRun() && run.reason().ending() != Status.INVALID) {
             FaultCoverage.gap(run.test(), run.history(), run.verdicts()).ifPresent(all::add);
         }
+        FaultCoverage.idleSlowdown(run).ifPresent(all::add);
         return all;
     }
 

@@ -53,6 +53,8 @@ final class HandlerChecker implements Journal {
     private Optional<Violation> violation = Optional.empty();
     private Optional<Supplier<Finding>> warning = Optional.empty();
 
+    /** By client, the body of its latest request. An operation may consist of requests of several types. */
+    private final Map<String, String> lastRequests = new HashMap<>();
     private final Set<Long> errorsUnderWay = new HashSet<>();
     private final BodyMemo<Boolean> isErrorBody = new BodyMemo<>(send -> Header.isError(send.body()));
     private final Map<String, Long> lastErrorNanos = new HashMap<>();
@@ -104,7 +106,7 @@ final class HandlerChecker implements Journal {
             case Event.NodeChange change -> hasHadOutage |= change.state() != Event.State.STARTED;
             case Event.Log log when checksAll || log.thrown().isPresent() ->
                     reader.read(nanos, log, _ -> { }).ifPresent(thrown -> noteException(nanos, log, thrown));
-            case Event.Operation end when !end.op().isInvoke() -> noteEnd(end.op(), end.node());
+            case Event.Operation end when !end.op().isInvoke() -> noteEnd(end);
             default -> { }
         }
     }
@@ -114,6 +116,9 @@ final class HandlerChecker implements Journal {
         boolean isError = isErrorBody.get(send);
         if (isError) {
             errorsUnderWay.add(send.id());
+        }
+        if (Message.isClient(send.src())) {
+            lastRequests.put(send.src(), send.body());
         }
         if (!Message.isClient(send.dest())) {
             races.remove(send.attribution().task());
@@ -159,22 +164,27 @@ final class HandlerChecker implements Journal {
         }
     }
 
-    private void noteEnd(Op end, String node) {
+    private void noteEnd(Event.Operation operation) {
+        Op end = operation.op();
+        String node = operation.node();
+        String request = lastRequests.remove(operation.client());
+        String type = request == null || end.isOk() ? end.f() : Header.of(request).type();
         if (end.isOk()) {
             servingNodes.add(node);
         } else if (checksAll && violation.isEmpty()) {
-            violation = end.error() instanceof OpError.Malformed ? Optional.of(failureOf(end, Phrases.because(end)))
-                    : suspects.stream().filter(it -> isToBlame(it, end)).findFirst().map(it -> failureOf(end,
+            violation = end.error() instanceof OpError.Malformed
+                    ? Optional.of(failureOf(end, type, Phrases.because(end)))
+                    : suspects.stream().filter(it -> isToBlame(it, end)).findFirst().map(it -> failureOf(end, type,
                             ", because %s threw %s".formatted(it.at.node(), Phrases.plain(it.thrown.text()))));
             warning = warning.or(() -> suspects.stream().filter(it -> !it.mayHaveTimedOut && hasCost(it, end))
-                    .findFirst().map(it -> () -> warningOf(it, end)));
+                    .findFirst().map(it -> () -> warningOf(it, type)));
         }
         boolean mayHaveRetried = hasHadOutage || nodesWithLosses.contains(node);
         races.forEach((task, race) -> {
             if (!mayHaveRetried && replies.hasCost(race.at, race.thrown.text(), end)
                     && replies.belongsTo(race.at, end)) {
-                lostToRaces.put(task, failureOf(end, ", because %s threw a %s at %s".formatted(race.at.node(), RACE,
-                        Phrases.plain(race.thrown.place()))));
+                lostToRaces.put(task, failureOf(end, type, ", because %s threw a %s at %s".formatted(race.at.node(),
+                        RACE, Phrases.plain(race.thrown.place()))));
             }
         });
         suspects.removeIf(each -> each.at.nanos() < replies.waitingSinceNanos(end.time()));
@@ -193,16 +203,16 @@ final class HandlerChecker implements Journal {
                 && (!suspect.followsArrival || replies.belongsTo(suspect.at, end));
     }
 
-    private static Finding warningOf(Suspect suspect, Op end) {
+    private static Finding warningOf(Suspect suspect, String type) {
         return Finding.of(Code.EXCUSED_EXCEPTION).at(suspect.at.node(), suspect.at.nanos())
                 .withStack(suspect.logged.get().stack().stream().limit(1).toList())
                 .with("exception", suspect.thrown.text())
-                .with("request", "%s of a client at %s".formatted(end.f(), Times.seconds(suspect.at.nanos())));
+                .with("request", "%s of a client at %s".formatted(type, Times.seconds(suspect.at.nanos())));
     }
 
-    private static Violation failureOf(Op end, String because) {
+    private static Violation failureOf(Op end, String type, String because) {
         return new Violation("failed-handler", List.of(), List.of(end),
-                clients -> List.of("The %s of %s failed%s.".formatted(end.f(), clients.at(end), because)));
+                clients -> List.of("The %s of %s failed%s.".formatted(type, clients.at(end), because)));
     }
 
     Optional<Violation> violation() {

@@ -196,4 +196,16 @@ class FindingsTest {
         assertEquals(0, maelstrom(test.formatted(seed) + " --require liveness").status());
         assertEquals(Explanations.NONE, ExplanationFile.read(folder.resolve("store/latest")));
     }
+
+    @Tag("slow")
+    @Test
+    void theFaultSlowSaysWhenItDoesNothing() {
+        String test = "test -w broadcast --time-limit 3 --nemesis slow --nemesis-interval 1 --seed 1v4 --bin "
+                + Shell.home().resolve("broadcast.java") + " --node-count ";
+        Map.of("2", true, "1 --latency 5", true, "2 --latency 5", false).forEach((options, isIdle) -> {
+            JsonResult result = JsonResult.run(folder, (test + options).split(" "));
+            assertEquals(0, result.status(), result::toString);
+            assertEquals(isIdle, result.codes().contains("slow-does-nothing"), result::toString);
+        });
+    }
 }

@@ -180,4 +180,18 @@ class HandlerCheckerTest {
         Files.writeString(folder.resolve("go.mod"), "module node\n\ngo 1.19\n");
         assertVerdict(outcome, "main.go", GO, habit);
     }
+
+    /** A Kafka client lists the commits in its operation "assign", and commits in its operation "poll". */
+    @ParameterizedTest
+    @CsvSource({"ListCommittedOffsets, --allow-slow, The list_committed_offsets of",
+        "CommitOffsets, --allow-slow, The commit_offsets of",
+        "ListCommittedOffsets, --once, first to list_committed_offsets at"})
+    void aMalformedReplyIsNamedByItsRequest(String request, String option, String expected) throws IOException {
+        String correct = Files.readString(Shell.home().resolve("lib/examples/one_log.java"))
+                .replace("../Maelstrom", Shell.home() + "/lib/Maelstrom");
+        Files.writeString(folder.resolve("node.java"), correct.replace(request + "Ok", "Misnamed"));
+        String test = "test -w kafka --bin node.java --node-count 1 --time-limit 3 --rate 100 --seed 1v4 " + option;
+        String output = MaelstromCommand.run(folder, test.split(" ")).out();
+        assertTrue(output.contains(expected) && !output.contains("assign"), output);
+    }
 }

@@ -52,8 +52,7 @@ record Attempt(String node, Op begin, Op end) {
         return switch (begin.f()) {
             case "txn" -> Mop.all(begin.value()).stream().allMatch(Mop::isRead) ? "read-only transaction"
                     : "writing transaction";
-            case "assign" -> "list_committed_offsets request";
-            default -> begin.f() + " request";
+            default -> Phrases.requestType(begin) + " request";
         };
     }
 

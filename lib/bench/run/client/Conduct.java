@@ -24,11 +24,21 @@ public final class Conduct {
 
     /** Notes an offence of a node. Each type of message is reported separately. */
     public void note(String node, Code offence, String type, long nanos, String example) {
+        note(Finding.of(offence).at(node, nanos), offence.toString(), type, example);
+    }
+
+    /** Notes a reply to a request that this node, or another one, has answered before. */
+    void noteSecondReply(String node, String firstNode, String type, long nanos, String example) {
+        String variant = node.equals(firstNode) ? "same-node" : "other-node";
+        note(Finding.of(Code.SECOND_REPLY).at(node, nanos).with(variant, true), variant, type, example);
+    }
+
+    private void note(Finding finding, String offence, String type, String example) {
         String first = example.length() <= LONGEST_EXAMPLE ? example : example.substring(0, LONGEST_EXAMPLE) + "…";
         String kind = offence + " " + type;
         boolean isNewAndOneTooMany = kinds.size() >= MOST_KINDS && !kinds.containsKey(kind);
         kinds.merge(isNewAndOneTooMany ? OTHERS + offence : kind,
-                Finding.of(offence).at(node, nanos).with("example", first), Finding::again);
+                finding.with("type", type).with("example", first), Finding::again);
     }
 
     /** Starts nodes, and notes the lines that Maelstrom accepts silently although they are not what the node meant. */

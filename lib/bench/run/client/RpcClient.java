@@ -24,7 +24,8 @@ public final class RpcClient {
     private final Conduct conduct;
     private final boolean isPatient;
     private final BitSet sent = new BitSet();
-    private final BitSet answered = new BitSet();
+    /** By the id of a request, the node whose reply was accepted. */
+    private final Map<Integer, String> answeredBy = new HashMap<>();
     private IntSupplier msgIds = MessageIds.counting();
     private int lastMsgId;
     private Consumer<Answer> waiting;
@@ -124,11 +125,16 @@ public final class RpcClient {
         ObjectNode body = message.body().json();
         Code offence = offence(body);
         if (offence == null) {
-            answered.set(lastMsgId);
+            answeredBy.put(lastMsgId, message.src());
             answer(type(body).equals("error")
                     ? new Failure(code(body.path("code")), body.path("text").asString(""), body) : new Reply(body));
+            return;
+        }
+        heardSinceRequest = true;
+        if (offence == Code.SECOND_REPLY) {
+            String firstNode = answeredBy.get(body.get("in_reply_to").intValue());
+            conduct.noteSecondReply(message.src(), firstNode, type(body), loop.now(), body.toString());
         } else {
-            heardSinceRequest = true;
             conduct.note(message.src(), offence, type(body), loop.now(), body.toString());
         }
     }
@@ -142,7 +148,7 @@ public final class RpcClient {
         int msgId = inReplyTo.isIntegralNumber() ? inReplyTo.intValue(0) : 0; // 1.0 is not 1
         if (msgId < 1 || !sent.get(msgId)) {
             return Code.STRAY_REPLY;
-        } else if (answered.get(msgId)) {
+        } else if (answeredBy.containsKey(msgId)) {
             return Code.SECOND_REPLY;
         }
         return msgId < lastMsgId || waiting == null ? Code.LATE_REPLY : null;

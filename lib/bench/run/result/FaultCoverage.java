@@ -33,4 +33,17 @@ public final class FaultCoverage {
                 .anyMatch(violation -> violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
                 ? Optional.of(Finding.of(Code.NO_DEPENDENCIES)) : Optional.empty();
     }
+
+    /** A note if the run had the fault {@code slow} without an effect. Another seed would not change that. */
+    public static Optional<Finding> idleSlowdown(RunResult run) {
+        if (FaultPeriod.in(run.history()).stream().noneMatch(period -> period.fault() == FaultType.SLOW)) {
+            return Optional.empty();
+        }
+        Finding note = Finding.of(Code.SLOW_DOES_NOTHING);
+        if (run.test().latency().meanMillis() == 0) {
+            return Optional.of(note.with("no-latency", true));
+        }
+        boolean isSilent = run.stats().serverMessagesPerOp(run.operations()) == 0;
+        return isSilent ? Optional.of(note.with("no-messages", true)) : Optional.empty();
+    }
 }

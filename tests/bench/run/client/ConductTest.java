@@ -58,6 +58,21 @@ class ConductTest {
     }
 
     @Test
+    void onlyANodeThatSentBothRepliesHasRepliedTwice() {
+        List<Finding> found = findings(IDS + 2, () -> (node, message) -> {
+            if (FakeNode.type(message).equals("generate")) {
+                node.reply(message, "{'type': 'generate_ok', 'id': " + message.get("id") + "}");
+                node.send("n1", "{'type': 'again', 'request': " + message + "}");
+            } else if (FakeNode.type(message).equals("again")) {
+                node.reply((ObjectNode) message.at("/body/request"), "{'type': 'generate_ok', 'id': 0}");
+            }
+        });
+        assertEquals(List.of("Node n1 replied to a request that already had a reply from another node",
+                        "Node n1 replied to a request twice"),
+                found.stream().map(each -> FindingText.of(each).title().split(",")[0]).sorted().toList());
+    }
+
+    @Test
     void typesThatANodeMakesUpAreToldTogetherWhenThereAreTooMany() {
         List<Finding> faults = FakeNode.run(IDS + 1, onGenerate((node, message) -> {
             node.send("lin-kv", "{'type': 'type " + message.get("id") + "'}");
