@@ -17,6 +17,7 @@ import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.report.RunReport;
+import bench.report.cost.Sample;
 import bench.report.explain.Explanations;
 import bench.report.explain.Run;
 import bench.report.explain.source.CostSampler;
@@ -313,7 +314,8 @@ final class TestRuns {
             Run known = report.explainer().run;
             List<Long> wanted = new ArrayList<>(known.profiler().examples());
             wanted.addAll(report.failsByCost() ? known.profiler().slowHops() : List.of());
-            return known.profiler().profile(CostSampler.of(engines.sim(), request, known, wanted));
+            Sample sample = CostSampler.of(engines.sim(), request, known, wanted);
+            return run.failure().isEmpty() ? known.profiler().profile(sample) : known.profiler().profileOfStorm(sample);
         });
     }
 

@@ -14,7 +14,7 @@ import bench.report.graph.MessageGraph;
 
 /**
  * Makes the {@link Profile} of a journal. All counts are exact. A line is known only for the messages of a
- * {@link Sample}, and stands for the others of their {@link Flow}.
+ * {@link Sample}, and stands for the others of their {@link Flow}, except in a storm.
  */
 public final class Profiler {
     /** A replay of this many senders shows a leader and its followers, or three levels of a tree. */
@@ -72,12 +72,24 @@ public final class Profiler {
     }
 
     public Profile profile(Sample sample) {
+        return profile(sample, _ -> true);
+    }
+
+    /**
+     * The profile of a run that was stopped for its traffic. A sample is from the start of a run, when the nodes may
+     * still have behaved well, so a flow has lines only if the sample has all of its messages.
+     */
+    public Profile profileOfStorm(Sample sample) {
+        return profile(sample, flow -> flows.get(flow).stream().allMatch(sent -> sample.sentAt().containsKey(sent.id)));
+    }
+
+    private Profile profile(Sample sample, Predicate<Flow> hasLines) {
         Map<Flow, SortedSet<SourceLine>> lines = new HashMap<>();
         Comparator<SourceLine> inOrder = Comparator.comparing(SourceLine::file).thenComparingInt(SourceLine::line);
         sample.sentAt().forEach((id, line) -> flowOf(id).stream().flatMap(flow -> Stream.of(flow, flow.withAnyCause()))
                 .forEach(flow -> lines.computeIfAbsent(flow, _ -> new TreeSet<>(inOrder)).add(line)));
-        Function<Flow, List<SourceLine>> linesOf = flow ->
-                List.copyOf(lines.getOrDefault(flow, lines.getOrDefault(flow.withAnyCause(), new TreeSet<>())));
+        Function<Flow, List<SourceLine>> linesOf = flow -> !hasLines.test(flow) ? List.of()
+                : List.copyOf(lines.getOrDefault(flow, lines.getOrDefault(flow.withAnyCause(), new TreeSet<>())));
         Map<List<Object>, List<Flow>> rows = new LinkedHashMap<>();
         flows.keySet().forEach(flow -> rows.computeIfAbsent(
                 List.of(flow.type(), flow.service(), flow.isReply(), linesOf.apply(flow)), _ -> new ArrayList<>())

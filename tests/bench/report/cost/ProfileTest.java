@@ -105,7 +105,22 @@ class ProfileTest {
                     node.send(node.peers().getFirst(), new Copy(Set.of(request.message())));
                     return new BroadcastOk(); });
                 node.hear(Copy.class, (copy, from) -> node.send(from, copy));"""),
-                "copy node.java:18 99 % repeat an earlier one;? 100 % of a sample of \\d+ changed nothing");
+                "at node.java:18", "copy 99 % repeat an earlier one;? 100 % of a sample of \\d+ changed nothing");
+    }
+
+    @Tag("slow")
+    @Test
+    void aStormThatBeginsLateDoesNotGetTheLinesOfTheStart() throws IOException {
+        String screen = run(1, "challenge 3b node.java --once --seed 1v4", """
+                record Offer() {} record Taken(boolean yes) {} int[] offers = {0};
+                node.on(Broadcast.class, _ -> new BroadcastOk());
+                node.on(Offer.class, _ -> { if (offers[0]++ < 600)
+                    return new Taken(true);
+                    return new Taken(false); });
+                if (node.id().equals("n0")) node.every(2, () -> {
+                    while (!node.rpc("n1", new Offer(), Taken.class).yes()) { } });""");
+        assertHas(screen, "got the same reply: \\S+\"yes\":false", "One of those requests: \\S+offer");
+        assertFalse(screen.contains("node.java:18"), screen);
     }
 
     @Tag("slow")

@@ -6,6 +6,8 @@ import bench.base.text.Times;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.format.Json;
+import bench.net.Header;
 import bench.net.Message;
 import bench.net.Service;
 import bench.node.NodeFailure;
@@ -30,6 +32,8 @@ final class RunawayExplainer implements Journal {
     private final Map<Origin, Integer> countsByOrigin = new LinkedHashMap<>();
     private final Map<Origin, Event.Send> examples = new HashMap<>();
     private final Map<Forward, Integer> forwards = new LinkedHashMap<>();
+    private final Map<Answer, Integer> countsByAnswer = new LinkedHashMap<>();
+    private final Map<Answer, Event.Send> exampleReplies = new HashMap<>();
     /** Whether the node has passed each body back to where it came from. */
     private boolean onlyBounces = true;
     /** The requests that the node sent to itself because of a message from itself. */
@@ -44,8 +48,12 @@ final class RunawayExplainer implements Journal {
     private record Forward(String dest, String body) {
     }
 
-    /** A handler and a timer often send the same type of message, from different lines. */
-    private record Origin(String type, boolean isTimer) {
+    /** Timers and the handlers of different causes often send the same type of message, from different lines. */
+    private record Origin(String type, boolean isTimer, Optional<String> causeType) {
+    }
+
+    /** Equal replies to one type of the node's requests. */
+    private record Answer(String requestType, int bodyHash) {
     }
 
     private RunawayExplainer(NodeFailure failure, MessageGraph graph) {
@@ -56,7 +64,7 @@ final class RunawayExplainer implements Journal {
     static Explanation explain(NodeFailure failure, Run run) {
         RunawayExplainer explainer = new RunawayExplainer(failure, run.graph);
         run.replay(explainer);
-        return explainer.story();
+        return explainer.story(run);
     }
 
     @Override
@@ -65,6 +73,7 @@ final class RunawayExplainer implements Journal {
         if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
             if (send.dest().equals(failure.node())) {
                 incoming.put(send.id(), Message.withoutIds(send.body()).hashCode());
+                graph.get(send.id()).request().ifPresent(request -> countReply(send, graph.get(request)));
             }
             if (send.src().equals(failure.node())) {
                 count(send, graph.get(send.id()));
@@ -95,10 +104,25 @@ final class RunawayExplainer implements Journal {
         }
         String type = Printable.brief(message.type());
         countsByType.merge(type, 1, Integer::sum);
-        Origin origin = new Origin(type, send.attribution().owner() == Cause.TIMER);
+        Origin origin = new Origin(type, send.attribution().owner() == Cause.TIMER, cause.map(LinkedMessage::type));
         if (countsByOrigin.merge(origin, 1, Integer::sum) <= EXAMPLE_NUMBER) {
             examples.put(origin, send);
         }
+    }
+
+    private void countReply(Event.Send reply, LinkedMessage request) {
+        Answer answer = new Answer(Printable.brief(request.type()), incoming.get(reply.id()));
+        if (countsByAnswer.merge(answer, 1, Integer::sum) == EXAMPLE_NUMBER
+                && !Header.NAMES.containsAll(Json.tree(reply.body()).propertyNames())) {
+            exampleReplies.put(answer, reply);
+        }
+    }
+
+    /** What most requests of this type got, unless it is a bare acknowledgement. */
+    private Optional<Answer> usualAnswerTo(String type) {
+        return countsByAnswer.keySet().stream().filter(exampleReplies::containsKey)
+                .filter(answer -> answer.requestType.equals(type))
+                .filter(answer -> countsByAnswer.get(answer) > countsByType.get(type) / 2).findFirst();
     }
 
     private Optional<Event.Send> exampleOf(String type) {
@@ -106,7 +130,7 @@ final class RunawayExplainer implements Journal {
                 .max(Comparator.comparing(countsByOrigin::get)).map(examples::get);
     }
 
-    private Explanation story() {
+    private Explanation story(Run run) {
         Optional<String> type = mostFrequent(countsByType);
         Optional<Forward> circulating = mostFrequent(forwards).filter(each -> forwards.get(each) > MAX_FORWARDS);
         List<String> lines = new ArrayList<>(List.of(failure.node() + " " + failure.reason(),
@@ -114,13 +138,25 @@ final class RunawayExplainer implements Journal {
         type.ifPresent(most -> lines.add(String.format(Locale.ROOT,
                 "%,d of the %,d server messages of %s have the type %s.", countsByType.get(most), sent,
                 failure.node(), most)));
+        List<Long> example = type.flatMap(this::exampleOf).map(Event.Send::id).stream().toList();
+        Optional<Answer> usual = type.flatMap(this::usualAnswerTo);
         if (circulating.isPresent()) {
             lines.add(describe(circulating.get()));
         } else if (feedsItself()) {
             lines.add(String.format(Locale.ROOT, "%s sent a message to itself %,d times, each time because of an "
                     + "earlier one from itself.", failure.node(), selfLoops));
+        } else if (usual.isPresent()) {
+            Event.Send reply = exampleReplies.get(usual.get());
+            lines.add(String.format(Locale.ROOT, "%,d of them got the same reply: %s", countsByAnswer.get(usual.get()),
+                    Printable.brief(Message.withoutIds(reply.body()))));
+            long request = graph.get(reply.id()).request().orElseThrow();
+            run.replay((_, event) -> {
+                if (event instanceof Event.Send send && send.id() == request) {
+                    lines.add("One of those requests: " + Printable.brief(Message.withoutIds(send.body())));
+                }
+            });
+            example = List.of(request);
         }
-        List<Long> example = type.flatMap(this::exampleOf).map(Event.Send::id).stream().toList();
         return new Explanation(failure.toFinding(), lines.getFirst(), lines,
                 List.of(hint(circulating.isPresent()))).withMessages(example);
     }
