@@ -72,13 +72,16 @@ final class SuggestedCommands {
                 .collect(Collectors.joining(" "));
     }
 
-    /** A path, or a command with paths in it, as somebody types it in the folder of the run. */
+    /**
+     * A path, or a command with paths in it, as somebody types it in the folder of the run. In a command, a bare name
+     * can mean something else: {@code go run app} looks in Go's standard library.
+     */
     private String typedHere(String word) {
         if (word.startsWith(here)) {
-            String name = word.substring(here.length()).replace(" " + here, " ");
+            String name = word.substring(here.length()).replace(" " + here, " ./");
             return ShellQuoting.word(CLEAR.matcher(name).matches() ? name : "./" + name);
         }
-        return atHome(word.replace(" " + here, " "));
+        return atHome(word.replace(" " + here, " ./"));
     }
 
     private static String atHome(String word) {

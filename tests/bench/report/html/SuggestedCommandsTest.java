@@ -64,8 +64,15 @@ class SuggestedCommandsTest {
     void aCommandStaysOneWordAndTheNodesOwnFilesStayWhole() throws IOException, InterruptedException {
         String command = commands("live", List.of("test", "--bin", "/usr/bin/python3 " + here + "/node.py", "--",
                 "--data", here + "/my data"), ReportSample.run("lost")).getLast();
-        assertEquals(List.of("test", "--engine", "live", "--bin", "/usr/bin/python3 node.py", "--", "--data",
+        assertEquals(List.of("test", "--engine", "live", "--bin", "/usr/bin/python3 ./node.py", "--", "--data",
                 here + "/my data"), pasted(command));
+    }
+
+    @Test
+    void aGoPackageStaysAPath() throws IOException, InterruptedException {
+        String command = commands("sim", List.of("test", "--bin", "go run -race " + here + "/cmd/kv"),
+                ReportSample.run("lost")).getLast();
+        assertEquals("go run -race ./cmd/kv", pasted(command).getLast());
     }
 
     @Test
