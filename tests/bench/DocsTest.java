@@ -123,6 +123,14 @@ class DocsTest {
                 .filter(row -> !terms.contains(row)).toList());
     }
 
+    @Test
+    void theOptionsInTheGlossaryAreAccepted() throws IOException {
+        for (String options : matches("`(--[^`]+)`", Files.readString(MANUAL.resolve("glossary.md")))) {
+            String test = "-w echo --node-count 3 --nemesis partition --sim-version 4 " + options;
+            Scripts.parse(List.of(test.split(" ")), 1).validated();
+        }
+    }
+
     /** The first group of each match; there must be one. */
     private static Set<String> matches(String pattern, String text) {
         Set<String> found = Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1))
