@@ -30,6 +30,7 @@ import bench.workload.Workloads;
  * <ul>
  * <li>The command has an agent, or an option such as --add-opens, --enable-preview or -Xss: leave it out.
  * <li>The program asks for another JDK than the bench's: write plain "java", or a line such as //JAVA 21+.
+ * <li>Its jar has Spring Boot's launcher: unpack the jar, or build a plain one.
  * <li>It uses sockets, native code, child processes, class loaders, or settings of the whole JVM: do not call them.
  *     Code that is never executed does not count.
  * <li>It opens a file by a relative name: use the node's disk, a resource, or a full path.
@@ -131,7 +132,7 @@ public final class JvmProbe {
             return Optional.of("Only a separate process can take the options " + String.join(" ", options));
         }
         return command.otherJdk().map(jdk -> "The program asks for the JDK in %s, and the bench runs on another one"
-                .formatted(jdk.home()));
+                .formatted(jdk.home())).or(() -> ProcessReasons.ofSpringBoot(command, context));
     }
 
     private Result trial(JavaCommand command, Set<Rule> rules, Request request) {

@@ -47,6 +47,19 @@ public final class ProcessReasons {
         };
     }
 
+    /** The reason if the program is a jar of Spring Boot. */
+    static Optional<String> ofSpringBoot(JavaCommand command, Context context) {
+        return command.springBootStartClass().map(startClass -> {
+            String jar = context.shown(command.classpath().getFirst()).toString();
+            String classpath = "unpacked/BOOT-INF/classes" + File.pathSeparator + "unpacked/BOOT-INF/lib/*";
+            return """
+                    The jar starts with Spring Boot's launcher, which needs a class loader of its own.
+                    To run in-process, unpack it after each build: %s
+                    Then test: --bin "java -cp '%s' %s\"""".formatted(
+                    ShellWords.join(List.of("unzip", "-qo", jar, "-d", "unpacked")), classpath, startClass);
+        });
+    }
+
     private static String advice(Request request, Context context, LaunchSpec java) {
         Path typed = request.file();
         String forms = "To run in-process, name just a .java file or a jar, or a command such as java -cp classes Main";

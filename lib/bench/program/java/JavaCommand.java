@@ -161,6 +161,18 @@ public record JavaCommand(List<Path> classpath, String mainClass, List<String> a
         }
     }
 
+    /** The class that Spring Boot's launcher starts, if the program is a jar with that launcher. */
+    public Optional<String> springBootStartClass() {
+        if (!mainClass.startsWith("org.springframework.boot.loader.") || classpath.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.ofNullable(manifest(classpath.getFirst()).getValue("Start-Class"));
+        } catch (IOException e) {
+            return Optional.empty(); // such as a folder
+        }
+    }
+
     /** The words that start the program on the bench's JDK, up to its arguments. */
     public List<String> startOnOurJdk() {
         return Stream.of(List.of(Build.Jdk.current().java().toString(), "-XX:TieredStopAtLevel=1"), options,

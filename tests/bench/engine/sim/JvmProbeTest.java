@@ -62,8 +62,13 @@ class JvmProbeTest {
     }
 
     private void jar(String name, String attributes, String... classes) throws IOException {
+        jar(name, "Echo", attributes, List.of(classes));
+    }
+
+    private void jar(String name, String main, String attributes, List<String> classes) throws IOException {
         Files.createDirectories(folder.resolve(name).getParent());
-        byte[] manifest = ("Manifest-Version: 1.0\nMain-Class: Echo\n" + attributes).getBytes(StandardCharsets.UTF_8);
+        byte[] manifest = ("Manifest-Version: 1.0\nMain-Class: " + main + "\n" + attributes)
+                .getBytes(StandardCharsets.UTF_8);
         try (var jar = new JarOutputStream(Files.newOutputStream(folder.resolve(name)),
                 new Manifest(new ByteArrayInputStream(manifest)))) {
             for (String file : classes) {
@@ -378,5 +383,31 @@ class JvmProbeTest {
                 "test -w echo --bin thin.jar --node-count 1 --rate 50 --seed 1v4".split(" "));
         assertEquals(255, run.status(), run::toString);
         assertTrue(Pattern.compile("\\.java:\\d+: does it loop").matcher(run.out()).find(), run::toString);
+    }
+
+    @Tag("slow")
+    @Test
+    void theCureForSpringBootsLauncherWorks() throws IOException {
+        Shell.assumeThereIs("unzip");
+        build("");
+        Path classes = folder.resolve("classes");
+        Files.move(classes.resolve("Echo.class"),
+                Files.createDirectories(classes.resolve("BOOT-INF/classes")).resolve("Echo.class"));
+        Scripts.compile(List.of(Files.writeString(folder.resolve("JarLauncher.java"), """
+                package org.springframework.boot.loader;
+                public class JarLauncher {
+                    public static void main(String[] args) throws Exception {
+                        Class.forName("Echo").getMethod("main", String[].class).invoke(null, (Object) args);
+                    }
+                }
+                """)), classes);
+        jar("boot.jar", "org.springframework.boot.loader.JarLauncher", "Start-Class: Echo\nClass-Path: thin.jar\n",
+                List.of("org/springframework/boot/loader/JarLauncher.class", "BOOT-INF/classes/Echo.class"));
+        String output = test(0, "boot.jar", "--seed 1v4");
+        Matcher cure = Pattern.compile("Spring Boot's launcher.*?: (unzip .*?) Then test: --bin \"(.*?)\"")
+                .matcher(output);
+        assertTrue(output.contains(PROCESSES) && cure.find(), output);
+        assertEquals(0, shell().run("", "sh", "-c", cure.group(1)).status());
+        assertFalse(test(0, cure.group(2), "--seed 1v4").contains(PROCESSES));
     }
 }
