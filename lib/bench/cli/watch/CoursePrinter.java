@@ -102,6 +102,10 @@ record CoursePrinter(TerminalStream out) {
                 Lesson.of(next.level()).title()), this::noNextLevel);
     }
 
+    void otherLevel(Exercise saved) {
+        out.printf("%s belongs to level %s. To go there, press l and type %<s.%n", saved.fileName(), saved.level());
+    }
+
     void noNextLevel() {
         out.println("This is the last level.");
     }

@@ -64,7 +64,7 @@ final class CourseSession implements WatchLoop.Session {
         exercise = Exercise.of(context, challenge);
         last = Optional.empty();
         hasError = false;
-        loop.watch(exercise::watchedFiles);
+        loop.watch(exercise::filesOfCourse);
         update(before -> before.withLast(challenge.level()));
         showStatement();
         test(Trigger.LEVEL);
@@ -81,9 +81,20 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     @Override
-    public void onSave(String what) {
-        context.out().println("\n" + context.out().dim(what));
-        test(Trigger.SAVE);
+    public void onSave(List<Path> files, String what) {
+        List<Exercise> others = exercise.withOtherFiles().stream().filter(each -> files.contains(each.file())).toList();
+        if (!others.stream().map(Exercise::file).toList().containsAll(files)) {
+            context.out().println("\n" + context.out().dim(what));
+            test(Trigger.SAVE);
+            return;
+        }
+        Set<String> passed = progress.read().passed().keySet();
+        Exercise suggested = others.stream().filter(each -> !passed.contains(each.level())).findFirst()
+                .orElse(others.getFirst());
+        if (Files.exists(suggested.file())) {
+            view.clearAnswers();
+            printer.otherLevel(suggested);
+        }
     }
 
     private void test(Trigger trigger) {

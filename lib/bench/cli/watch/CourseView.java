@@ -45,6 +45,10 @@ interface CourseView extends AutoCloseable {
     default void dropAnswer() {
     }
 
+    /** Removes all short answers, so that one that is printed again and again does not fill the screen. */
+    default void clearAnswers() {
+    }
+
     void setProgress(Progress progress);
 
     /** Reminds of the keys, unless they are always in view. */

@@ -71,8 +71,19 @@ record Exercise(Context context, Challenge challenge, String fileName) {
         return Catalogue.levels().stream().dropWhile(each -> each.test().limits().none()).anyMatch(challenge::equals);
     }
 
+    /** The levels whose files are no part of this level's program. */
+    List<Exercise> withOtherFiles() {
+        List<Path> own = ownFiles();
+        return Catalogue.levels().stream().map(each -> of(context, each))
+                .filter(each -> !own.contains(each.file()) && !stem(each.challenge).equals(stem(challenge))).toList();
+    }
+
+    List<Path> filesOfCourse() {
+        return Stream.concat(ownFiles().stream(), withOtherFiles().stream().map(Exercise::file)).toList();
+    }
+
     /** The file, and those that it includes. */
-    List<Path> watchedFiles() {
+    private List<Path> ownFiles() {
         try {
             return WatchedFiles.of(BinParser.parse(fileName, context), context);
         } catch (BuildException e) {

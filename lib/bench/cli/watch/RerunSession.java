@@ -57,7 +57,7 @@ public final class RerunSession implements WatchLoop.Session {
     }
 
     @Override
-    public void onSave(String what) {
+    public void onSave(List<Path> files, String what) {
         context.out().println("\n" + context.out().dim(what));
         rerun();
     }

@@ -190,6 +190,12 @@ final class ScreenView implements CourseView {
     }
 
     @Override
+    public void clearAnswers() {
+        answers.reset();
+        hasAnsweredKey = false;
+    }
+
+    @Override
     public void setProgress(Progress now) {
         progress = now;
     }

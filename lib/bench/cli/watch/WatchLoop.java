@@ -39,7 +39,7 @@ final class WatchLoop {
         void onStart();
 
         /** @param what such as {@code echo.java saved} */
-        void onSave(String what);
+        void onSave(List<Path> files, String what);
 
         /** Any key but q. */
         void onKey(char key);
@@ -169,7 +169,7 @@ final class WatchLoop {
                 String names = changed.stream().map(file -> file.getFileName().toString())
                         .collect(Collectors.joining(", "));
                 String verb = changed.stream().anyMatch(Files::exists) ? " saved" : " deleted";
-                events.add(() -> session.onSave(names + verb));
+                events.add(() -> session.onSave(changed, names + verb));
             }
         } catch (InterruptedException e) {
             // These files are no longer watched.

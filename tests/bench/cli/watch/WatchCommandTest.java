@@ -77,6 +77,18 @@ class WatchCommandTest {
 
     @Tag("slow")
     @Test
+    void aSavedFileOfAnotherLevelShowsTheWayThere() throws IOException {
+        try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
+            terminal.await("✗ echo.java fails");
+            saveExample("one_set");
+            terminal.await("broadcast.java belongs to level 3a");
+            terminal.type("l3a");
+            terminal.await("Level 3a │");
+        }
+    }
+
+    @Tag("slow")
+    @Test
     void theLastHintOffersTheSolution() throws IOException {
         try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
             terminal.await("q quit");
