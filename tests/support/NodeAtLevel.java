@@ -106,7 +106,7 @@ record NodeAtLevel(Path file, Optional<Challenge> challenge) {
 
     private LevelHeader header(Challenge level) {
         try {
-            return level.headerOf(Shell.home(), file);
+            return level.headerOf(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -108,13 +108,12 @@ public final class Catalogue {
         /** The header at this level of what {@code --bin} names. In a command, the last word is the program. */
         public LevelHeader headerOf(Context context, String bin) throws IOException {
             List<String> words = BinParser.isCommand(bin, context) ? ShellWords.split(bin) : List.of();
-            return headerOf(context.home(), context.resolve(words.isEmpty() ? bin : words.getLast()));
+            return headerOf(context.resolve(words.isEmpty() ? bin : words.getLast()));
         }
 
-        /** The header of a program at this level. Our own script gets the arguments in the official command. */
-        public LevelHeader headerOf(Path home, Path program) throws IOException {
-            return isPlayedBy(home, program) ? new LevelHeader(false, arguments().args())
-                    : LevelHeader.read(level, program);
+        /** The header of a program at this level. */
+        public LevelHeader headerOf(Path program) throws IOException {
+            return LevelHeader.read(level, program);
         }
 
         /** The official options with those of a program's header, and after {@code --} the header's arguments. */

@@ -70,4 +70,12 @@ class LevelHeaderTest {
         assertFalse(earlier.command().contains("--invariants"));
         assertFalse(earlier.spec(Contexts.in(folder)).options().checksRaft());
     }
+
+    @Test
+    void aCopyOfOurScriptGetsTheArgumentsOfItsOfficialCommand() throws IOException {
+        for (Catalogue.Challenge level : Catalogue.levels()) {
+            Path copy = Files.copy(Shell.home().resolve(level.script()), folder.resolve(level.level() + ".java"));
+            assertEquals(level.options(), level.optionsWith(level.headerOf(copy)).all());
+        }
+    }
 }

@@ -161,7 +161,7 @@ final class ScorecardPrinter extends NotePrinter {
         Challenge level = grade.level();
         TestResult result = grade.result();
         Figures figures = result.figures();
-        List<String> options = level.optionsWith(level.headerOf(context.home(), grade.submission().file())).all();
+        List<String> options = level.optionsWith(level.headerOf(grade.submission().file())).all();
         String bin = grade.submission().binIn(top);
         String command = ShellWords.join(Stream.concat(Stream.of("--bin", bin), options.stream()).toList())
                 .replace("|", "\\|");

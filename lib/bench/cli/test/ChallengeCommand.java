@@ -61,7 +61,7 @@ public final class ChallengeCommand extends Subcommand {
         TestInput input = input(challenge, official);
         TestInvocation invocation = new TestInvocation(this, input);
         return invocation.reportingErrors(() -> level.orElseGet(invocation::name), () -> {
-            level = announce(challenge, change(official), input.has(TestOption.INVARIANTS));
+            level = announce(challenge, change(official), input);
             return invocation.test(test -> level.map(test::withLevel).orElse(test.graded()));
         });
     }
@@ -92,12 +92,14 @@ public final class ChallengeCommand extends Subcommand {
     }
 
     /** Says what the test is, and returns the level if the test can pass it. */
-    private Optional<String> announce(Challenge challenge, Optional<String> change, boolean checksRaft) {
+    private Optional<String> announce(Challenge challenge, Optional<String> change, TestInput input) {
         PrintStream out = flags.search.isShard() ? context().err() : context().out();
-        Arguments options = challenge.optionsWith(new LevelHeader(checksRaft, List.of()));
+        List<String> args = input.nodeArgs();
+        Arguments options = challenge.optionsWith(new LevelHeader(input.has(TestOption.INVARIANTS), args));
         out.println("Level " + challenge.level() + change
                 .map(" with changes: %s is not part of it, so this run does not count as passed."::formatted)
-                .orElse(": maelstrom test " + String.join(" ", options.all())));
+                .map(text -> args.isEmpty() ? text : text + " The nodes get: -- " + ShellWords.join(args))
+                .orElse(": maelstrom test " + ShellWords.join(options.all())));
         return change.isEmpty() ? Optional.of(challenge.level()) : Optional.empty();
     }
 

@@ -46,6 +46,10 @@ final class TestInput {
         this.nodeArgs = nodeArgs;
     }
 
+    List<String> nodeArgs() {
+        return nodeArgs;
+    }
+
     /**
      * Refuses misplaced arguments, and adds all defaults.
      *

@@ -56,7 +56,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
     /** The lesson that the file's header selects at this moment. */
     Lesson lesson() {
         try {
-            return Lesson.of(level(), challenge.headerOf(context.home(), file()).checksRaft());
+            return Lesson.of(level(), challenge.headerOf(file()).checksRaft());
         } catch (IOException | BuildException | LenientText.Unreadable e) {
             return Lesson.of(level()); // its test reports the error
         }
@@ -100,7 +100,7 @@ record Exercise(Context context, Challenge challenge, String fileName) {
 
     /** The command that explains a run of the test, without the seed. */
     Arguments whyCommand() throws IOException {
-        return challenge.optionsWith(challenge.headerOf(context.home(), file())).with(challenge.requireOption())
+        return challenge.optionsWith(challenge.headerOf(file())).with(challenge.requireOption())
                 .startingWith("maelstrom", "why", "--bin", fileName);
     }
 }

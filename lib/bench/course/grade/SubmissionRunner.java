@@ -75,7 +75,7 @@ final class SubmissionRunner {
     /** Levels with the same options share one test, unless the later one has a failure to replay. */
     Pending schedule(Challenge level, LevelScheduler scheduler) {
         try {
-            TestKey key = new TestKey(level.test().identity(), level.headerOf(context.home(), submission.file()));
+            TestKey key = new TestKey(level.test().identity(), level.headerOf(submission.file()));
             Pending same = byOptions.get(key);
             if (same != null && !FailureMemory.hasAny(context.absoluteFolder(), level.level())) {
                 return new Pending(level, submission, same.level, same.test);
