@@ -6,9 +6,11 @@ import module java.base;
 import bench.check.SetFull;
 import bench.check.Status;
 import bench.check.Verdict;
+import bench.check.Violation;
 import bench.check.linear.Linearizable;
 import bench.history.History;
 import bench.history.Op;
+import bench.history.OpError;
 import bench.history.format.Keyword;
 import bench.workload.Counter;
 import org.junit.jupiter.api.Test;
@@ -76,7 +78,10 @@ class DefinitionsTest {
         });
     }
 
-    /** If there is no order, the proof has no order either, but would have one without any of its operations. */
+    /**
+     * If there is no order, the proof has no order either, but would have one without any of its operations. Only the
+     * writes that the reason names may be added to that.
+     */
     @Test
     void registersAreLinearizableIfAnOrderExplainsThem() {
         List<Status> endings = histories("lin-kv").map(history -> {
@@ -101,10 +106,74 @@ class DefinitionsTest {
                 .filter(op -> !op.isFail()) // a refused write is named only as the origin of a value
                 .map(history::invocationOf).toList();
         assertFalse(hasOrder(before, proof), () -> verdict.complaints().toString());
-        for (Op op : proof) {
-            List<Op> rest = proof.stream().filter(other -> other != op).toList();
-            assertTrue(isSeen(before, op, rest) || hasOrder(before, rest), () -> op + " of " + verdict.complaints());
+        String text = verdict.complaints().toString();
+        assertTrue(isMinimal(before, proof, op -> text.contains(name(op))), text);
+    }
+
+    private static boolean isMinimal(History history, List<Op> proof, Predicate<Op> isNamed) {
+        Function<Op, List<Op>> without = op -> proof.stream().filter(other -> other != op).toList();
+        boolean needsAll = !hasOrder(history, proof) && proof.stream()
+                .allMatch(op -> isSeen(history, op, without.apply(op)) || hasOrder(history, without.apply(op)));
+        return needsAll
+                || proof.stream().filter(isNamed).anyMatch(op -> isMinimal(history, without.apply(op), isNamed));
+    }
+
+    @Test
+    void theReasonForARegisterIsTrueOfTheWholeHistory() {
+        Map<String, Integer> counts = new TreeMap<>();
+        histories("lin-kv").map(DefinitionsTest::withErrors).forEach(history -> new Linearizable().check(history)
+                .violations().forEach(violation -> counts.merge(checkReason(history, violation), 1, Integer::sum)));
+        assertEquals(4, counts.values().stream().filter(count -> count >= 10).count(), counts::toString);
+    }
+
+    private static History withErrors(History history) {
+        return new History(history.ops().stream().map(op -> !op.isFail() ? op
+                : new Op(op.index(), op.time(), op.type(), op.process(), op.f(), op.value(),
+                        new OpError.Reply(op.index() % 2 == 0 ? 11 : 22, ""), op.flags())).toList());
+    }
+
+    /** Returns the kind of the reason. */
+    private static String checkReason(History history, Violation violation) {
+        String text = String.join("\n", violation.proof().lines(Violation.Clients.BY_PROCESS));
+        List<Op> shown = violation.operations();
+        Op last = shown.getLast();
+        Object value = found(history, last) instanceof List<?> change ? change.getFirst() : found(history, last);
+        List<Op> writes = history.invocations()
+                .filter(op -> !op.f().equals("read") && op.index() < last.index())
+                .filter(op -> violation.values().contains(((List<?>) op.value()).getFirst()))
+                .map(history::completionOf).filter(end -> end != last).toList();
+        List<Op> ofValue = writes.stream().filter(op -> value.equals(after(op.f(), found(history, op), null))).toList();
+        List<Op> sources = ofValue.stream().filter(op -> !op.isFail()).toList();
+        BiPredicate<Op, Op> precedes = (end, op) -> end.isOk() && end.index() < history.invocationOf(op).index();
+        List<Op> overwrites = writes.stream().filter(write -> precedes.test(write, last)
+                && sources.stream().allMatch(source -> precedes.test(source, write))).toList();
+
+        assertTrue(text.contains("%s found %s, but".formatted(last.f(), value)), text);
+        boolean namesRefusal = ofValue.stream().filter(Op::isFail).filter(shown::contains).anyMatch(op ->
+                text.contains("Error %d promised that %s by %s".formatted(((OpError.Reply) op.error()).code(), name(op),
+                        Violation.Clients.BY_PROCESS.at(op))));
+        assertEquals(namesRefusal, text.contains("error 0"), text);
+        if (ofValue.isEmpty()) {
+            assertTrue(text.endsWith("write of " + value + " had begun."), text);
+            return "unwritten";
+        } else if (sources.isEmpty()) {
+            assertTrue(text.contains("was refused") && namesRefusal, text);
+            return "refused";
+        } else if (overwrites.isEmpty()) {
+            assertTrue(text.contains("but no order"), text);
+            return "no order";
         }
+        assertTrue(sources.stream().filter(shown::contains)
+                .anyMatch(op -> text.contains("came between " + name(op))), text);
+        assertTrue(overwrites.stream().filter(shown::contains)
+                .anyMatch(op -> text.contains("overwritten: " + name(op))), text);
+        return "overwritten";
+    }
+
+    private static String name(Op op) {
+        Object value = ((List<?>) op.value()).getLast();
+        return value instanceof List<?> change ? "the cas from %s to %s".formatted(change.toArray())
+                : "the %s of %s".formatted(op.f(), value);
     }
 
     /** Whether one of the others read the value that this operation left, or expected it. */

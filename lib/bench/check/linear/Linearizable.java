@@ -73,45 +73,30 @@ public record Linearizable(long budget) implements Checker {
 
     /** @param keys those that are not linearizable; the operations are on the first of them */
     private static Violation violation(History history, List<Op> ops, Finding finding, List<Object> keys) {
-        SmallestPiece piece = new SmallestPiece(history, ops, finding);
-        List<Op> ends = piece.calls.stream().map(history::completionOf).toList();
-        Object found = RegisterCall.of(finding.stuckAt()).found();
-        Predicate<Op> isSource = op -> found != null && found.equals(RegisterCall.of(history.invocationOf(op)).left())
-                && history.invocationOf(op).index() < finding.stuckAt().index();
-        Stream<Op> refused = ops.reversed().stream().filter(Op::isFail).filter(isSource).limit(1)
-                .filter(_ -> ends.stream().noneMatch(isSource) && ops.stream().filter(Op::isOk).noneMatch(isSource));
-        List<Op> proof = Stream.concat(refused, ends.stream())
-                .sorted(Comparator.comparing(finding.stuckAt()::equals)).toList();
+        Op stuck = finding.stuckAt();
+        List<Op> ends = new SmallestPiece(history, ops, stuck).calls.stream().map(history::completionOf).toList();
+        Contradiction why = new Contradiction(history, ops, stuck, ends);
+        Comparator<Op> order = Comparator.<Op, Boolean>comparing(stuck::equals)
+                .thenComparing(op -> !op.isFail())
+                .thenComparing(op -> history.invocationOf(op).index());
+        List<Op> proof = Stream.concat(why.writes(), ends.stream()).distinct().sorted(order).toList();
         return new Violation("not-linearizable", List.of(keys.getFirst()), proof, clients ->
-                lines(clients, history, keys.getFirst(), ends, piece.finding), Violation.Others.after(keys, "key"));
+                lines(clients, history, keys.getFirst(), proof, why), Violation.Others.after(keys, "key"));
     }
 
-    private static List<String> lines(Clients clients, History history, Object key, List<Op> ends, Finding finding) {
+    private static List<String> lines(Clients clients, History history, Object key, List<Op> proof, Contradiction why) {
         List<String> lines = new ArrayList<>(List.of(
                 "Key %s is not linearizable: no order explains these operations.".formatted(Json.write(key))));
-        if (clients.areTraced()) {
-            lines.add(contradiction(history, ends, finding));
-            return lines;
+        if (!clients.areTraced()) {
+            List<Op> ends = proof.stream().filter(op -> !op.isFail()).toList();
+            int skipped = Math.max(0, ends.size() - MOST_SHOWN);
+            if (skipped > 0) {
+                lines.add("… %s before …".formatted(Nouns.count(skipped, "operation")));
+            }
+            ends.stream().skip(skipped).forEach(op -> lines.add(sentence(clients, history, op)));
         }
-        int skipped = Math.max(0, ends.size() - MOST_SHOWN);
-        if (skipped > 0) {
-            lines.add("… %s before …".formatted(Nouns.count(skipped, "operation")));
-        }
-        ends.stream().skip(skipped).forEach(op -> lines.add(sentence(clients, history, op)));
-        lines.add("When the last one ended, the register can only have held %s.".formatted(
-                finding.values().stream().map(Json::write).collect(Collectors.joining(" or "))));
+        lines.addAll(why.lines(clients));
         return lines;
-    }
-
-    private static String contradiction(History history, List<Op> ends, Finding finding) {
-        Op last = history.invocationOf(finding.stuckAt());
-        String missed = ends.stream().filter(op -> op.isOk() && op.index() < last.index())
-                .sorted(Comparator.comparingInt(Op::index)).map(op -> RegisterCall.of(op).left())
-                .filter(value -> value != null && finding.values().contains(value)).reduce((_, later) -> later)
-                .map(value -> " It misses the acknowledged write of " + Json.write(value) + ".").orElse("");
-        return "The marked %s found %s, but only %s is possible.%s".formatted(last.f(),
-                Json.write(RegisterCall.of(history, last).found()),
-                finding.values().stream().map(Json::write).collect(Collectors.joining(" or ")), missed);
     }
 
     private static String sentence(Clients clients, History history, Op op) {
@@ -138,18 +123,15 @@ public record Linearizable(long budget) implements Checker {
         private static final long BUDGET = 20_000;
 
         private final History history;
-        private final Finding whole;
-        /** The result of the search on this piece. It gets stuck at the same operation. */
-        private Finding finding;
+        private final Op stuck;
         /** The remaining invocations, including the one that no order explains. */
         private List<Op> calls;
 
-        SmallestPiece(History history, List<Op> ops, Finding whole) {
+        SmallestPiece(History history, List<Op> ops, Op stuck) {
             this.history = history;
-            this.whole = whole;
-            this.finding = whole;
+            this.stuck = stuck;
             this.calls = ops.stream()
-                    .filter(op -> op.isInvoke() && op.index() < whole.stuckAt().index())
+                    .filter(op -> op.isInvoke() && op.index() < stuck.index())
                     .filter(op -> !history.completionOf(op).isFail())
                     .toList();
             dropUnneeded();
@@ -186,12 +168,11 @@ public record Linearizable(long budget) implements Checker {
 
         private void tryOnly(List<Op> rest) {
             List<Op> events = rest.stream().flatMap(other -> Stream.of(other, history.completionOf(other))).distinct()
-                    .filter(op -> op.index() <= whole.stuckAt().index())
+                    .filter(op -> op.index() <= stuck.index())
                     .sorted(Comparator.comparing(Op::index)).toList();
             Finding trial = new RegisterSearch(history, events, BUDGET).run();
             if (trial.valid() == Status.INVALID) {
                 calls = rest;
-                finding = trial;
             }
         }
 

@@ -29,11 +29,8 @@ final class RegisterSearch {
     private long crashed = 0;
     private List<Situation> situations = List.of(new Situation(null, 0));
 
-    /**
-     * How the search ended: at which operation it was stuck or gave up (null if valid), which one had ended before it,
-     * and the values that the register can hold at that point.
-     */
-    record Finding(Status valid, Op stuckAt, Op previous, List<Object> values) {}
+    /** How the search ended: at which operation it was stuck or gave up (null if valid), and which one ended before. */
+    record Finding(Status valid, Op stuckAt, Op previous) {}
 
     /** A possible value of the register, and the open operations that have taken effect in that case. */
     private record Situation(Object value, long done) {
@@ -76,13 +73,13 @@ final class RegisterSearch {
                     }
                     end(slot, reached);
                     if (situations.isEmpty()) {
-                        return stuck(op, previous, reached);
+                        return new Finding(Status.INVALID, op, previous);
                     }
                 }
                 previous = op;
             }
         }
-        return new Finding(Status.VALID, null, null, List.of());
+        return new Finding(Status.VALID, null, null);
     }
 
     /** Failed operations did not happen, reads that never ended saw nothing, and a read of null is always allowed. */
@@ -180,19 +177,6 @@ final class RegisterSearch {
     }
 
     private static Finding unknown(Op op, Op previous) {
-        return new Finding(Status.UNKNOWN, op, previous, List.of());
-    }
-
-    private Finding stuck(Op op, Op previous, List<Situation> reached) {
-        Set<Object> values = new LinkedHashSet<>();
-        for (Situation situation : reached) {
-            values.add(situation.value());
-            for (int slot : slotsIn(crashed & ~situation.done())) { // effects that were not worth trying
-                if (calls[slot].canFollow(situation.value())) {
-                    values.add(calls[slot].result(situation.value()));
-                }
-            }
-        }
-        return new Finding(Status.INVALID, op, previous, new ArrayList<>(values));
+        return new Finding(Status.UNKNOWN, op, previous);
     }
 }
