@@ -49,8 +49,8 @@ final class WrittenRun {
         if (!message.matches()) {
             events.add(at(timeAndRest[0], switch (words[0]) {
                 case "begin" -> Event.Fault.named(words[1], true,
-                        FaultTarget.read(words.length < 3 ? null : Edn.read(words[2])));
-                case "end" -> Event.Fault.named(words[1], false, FaultTarget.ALL);
+                        FaultTarget.read(words.length < 3 ? null : Edn.read(words[2]))).orElseThrow();
+                case "end" -> Event.Fault.named(words[1], false, FaultTarget.ALL).orElseThrow();
                 default -> words[1].equals("logs") ? new Event.Log(words[0], words[2])
                         : new Event.NodeChange(words[0], Event.State.valueOf(words[1]),
                                 words.length < 3 ? null : words[2]);

@@ -90,10 +90,10 @@ public sealed interface Event {
             this(type, type.toString(), begins, target);
         }
 
-        /** Reads a fault of a journal or a history. */
-        public static Fault named(String name, boolean begins, FaultTarget target) {
-            return new Fault(FaultType.named(name.replaceFirst("^hold-.*", "hold")).orElseThrow(
-                    () -> new IllegalArgumentException("there is no fault \"" + name + "\"")), name, begins, target);
+        /** Reads a fault of a journal or a history; empty if the bench has none of this name. */
+        public static Optional<Fault> named(String name, boolean begins, FaultTarget target) {
+            return FaultType.named(name.replaceFirst("^hold-.*", "hold"))
+                    .map(type -> new Fault(type, name, begins, target));
         }
 
         /** Whether this change of a node ends its outage. The fault itself ends only for all nodes together. */

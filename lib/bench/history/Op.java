@@ -56,10 +56,10 @@ public record Op(int index, long time, Type type, int process, String f, Object 
         return process != NEMESIS;
     }
 
-    /** The fault that this operation of the nemesis begins or ends, without its target. */
+    /** The fault that this operation of the nemesis begins or ends, without its target; empty if it is unknown. */
     public Optional<Event.Fault> fault() {
-        return isClient() || !f.matches("(start|stop)-.*") ? Optional.empty() : Optional.of(
-                Event.Fault.named(f.substring(f.indexOf('-') + 1), f.startsWith("start-"), FaultTarget.ALL));
+        return isClient() || !f.matches("(start|stop)-.*") ? Optional.empty()
+                : Event.Fault.named(f.substring(f.indexOf('-') + 1), f.startsWith("start-"), FaultTarget.ALL);
     }
 
     /** The elements that a read of a set returned. A node may answer null if there are none. */

@@ -46,6 +46,6 @@ class FaultTypeTest {
     @Test
     void aHeldLinkKeepsItsNameInAJournal() {
         assertEquals(new Event.Fault(FaultType.HOLD, "hold-n0->n1", true, FaultTarget.ALL),
-                Event.Fault.named("hold-n0->n1", true, FaultTarget.ALL));
+                Event.Fault.named("hold-n0->n1", true, FaultTarget.ALL).orElseThrow());
     }
 }

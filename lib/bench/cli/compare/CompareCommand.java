@@ -199,7 +199,7 @@ public final class CompareCommand extends Subcommand {
     /** The operations and the partitions of a run of Maelstrom. */
     private static Plan plan(TestOptions options, Path store) throws IOException {
         Steps recorded = new Steps();
-        JepsenJournal.replay(store, options.settings(), recorded);
+        JepsenJournal.replay(store, options, recorded);
         return recorded.plan(options, JepsenHistory.read(store.resolve("history.edn")));
     }
 

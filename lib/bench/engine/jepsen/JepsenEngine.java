@@ -176,7 +176,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
         }
         List<Finding> findings = new ArrayList<>();
         try (Recording recording = store.recording()) {
-            findings.addAll(JepsenJournal.replay(folder, options.settings(), new CauseInferrer(recording)));
+            findings.addAll(JepsenJournal.replay(folder, options, new CauseInferrer(recording)));
         }
         SafetyChecker safety = options.newWorkload().checkers().safety();
         ServiceUseChecker serviceUse = new ServiceUseChecker();

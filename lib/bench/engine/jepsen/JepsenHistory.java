@@ -10,7 +10,7 @@ import bench.history.format.Keyword;
 
 /**
  * Reads the history of a run from {@code history.edn}, written by Jepsen or by the bench. It translates Maelstrom's
- * errors into those of the bench, so that one story explains both.
+ * errors, kills and pauses into those of the bench, so that the same code checks and explains both.
  */
 public final class JepsenHistory {
 
@@ -32,12 +32,47 @@ public final class JepsenHistory {
             "(?s).*Malformed RPC response\\..* but instead received\\s+(.*?)\\s+"
                     + "This is malformed because:\\s+(.*?)\\s+See doc/protocol\\.md.*");
 
+    /** The bench's names for the operations of jepsen.nemesis.combined that stop nodes, and that let all run again. */
+    private static final Map<String, String> OUTAGE_BEGINS = Map.of("kill", "start-kill", "pause", "start-pause");
+    private static final Map<String, String> OUTAGE_ENDS = Map.of("start", "stop-kill", "resume", "stop-pause");
+
     private JepsenHistory() {
     }
 
     public static History read(Path file) throws IOException {
-        return new History(Files.readAllLines(file).stream().filter(line -> !line.isBlank()).map(JepsenHistory::op)
-                .toList());
+        List<Op> ops = Files.readAllLines(file).stream().filter(line -> !line.isBlank()).map(JepsenHistory::op)
+                .toList();
+        Map<Integer, Op> outages = outages(ops.stream().filter(op -> !op.isClient()).toList());
+        return new History(ops.stream().map(op -> outages.getOrDefault(op.index(), op)).toList());
+    }
+
+    /**
+     * The operations that begin and end kills and pauses, translated, by their index. Jepsen records each twice: first
+     * with a wish such as {@code :minority}, and afterwards with a result for each node that it hit, which may be none.
+     * Nodes may be down from the first record of a kill until the second record of the next start.
+     */
+    private static Map<Integer, Op> outages(List<Op> nemesis) {
+        List<List<Op>> pairs = nemesis.stream()
+                .filter(op -> OUTAGE_BEGINS.containsKey(op.f()) || OUTAGE_ENDS.containsKey(op.f()))
+                .gather(Gatherers.windowFixed(2)).toList();
+        Map<Integer, Op> outages = new HashMap<>();
+        for (List<Op> pair : pairs) {
+            Op before = pair.getFirst();
+            Op after = pair.getLast();
+            if (OUTAGE_ENDS.containsKey(before.f())) {
+                outages.put(after.index(), renamed(after, OUTAGE_ENDS.get(before.f()), null));
+            } else if (!(after.value() instanceof Map<?, ?> results)) { // it broke off, and may have hit any node
+                outages.put(before.index(), renamed(before, OUTAGE_BEGINS.get(before.f()), null));
+            } else if (!results.isEmpty()) {
+                List<String> nodes = results.keySet().stream().map(String::valueOf).sorted().toList();
+                outages.put(before.index(), renamed(before, OUTAGE_BEGINS.get(before.f()), nodes));
+            }
+        }
+        return outages;
+    }
+
+    private static Op renamed(Op op, String f, Object value) {
+        return new Op(op.index(), op.time(), op.type(), op.process(), f, value, op.error(), op.flags());
     }
 
     private static Op op(String line) {

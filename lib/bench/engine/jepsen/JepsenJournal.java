@@ -9,12 +9,13 @@ import bench.finding.Mistake.Type;
 import bench.history.Event;
 import bench.history.FaultTarget;
 import bench.history.FaultType;
+import bench.history.FaultType.Property;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.Op;
 import bench.history.Partition;
-import bench.net.Message;
 import bench.net.StdoutLine;
+import bench.run.TestOptions;
 import bench.scenario.Steps;
 import bench.workload.Settings;
 import org.fressian.FressianReader;
@@ -33,26 +34,29 @@ public final class JepsenJournal {
     /** How long a message may be in flight after it was sent, and may therefore meet a cut. */
     private static final long UNDER_WAY_NANOS = 1_000_000_000;
 
-    /** What clients send that does not begin an operation: the set-up, and the second request of a poll. */
-    private static final List<String> NO_BEGINNING = List.of("\"type\":\"init\"", "\"type\":\"topology\"",
-            "\"type\":\"commit_offsets\"");
-
     private final History history;
     private final List<NetJournal.Entry> network;
     private final Settings settings;
+    private final ClientMatcher clients;
     private final long startNanos;
     /** When the history's clock began. */
     private final long historyNanos;
     private final Steps events = new Steps();
     /** From each moment on, the partition of the network, if it has one. */
     private final NavigableMap<Long, FaultTarget> partitions = new TreeMap<>(Map.of(Long.MIN_VALUE, FaultTarget.ALL));
+    /** The faults that have begun and not ended, each with the nodes that it has stopped. */
+    private final Map<FaultType, Set<String>> activeFaults = new EnumMap<>(FaultType.class);
 
-    private JepsenJournal(History history, List<NetJournal.Entry> network, Settings settings) {
+    private JepsenJournal(History history, List<NetJournal.Entry> network, TestOptions options) {
         this.history = history;
         this.network = network;
-        this.settings = settings;
+        this.settings = options.settings();
         this.startNanos = network.isEmpty() ? 0 : network.getFirst().nanos();
-        this.historyNanos = historyNanos();
+        List<ClientMatcher.Request> requests = network.stream().filter(NetJournal.Entry::sent)
+                .flatMap(entry -> ClientMatcher.Request.of(entry.nanos() - startNanos, entry.message()).stream())
+                .toList();
+        this.clients = new ClientMatcher(history, requests, settings, options.newWorkload());
+        this.historyNanos = clients.historyNanos();
     }
 
     /**
@@ -60,10 +64,10 @@ public final class JepsenJournal {
      *
      * @return the deaf nodes, which Maelstrom itself reports only in stack traces
      */
-    public static List<Finding> replay(Path store, Settings settings, Journal journal) throws IOException {
+    public static List<Finding> replay(Path store, TestOptions options, Journal journal) throws IOException {
         History history = JepsenHistory.read(store.resolve("history.edn"));
         List<NetJournal.Entry> network = NetJournal.read(store.resolve("net-journal"));
-        return new JepsenJournal(history, network, settings).tell(new Log(store.resolve("jepsen.log")), journal);
+        return new JepsenJournal(history, network, options).tell(new Log(store.resolve("jepsen.log")), journal);
     }
 
     private List<Finding> tell(Log log, Journal journal) {
@@ -76,36 +80,52 @@ public final class JepsenJournal {
         return deafNodes;
     }
 
-    /** An operation sends its request after it began, the quickest almost at once: the smallest difference. */
-    private long historyNanos() {
-        long[] begun = history.invocations().filter(op -> !op.f().equals("crash")).mapToLong(Op::time).sorted()
-                .toArray();
-        long[] sent = network.stream().filter(this::isRequest).mapToLong(NetJournal.Entry::nanos).sorted().toArray();
-        return IntStream.range(0, Math.min(begun.length, sent.length)).mapToLong(i -> sent[i] - startNanos - begun[i])
-                .min().orElse(0);
-    }
-
-    /** Whether a client began an operation with this. */
-    private boolean isRequest(NetJournal.Entry entry) {
-        return entry.sent() && Message.isClient(entry.message().src())
-                && NO_BEGINNING.stream().noneMatch(entry.message().body()::contains);
-    }
-
-    /** Jepsen records each fault twice: before it is injected, and again afterwards. */
+    /**
+     * Jepsen records each change twice: before it is made, and again afterwards. A node may send messages in between,
+     * so its state changes with the second record of a kill, but with the first record of a start.
+     */
     private void faults() {
-        Set<FaultType> begun = new HashSet<>();
-        for (Op op : history.ops()) {
-            if (op.fault().orElse(null) instanceof Event.Fault(FaultType type, _, boolean begins, _)
-                    && (begins ? op.value() instanceof List : begun.remove(type))) {
-                FaultTarget target = begins ? FaultTarget.read(op.value()) : FaultTarget.ALL;
-                events.record(op.time() + historyNanos, new Event.Fault(type, begins, target));
-                if (type == FaultType.PARTITION) {
-                    partitions.put(op.time() + historyNanos, target);
+        List<Op> nemesis = history.ops().stream().filter(op -> !op.isClient()).toList();
+        for (int i = 0; i < nemesis.size(); i++) {
+            Op op = nemesis.get(i);
+            Op previous = nemesis.get(Math.max(i - 1, 0));
+            Op next = nemesis.get(Math.min(i + 1, nemesis.size() - 1));
+            op.fault().ifPresent(fault -> {
+                if (fault.begins() && op.value() instanceof List) {
+                    beginFault(fault.type(), op, next);
+                } else if (!fault.begins() && activeFaults.containsKey(fault.type())) {
+                    endFault(fault.type(), op, previous);
                 }
-                if (begins) {
-                    begun.add(type);
-                }
+            });
+        }
+    }
+
+    private void beginFault(FaultType type, Op op, Op next) {
+        FaultTarget target = FaultTarget.read(op.value());
+        Set<String> stopped = activeFaults.computeIfAbsent(type, _ -> new TreeSet<>());
+        if (!type.has(Property.STOPS_NODE)) {
+            recordAt(op, new Event.Fault(type, true, target));
+            return;
+        }
+        Event.State state = type.has(Property.LOSES_MEMORY) ? Event.State.KILLED : Event.State.PAUSED;
+        for (String node : target.nodes()) {
+            if (stopped.add(node)) {
+                recordAt(op, new Event.Fault(type, true, FaultTarget.of(node)));
+                recordAt(next, new Event.NodeChange(node, state, null));
             }
+        }
+    }
+
+    private void endFault(FaultType type, Op op, Op previous) {
+        Event.State state = type.has(Property.LOSES_MEMORY) ? Event.State.STARTED : Event.State.RESUMED;
+        activeFaults.remove(type).forEach(node -> recordAt(previous, new Event.NodeChange(node, state, null)));
+        recordAt(op, new Event.Fault(type, false, FaultTarget.ALL));
+    }
+
+    private void recordAt(Op op, Event event) {
+        events.record(op.time() + historyNanos, event);
+        if (event instanceof Event.Fault fault && fault.type() == FaultType.PARTITION) {
+            partitions.put(op.time() + historyNanos, fault.target());
         }
     }
 
@@ -148,31 +168,8 @@ public final class JepsenJournal {
     }
 
     private void operations() {
-        Map<Integer, String> clients = clients();
-        history.clientOps().forEach(op -> events.record(op.time() + historyNanos, new Event.Operation(op,
-                settings.nodeOf(op.process()), clients.getOrDefault(op.process(), ""))));
-    }
-
-    /** The network names of processes: the first new client that asks the process's node when the process begins. */
-    private Map<Integer, String> clients() {
-        Map<Integer, String> clients = new HashMap<>();
-        Map<String, Deque<String>> newcomers = newcomers();
-        history.invocations().filter(op -> !op.f().equals("crash")).forEach(op -> {
-            Deque<String> waiting = newcomers.getOrDefault(settings.nodeOf(op.process()), new ArrayDeque<>());
-            if (!clients.containsKey(op.process()) && !waiting.isEmpty()) {
-                clients.put(op.process(), waiting.remove());
-            }
-        });
-        return clients;
-    }
-
-    /** For each node, the first request of each of its clients, in the order of time. */
-    private Map<String, Deque<String>> newcomers() {
-        Set<String> known = new HashSet<>();
-        Map<String, Deque<String>> newcomers = new HashMap<>();
-        network.stream().filter(this::isRequest).filter(entry -> known.add(entry.message().src())).forEach(entry ->
-                newcomers.computeIfAbsent(entry.message().dest(), _ -> new ArrayDeque<>()).add(entry.message().src()));
-        return newcomers;
+        history.clientOps().forEach(op ->
+                recordAt(op, new Event.Operation(op, settings.nodeOf(op.process()), clients.clientOf(op))));
     }
 
     /** Reads in {@code jepsen.log} which nodes Maelstrom stopped listening to, and why. */

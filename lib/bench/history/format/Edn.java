@@ -215,6 +215,9 @@ public final class Edn {
         }
 
         private static Number number(String word) {
+            if (word.startsWith("0x")) { // Clojure prints a Java object with its hash: #object[Process 0x5e2d "…"]
+                return Long.decode(word);
+            }
             if (word.endsWith("M")) {
                 return new BigDecimal(word.substring(0, word.length() - 1));
             }

@@ -182,7 +182,8 @@ public final class JournalFile {
                     json.path("why").asString(null));
             case "log" -> new Event.Log(node, json.path("line").asString(), attribution(json));
             case "fault" -> Event.Fault.named(json.path("fault").asString(),
-                    json.path("state").asString().equals("begin"), target(json));
+                    json.path("state").asString().equals("begin"), target(json))
+                    .orElseThrow(() -> new IllegalArgumentException("there is no fault " + json.path("fault")));
             case "op" -> new Event.Operation(op(json), node, json.path("client").asString());
             default -> throw new IllegalArgumentException("not a line of a journal: " + json);
         };
