@@ -29,6 +29,7 @@ class ReleasedFilesTest {
 
     private static final Path FIRST = Shell.home().resolve("tests/released/8bc5668");
     private static final Path SECOND = Shell.home().resolve("tests/released/cb090b7");
+    private static final Path WITH_TRACES = Shell.home().resolve("tests/released/61818b76");
 
     @TempDir
     private Path folder;
@@ -99,6 +100,28 @@ class ReleasedFilesTest {
             assertEquals("invalid: lost", scenario.expected());
             assertEquals(scenario.expected(), played.outcome().reason().toString());
         }
+    }
+
+    @Test
+    void aRunKeepsItsTraceAndItsSourceLines() throws IOException {
+        StoredRun run = runs(WITH_TRACES).getFirst();
+        assertEquals(Optional.of(Status.INVALID), run.ending());
+        assertEquals(6, run.findings().trace().steps().size());
+        String page = Files.readString(run.report(Contexts.installation()));
+        assertTrue(page.contains("new News(request.message())"), "the listing is in the page");
+    }
+
+    @Tag("slow")
+    @Test
+    void aRememberedFailureIsStillReplayed() throws IOException {
+        Files.createDirectory(folder.resolve(".maelstrom-failures"));
+        Shell.in(folder).run("", "cp", "-r", WITH_TRACES.resolve("failures"), ".maelstrom-failures/flooding.java");
+        Files.copy(WITH_TRACES.resolve("stored/flooding.java"), folder.resolve("flooding.java"));
+        Files.copy(Shell.home().resolve("lib/Maelstrom.java"),
+                Files.createDirectory(folder.resolve("lib")).resolve("Maelstrom.java"));
+        Shell.Result result = MaelstromCommand.run(folder, "challenge", "3c", "flooding.java");
+        assertEquals(1, result.status(), result::toString);
+        assertTrue(result.out().contains("remembered run still fails"), result::toString);
     }
 
     // ---- lines of JSON ----

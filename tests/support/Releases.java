@@ -19,7 +19,8 @@ final class Releases {
             new Release("d6180f2c", 1),
             new Release("db319b3d", 2),
             new Release("ec4c7c62", 3),
-            new Release("f79d5ab8", 4));
+            new Release("f79d5ab8", 4),
+            new Release("61818b76", 4));
 
     private Releases() {
     }
