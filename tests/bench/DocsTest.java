@@ -126,7 +126,7 @@ class DocsTest {
     @Test
     void theOptionsInTheGlossaryAreAccepted() throws IOException {
         for (String options : matches("`(--[^`]+)`", Files.readString(MANUAL.resolve("glossary.md")))) {
-            String test = "-w echo --node-count 3 --nemesis partition --sim-version 4 " + options;
+            String test = "-w echo --node-count 3 --nemesis partition --sim-version 5 " + options;
             Scripts.parse(List.of(test.split(" ")), 1).validated();
         }
     }
@@ -199,7 +199,7 @@ class DocsTest {
         Files.createSymbolicLink(WORKPLACE.folder().resolve("lib"), Shell.home().resolve("lib"));
         Files.writeString(WORKPLACE.folder().resolve("sum.java"), javaBlocks(MANUAL.resolve("helper.md")).getFirst());
         Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), "test", "-w", "g-counter", "--bin", "sum.java",
-                "--node-count", "2", "--time-limit", "2", "--require", "liveness,safety", "--seed", "1v4");
+                "--node-count", "2", "--time-limit", "2", "--require", "liveness,safety", "--seed", "1v5");
         assertEquals(0, result.status(), result::toString);
     }
 
@@ -248,7 +248,7 @@ class DocsTest {
     }
 
     private static Shell.Result challenge(Path folder, String level) {
-        return MaelstromCommand.run(folder, "challenge", level, "my_broadcast.java", "--seed", "1v4");
+        return MaelstromCommand.run(folder, "challenge", level, "my_broadcast.java", "--seed", "1v5");
     }
 
     private static List<Path> pages() throws IOException {

@@ -142,7 +142,7 @@ class ReleasedScriptsTest {
     /** The folder's copy of one of the six solutions passes on the bench. */
     private static void assertPasses(Path folder, String name) {
         Shell.Result result = MaelstromCommand.run(folder,
-                "test --bin %s.java %s --seed 1v4".formatted(name, CHALLENGES.get(name)).split(" "));
+                "test --bin %s.java %s --seed 1v5".formatted(name, CHALLENGES.get(name)).split(" "));
         assertEquals(0, result.status(), result::toString);
     }
 

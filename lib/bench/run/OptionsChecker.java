@@ -61,7 +61,7 @@ final class OptionsChecker {
     private static void checkAim(TestOptions test) {
         require(test.stress(), "--aim needs --stress");
         require(!test.has(TestOption.WRITES), "--aim cannot be combined with --writes");
-        require(test.follows(Rule.AIMED_FAULTS), "--aim needs version 3 of the simulator or later, as with --seed 1v4");
+        require(test.follows(Rule.AIMED_FAULTS), "--aim needs version 3 of the simulator or later, as with --seed 1v5");
         require(test.canAim(), "--aim needs --nemesis partition or kill");
     }
 

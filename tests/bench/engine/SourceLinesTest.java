@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SourceLinesTest {
 
     private static final String LOST_IN_A_PARTITION = """
-            test -w broadcast --nodes n0,n1 --seed 1v4
+            test -w broadcast --nodes n0,n1 --seed 1v5
             ----
             1.1 s  cut n0 | n1
             1.2 s  n0 broadcast 7
@@ -25,7 +25,7 @@ class SourceLinesTest {
             """;
 
     private static final String TWO_ECHOES = """
-            test -w echo --nodes n0 --seed 1v4
+            test -w echo --nodes n0 --seed 1v5
             ----
             1.1 s  n0 echo "a"
             1.2 s  n0 echo "b"
@@ -118,7 +118,7 @@ class SourceLinesTest {
         Path script = Shell.home().resolve("lib/examples/flooding.java");
         String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "--once", "-w", "broadcast", "--bin",
                 script.toString(), "--node-count", "25", "--time-limit", "10", "--rate", "100", "--nemesis",
-                "partition", "--seed", "1v4").out();
+                "partition", "--seed", "1v5").out();
         assertTrue(Files.readAllLines(folder.resolve("store/latest/journal.jsonl")).size() > 20_000);
         assertNames(out, "→", script, "node.send(peer");
     }
@@ -394,7 +394,7 @@ class SourceLinesTest {
                 }
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
         String out = MaelstromCommand.run(folder, "test", "--engine", "sim", "--once", "-w", "echo", "--bin",
-                "late.java", "--node-count", "1", "--time-limit", "10", "--rate", "220", "--seed", "1v4").out();
+                "late.java", "--node-count", "1", "--time-limit", "10", "--rate", "220", "--seed", "1v5").out();
         assertNames(out, "→", script, "node.on(Echo.class");
     }
 

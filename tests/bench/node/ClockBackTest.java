@@ -22,7 +22,7 @@ class ClockBackTest {
     private static final Pattern CLOCKS = Pattern.compile("\"line\":\"(start|now) (\\d+)( \\d+)?\"");
 
     private static final String SCENARIO = """
-            test -w unique-ids --nodes n0 --seed 1v4
+            test -w unique-ids --nodes n0 --seed 1v5
             ----
             2 s  n0 generate nil
             2.5 s  begin clock-back {"n0" 1000}
@@ -76,7 +76,7 @@ class ClockBackTest {
     @Test
     void theNemesisFindsIdsThatRepeatAndTheShrunkScenarioKeepsTheFault() {
         List<String> test = List.of("test", "-w", "unique-ids", "--bin", programInC(), "--node-count", "1",
-                "--time-limit", "5", "--rate", "50", "--nemesis-interval", "0.2", "--seed", "1v4", "--shrink");
+                "--time-limit", "5", "--rate", "50", "--nemesis-interval", "0.2", "--seed", "1v5", "--shrink");
         Shell.Result ahead = run(test, "--nemesis", "clock");
         assertEquals(0, ahead.status(), ahead.out() + ahead.err());
         Shell.Result back = run(test, "--nemesis", "clock-back");

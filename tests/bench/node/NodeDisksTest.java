@@ -73,7 +73,7 @@ class NodeDisksTest {
                 + "//SOURCES " + Shell.home() + "/lib/Maelstrom.java\n" + SCRIPT);
         Shell.Result run = MaelstromCommand.run(folder, "test", "-w", "echo", "--bin", bin, "--engine", engine,
                 "--node-count", "2", "--time-limit", "6", "--nemesis", "kill", "--nemesis-interval", "1",
-                "--seed", "1v4");
+                "--seed", "1v5");
         assertEquals(0, run.status(), run.out() + run.err());
         int all = 0;
         for (String node : List.of("n0", "n1")) {

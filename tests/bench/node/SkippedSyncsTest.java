@@ -107,7 +107,7 @@ class SkippedSyncsTest {
         MaelstromCommand.install(folder.resolve("maelstrom"));
         Shell.Result run = Shell.in(folder).run("", "strace", "-fy", "--seccomp-bpf", "-o", "calls", "-e",
                 "fsync,fdatasync,msync,openat", "./maelstrom", "test", "-w", "echo", "--node-count", "1",
-                "--time-limit", "1", "--engine", "sim", "--seed", "1v4", "--bin", bin);
+                "--time-limit", "1", "--engine", "sim", "--seed", "1v5", "--bin", bin);
         assertEquals(0, run.status(), run::toString);
         assertEquals("text", Files.readString(folder.resolve("store/latest/disks/n0/file")));
         assertEquals(List.of(), Files.readAllLines(folder.resolve("calls"), StandardCharsets.ISO_8859_1).stream()

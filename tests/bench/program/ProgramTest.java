@@ -235,7 +235,7 @@ class ProgramTest {
     /** A node may have an option of the same name, so this is no mistake. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            hello.java --rate 5 --seed 1v4   | --rate | --bin hello.java --rate 5 --seed 1v4
+            hello.java --rate 5 --seed 1v5   | --rate | --bin hello.java --rate 5 --seed 1v5
             jbang hello.java -x --rate=5     | --rate=5 | --bin 'jbang hello.java -x' --rate=5
             hello.java -- --rate 5           | |
             cargo run --bin kv --release     | |

@@ -18,7 +18,7 @@ class BeyondFlyIoTest {
 
     private JsonResult failure(String level, String node) {
         JsonResult result = JsonResult.run(folder, "challenge", level, Shell.home().resolve(node).toString(),
-                "--seed", "1v4");
+                "--seed", "1v5");
         assertEquals(1, result.status(), result::toString);
         return result;
     }

@@ -149,7 +149,7 @@ class FindingsTest {
         Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home()
                 .resolve("lib/examples/flooding.java")).replace("../Maelstrom", Shell.home() + "/lib/Maelstrom")
                 .replace("new News(request.message())", "new BroadcastOk()"));
-        Shell.Result result = maelstrom("test -w broadcast --bin node.java --nodes a,b --time-limit 5 --seed 1v4");
+        Shell.Result result = maelstrom("test -w broadcast --bin node.java --nodes a,b --time-limit 5 --seed 1v5");
         assertEquals("unhandled-message", leading().finding().code(), result.out());
         assertTrue(result.out().contains("no handler"), result.out());
     }
@@ -188,7 +188,7 @@ class FindingsTest {
     @Test
     void aRunWhosePartitionsSeparateNothingIsRepeatedOnlyForALevel() throws IOException {
         echo("");
-        String test = "test -w echo --bin node.java --node-count 2 --time-limit 2 --nemesis partition --seed %dv4";
+        String test = "test -w echo --bin node.java --node-count 2 --time-limit 2 --nemesis partition --seed %dv5";
         int seed = IntStream.rangeClosed(1, 20)
                 .filter(each -> JsonResult.run(folder, test.formatted(each).split(" ")).codes()
                         .contains("no-partition")).findFirst().orElseThrow();
@@ -200,7 +200,7 @@ class FindingsTest {
     @Tag("slow")
     @Test
     void theFaultSlowSaysWhenItDoesNothing() {
-        String test = "test -w broadcast --time-limit 3 --nemesis slow --nemesis-interval 1 --seed 1v4 --bin "
+        String test = "test -w broadcast --time-limit 3 --nemesis slow --nemesis-interval 1 --seed 1v5 --bin "
                 + Shell.home().resolve("broadcast.java") + " --node-count ";
         Map.of("2", true, "1 --latency 5", true, "2 --latency 5", false).forEach((options, isIdle) -> {
             JsonResult result = JsonResult.run(folder, (test + options).split(" "));

@@ -21,7 +21,7 @@ class RunSummaryTest {
     private List<Messages> test(int seed, int runs) {
         Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "broadcast", "--engine", "sim", "--bin",
                 Shell.home().resolve("lib/examples/flooding.java").toString(), "--node-count", "5", "--time-limit", "2",
-                "--rate", "10", "--seed", seed + "v4", "--test-count", Integer.toString(runs));
+                "--rate", "10", "--seed", seed + "v5", "--test-count", Integer.toString(runs));
         List<Messages> printed = MESSAGES.matcher(result.out()).results()
                 .map(line -> new Messages(line.group(1), line.group(2))).toList();
         assertEquals(runs, printed.size(), result.out() + result.err());

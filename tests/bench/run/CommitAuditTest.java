@@ -42,16 +42,16 @@ class CommitAuditTest {
     /** An older version has no audit, and keeps its verdict. */
     @ParameterizedTest
     @CsvSource(delimiter = ';', textBlock = """
-            lags 25;    --sim-version 4 --require safety;                 valid
-            lags 35;    --sim-version 4 --require safety;                 invalid: lost-commit
-            lags 35;    --sim-version 4 --require safety --allow-slow;    valid
-            lags 999;   --sim-version 4 --require safety --allow-slow;    invalid: lost-commit
+            lags 25;    --sim-version 5 --require safety;                 valid
+            lags 35;    --sim-version 5 --require safety;                 invalid: lost-commit
+            lags 35;    --sim-version 5 --require safety --allow-slow;    valid
+            lags 999;   --sim-version 5 --require safety --allow-slow;    invalid: lost-commit
             lags 999;   --sim-version 2 --require safety;                 valid
-            lags 999;   --sim-version 4;                                  valid
-            refuses 25; --sim-version 4 --require safety;                 valid
-            crawls;     --sim-version 4 --require safety;                 valid
-            crawls 999; --sim-version 4 --require safety;                 invalid: lost-commit
-            forgets;    --sim-version 4 --require safety --stress;        invalid: lost-commit
+            lags 999;   --sim-version 5;                                  valid
+            refuses 25; --sim-version 5 --require safety;                 valid
+            crawls;     --sim-version 5 --require safety;                 valid
+            crawls 999; --sim-version 5 --require safety;                 invalid: lost-commit
+            forgets;    --sim-version 5 --require safety --stress;        invalid: lost-commit
             forgets;    --sim-version 2 --require safety --stress;        valid
             """)
     void aNodeMayLagButNotLoseACommit(String behaviour, String options, String expected) {

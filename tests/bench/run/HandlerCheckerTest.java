@@ -114,7 +114,7 @@ class HandlerCheckerTest {
     private void assertVerdict(String outcome, String file, String source, String habit) throws IOException {
         Files.writeString(folder.resolve(file), source).toFile().setExecutable(true);
         JsonResult run = JsonResult.run(folder, ("test -w unique-ids --node-count 1 --concurrency 2 "
-                + "--time-limit 8 --allow-slow --seed 1v4 --bin " + file + " -- " + habit).split(" "));
+                + "--time-limit 8 --allow-slow --seed 1v5 --bin " + file + " -- " + habit).split(" "));
         assertEquals(outcome.equals("fails") ? 1 : 0, run.status(), run::toString);
         assertEquals(outcome.equals("fails"), run.output().out().contains("failed-handler"), run::toString);
         assertEquals(outcome.equals("warns"), run.codes().contains("excused-exception"), run::toString);
@@ -150,7 +150,7 @@ class HandlerCheckerTest {
                 }
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
         JsonResult run = JsonResult.run(folder, ("test -w g-counter --node-count 1 --time-limit 2 --rate 10 "
-                + "--require liveness,safety --search-seed 1v4 --bin sum.java").split(" "));
+                + "--require liveness,safety --search-seed 1v5 --bin sum.java").split(" "));
         assertEquals(0, run.status(), run::toString);
         String warning = run.finding("excused-exception").toString();
         assertTrue(warning.contains("quota has elapsed at sum.java:16, which cost the add"), warning);
@@ -190,7 +190,7 @@ class HandlerCheckerTest {
         String correct = Files.readString(Shell.home().resolve("lib/examples/one_log.java"))
                 .replace("../Maelstrom", Shell.home() + "/lib/Maelstrom");
         Files.writeString(folder.resolve("node.java"), correct.replace(request + "Ok", "Misnamed"));
-        String test = "test -w kafka --bin node.java --node-count 1 --time-limit 3 --rate 100 --seed 1v4 " + option;
+        String test = "test -w kafka --bin node.java --node-count 1 --time-limit 3 --rate 100 --seed 1v5 " + option;
         String output = MaelstromCommand.run(folder, test.split(" ")).out();
         assertTrue(output.contains(expected) && !output.contains("assign"), output);
     }

@@ -56,7 +56,7 @@ class HeldInitTest {
             """)
     void onlyTheRemainingTimeCounts(int before, int after, String mishap, Type mistake) {
         var scenario = Scripts.parse(Scripts.scenario("""
-                test -w echo --nodes n0 --sim-version 4
+                test -w echo --nodes n0 --sim-version 5
                 ----
                 2 s  n0 {"type":"plan","before":%d,"after":%d}
                 3 s  kill n0
@@ -72,7 +72,7 @@ class HeldInitTest {
     @Test
     void anAnswerFromBeforeTheLastRestartChangesNothing() {
         var scenario = Scripts.parse(Scripts.scenario("""
-                test -w echo --nodes n0 --sim-version 4
+                test -w echo --nodes n0 --sim-version 5
                 ----
                 3 s  kill n0
                 4 s  restart

@@ -50,8 +50,8 @@ class CommandReaderTest {
     void typedOptionsOverrideThoseOfALevel() {
         TestArguments typed = new TestArguments();
         new CommandLine(typed).parseArgs("--nodes a,b --rate 2 --topology grid".split(" "));
-        assertEquals(read("-w echo --nodes a,b --rate 2 --latency 5 --seed 1v4"),
-                typed.over(read("-w echo --node-count 5 --rate 9 --latency 5 --topology line --seed 1v4")));
+        assertEquals(read("-w echo --nodes a,b --rate 2 --latency 5 --seed 1v5"),
+                typed.over(read("-w echo --node-count 5 --rate 9 --latency 5 --topology line --seed 1v5")));
     }
 
     @Test
@@ -79,7 +79,7 @@ class CommandReaderTest {
     void twoWaysToTypeATestHaveOneIdentity() {
         TestOptions plain = read("-w echo --node-count 2 --availability total").identity();
         assertEquals(plain, read("-w echo --nodes n0,n1 --availability 1.0 --concurrency 2 --rate 5.0 "
-                + "--nemesis-interval 3 --require safety --seed 9v4").identity());
+                + "--nemesis-interval 3 --require safety --seed 9v5").identity());
         assertNotEquals(plain, read("-w echo --nodes a,b --availability total").identity());
     }
 }

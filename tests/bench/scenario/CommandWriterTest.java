@@ -46,7 +46,7 @@ class CommandWriterTest {
             --added-clients 2
             --writes 50
             --writes 50 --hot-node n1
-            --nemesis kill --aim --stress --sim-version 4
+            --nemesis kill --aim --stress --sim-version 5
             --service-latency 5
             --allow-slow
             --sim-version 2

@@ -93,7 +93,7 @@ class CommandsAgreeTest {
     void allGiveTheVerdictOfTheQuietAndTheOfficialRun(String node, String level, int status) throws IOException {
         String file = copy(node, level);
         run(status, "challenge %s %s --search-seed 1 --engine sim".formatted(level, file));
-        run(status, "challenge %s %s --seeds 1..3v4".formatted(level, file));
+        run(status, "challenge %s %s --seeds 1..3v5".formatted(level, file));
         run(status, "soak %s %s --runs 5".formatted(level, file));
         run(status, "scorecard . --engine sim");
         try {
@@ -124,7 +124,7 @@ class CommandsAgreeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"soak 1 %s --runs 1", "challenge 1 %s --seeds 1..1v4"})
+    @CsvSource({"soak 1 %s --runs 1", "challenge 1 %s --seeds 1..1v5"})
     void aScriptThatDoesNotStartAsAProcessDoesNotPass(String command) throws IOException {
         Path node = folder.resolve(copy("echo", "1"));
         Files.writeString(node, Files.readString(node).replace("void main() {",
@@ -141,7 +141,7 @@ class CommandsAgreeTest {
 
     @Test
     void theCommandThatRepeatsAFailedQuietRunFails() throws IOException {
-        String out = run(1, "challenge 6a " + copy("tests/broken/txn_blind_to_itself", "6a") + " --seeds 7..7v4").out();
+        String out = run(1, "challenge 6a " + copy("tests/broken/txn_blind_to_itself", "6a") + " --seeds 7..7v5").out();
         String repeat = out.replaceFirst("(?s).*Repeat +maelstrom ([^\n]*).*", "$1");
         assertTrue(repeat.contains("--quiet-run"), out);
         assertFailsWith("Invalid: wrong-reply", repeat);

@@ -30,7 +30,7 @@ class ShrinkingTest {
 
     @Test
     void theOfficialRunIsShrunkAndStaysStored() throws IOException {
-        String out = run(1, "challenge 3c --engine sim --seed 1v4", NEVER_RETRIES);
+        String out = run(1, "challenge 3c --engine sim --seed 1v5", NEVER_RETRIES);
         assertTrue(out.matches("(?s).*✗ Invalid: lost.*shrunk from \\d+ operations to 2\\).*"), out);
         assertTrue(out.contains("bench → n0,n1 "), out);
         assertEquals(1, out.lines().filter(line -> line.contains("per operation")).count(), out);
@@ -42,7 +42,7 @@ class ShrinkingTest {
 
     @Test
     void aSeedWithoutALevelShowsItsOwnRunAndSaysThatStepsAreSelected() throws IOException {
-        String out = run(1, "test -w broadcast --nemesis partition --time-limit 20 --rate 10 --seed 1v4",
+        String out = run(1, "test -w broadcast --nemesis partition --time-limit 20 --rate 10 --seed 1v5",
                 NEVER_RETRIES);
         assertFalse(out.contains("Shrunk"), out);
         assertTrue(out.contains("the rest"), out);

@@ -25,9 +25,9 @@ class ValidReplayTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1 | --search-seed 1v4 | glob.glob("store/echo/*/results.edn")
-            2 | --search-seed 1v4 | glob.glob("store/echo/*/results.edn")
-            1 | --seeds 1..1v4    | nodes == 2
+            1 | --search-seed 1v5 | glob.glob("store/echo/*/results.edn")
+            2 | --search-seed 1v5 | glob.glob("store/echo/*/results.edn")
+            1 | --seeds 1..1v5    | nodes == 2
             """)
     void theFirstRunsExceptionIsPrinted(int processors, String runs, String condition, @TempDir Path folder)
             throws IOException {

@@ -34,7 +34,7 @@ class LineWrapperTest {
         MaelstromCommand.install(folder.resolve("maelstrom"));
         try (Terminal terminal = Terminal.open(folder)) {
             terminal.type("stty cols 60; ./maelstrom challenge 3c " + Shell.home().resolve(
-                    "tests/broken/broadcast_sent_once.java") + " --engine sim --seed 1v4");
+                    "tests/broken/broadcast_sent_once.java") + " --engine sim --seed 1v5");
             String screen = terminal.await("Repeat  ");
             String story = screen.substring(screen.indexOf("✗ The value"), screen.indexOf("Repeat  "));
             assertEquals(0, story.lines().filter(line -> line.length() > 60).count(), story);

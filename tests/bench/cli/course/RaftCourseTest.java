@@ -83,7 +83,7 @@ class RaftCourseTest {
         assertEquals(Map.of("7c-raft", 1, "7c", 1), progress().hints());
 
         Files.writeString(file, solution());
-        JsonResult pass = JsonResult.run(folder, "challenge", "7c", "lin_kv.java", "--seed", "1v4");
+        JsonResult pass = JsonResult.run(folder, "challenge", "7c", "lin_kv.java", "--seed", "1v5");
         pass.finding("raft-rules-held");
         assertEquals(Set.of("7c"), progress().passed().keySet());
     }
@@ -105,13 +105,13 @@ class RaftCourseTest {
     @Test
     void noSeriesPassesWithMessagesThatTheCheckCannotRead() throws IOException {
         Files.writeString(folder.resolve("write.scenario"), """
-                test -w lin-kv --node-count 3 --concurrency 2n --seed 1v4
+                test -w lin-kv --node-count 3 --concurrency 2n --seed 1v5
                 ----
                 1.000 s  n1 write [0 1]
                 """);
         String node = " --invariants raft --bin " + Shell.home().resolve("lib/examples/leader.java");
         for (String command : List.of("soak 7b --shard 2/2", "test --scenario write.scenario --exhaustive",
-                "test --scenario write.scenario --seeds 1..2v4")) {
+                "test --scenario write.scenario --seeds 1..2v5")) {
             Shell.Result result = run(2, command + node);
             assertTrue((result.out() + result.err()).contains("has checked nothing"), result::toString);
         }

@@ -40,11 +40,11 @@ class LongFailureTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            Repeat | challenge 3a node.java --seed 1v4
+            Repeat | challenge 3a node.java --seed 1v5
             Repeat | test -w broadcast --node-count 1 --time-limit 3 --bin node.java --engine sim --search-seed 1
-            Replay | test -w broadcast --node-count 1 --time-limit 3 --bin node.java --seed 1v4 --shrink
-            Replay | why -w broadcast --node-count 1 --time-limit 3 --bin node.java --seed 1v4
-            Repeat | test -w broadcast --node-count 1 --time-limit 3 --bin node.java --seeds 1..2v4 --shrink
+            Replay | test -w broadcast --node-count 1 --time-limit 3 --bin node.java --seed 1v5 --shrink
+            Replay | why -w broadcast --node-count 1 --time-limit 3 --bin node.java --seed 1v5
+            Repeat | test -w broadcast --node-count 1 --time-limit 3 --bin node.java --seeds 1..2v5 --shrink
             """)
     void theLastScreenHasHeadlineFailingStepAndCommand(String label, String command) throws IOException {
         Files.writeString(folder.resolve("node.java"), FORGETFUL.formatted(Shell.home().resolve("lib/Maelstrom.java"),

@@ -29,7 +29,7 @@ class InvariantsOptionTest {
         String source = Files.readString(Path.of(PLAIN)).replace(" && log.get(n).term() == currentTerm", "")
                 .replaceAll("(?m)^// test.*$", "//").replace("../Maelstrom", Shell.home() + "/lib/Maelstrom");
         Files.writeString(folder.resolve("buggy.java"), source);
-        JsonResult failed = run("challenge 7c buggy.java --invariants raft --search-seed 1v4");
+        JsonResult failed = run("challenge 7c buggy.java --invariants raft --search-seed 1v5");
         assertEquals("broken-invariant", failed.codes().getFirst(), failed::toString);
         assertTrue(failed.output().out().matches("(?s).*\nRepeat [^\n]*--invariants raft.*"), failed::toString);
 
@@ -44,7 +44,7 @@ class InvariantsOptionTest {
         assertEquals(1, run("test --scenario " + scenario + " --bin buggy.java").status());
         assertEquals(0, run("test --scenario " + scenario + " --bin " + PLAIN).status());
 
-        JsonResult without = run("challenge 7c buggy.java --search-seed 1v4 --other-runs 1");
+        JsonResult without = run("challenge 7c buggy.java --search-seed 1v5 --other-runs 1");
         assertEquals(0, without.status(), without::toString);
         assertTrue(without.finding("no-invariants").toString().contains("--invariants raft"));
         assertTrue(Files.exists(scenario), "a test without the option does not forget it");
@@ -54,7 +54,7 @@ class InvariantsOptionTest {
     void theOptionChangesNoHistory() throws IOException {
         List<String> histories = new ArrayList<>();
         for (String option : List.of("", " --invariants raft")) {
-            JsonResult result = run(SHORT + PLAIN + " --nemesis partition --nemesis-interval 1 --seed 1v4" + option);
+            JsonResult result = run(SHORT + PLAIN + " --nemesis partition --nemesis-interval 1 --seed 1v5" + option);
             assertEquals(!option.isEmpty(), result.codes().contains("raft-rules-held"), result::toString);
             histories.add(Files.readString(folder.resolve("store/latest/history.edn")));
         }
@@ -64,7 +64,7 @@ class InvariantsOptionTest {
     @Test
     void messagesThatItCannotReadGetNoVerdict() {
         for (String program : List.of("raft.java", "quorum.java")) {
-            JsonResult result = run(SHORT + EXAMPLES.resolve(program) + " --seed 1v4 --invariants raft");
+            JsonResult result = run(SHORT + EXAMPLES.resolve(program) + " --seed 1v5 --invariants raft");
             assertEquals(2, result.status(), result::toString);
             assertTrue(result.finding("unknown").toString().contains("maelstrom help raft"));
         }
@@ -72,7 +72,7 @@ class InvariantsOptionTest {
 
     @Test
     void theNoteOnOtherAlgorithmsDoesNotNameTheOption() {
-        JsonResult result = run("challenge 7c " + EXAMPLES.resolve("raft.java") + " --search-seed 1v4 --other-runs 1");
+        JsonResult result = run("challenge 7c " + EXAMPLES.resolve("raft.java") + " --search-seed 1v5 --other-runs 1");
         assertFalse(result.finding("no-invariants").toString().contains("--invariants"), result::toString);
     }
 }

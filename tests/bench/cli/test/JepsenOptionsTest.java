@@ -91,7 +91,7 @@ class JepsenOptionsTest {
     void aFailureIsRepeatedWithoutTheFileAndNothingHasThePassword() throws IOException {
         Path nodes = Files.writeString(folder.resolve("nodes"), "a\nb\n");
         String buggy = Shell.home().resolve("tests/broken/echo_in_upper_case.java").toString();
-        Shell.Result result = run(("challenge 1 --seed 1v4 --nodes-file nodes --json out.json --junit out.xml --no-ssh "
+        Shell.Result result = run(("challenge 1 --seed 1v5 --nodes-file nodes --json out.json --junit out.xml --no-ssh "
                 + "--username me --password %1$s --password=%1$s --ssh-private-key none --strict-host-key-checking "
                 + "--leave-db-running --logging-json").formatted(SECRET), buggy);
         assertEquals(1, result.status(), result::toString);
@@ -102,7 +102,7 @@ class JepsenOptionsTest {
                 assertFalse(Files.readString(file, StandardCharsets.ISO_8859_1).contains(SECRET), file::toString);
             }
         }
-        String shard = run("challenge 1 --seeds 1..1v4 --shard 1/1 --nodes-file nodes --password " + SECRET, buggy)
+        String shard = run("challenge 1 --seeds 1..1v5 --shard 1/1 --nodes-file nodes --password " + SECRET, buggy)
                 .out();
         assertTrue(shard.contains("\"--nodes\",\"a,b\""), shard);
         assertFalse(Stream.of("--node-count", "--nodes-file", "--password").anyMatch(shard::contains), shard);
@@ -115,7 +115,7 @@ class JepsenOptionsTest {
     void aScenarioMayHaveTheOptionsToo() throws IOException {
         Files.writeString(folder.resolve("nodes"), "a\n");
         Files.writeString(folder.resolve("one.scenario"), """
-                test -w echo --seed 1v4 --nodes-file nodes --password %s
+                test -w echo --seed 1v5 --nodes-file nodes --password %s
                 ----
                 0.1 s  a echo "hi"
                 """.formatted(SECRET));

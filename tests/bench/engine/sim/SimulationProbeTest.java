@@ -154,18 +154,18 @@ class SimulationProbeTest {
         // Before 1.22, Go takes random numbers from the processor.
         MissingTool.skipUnless(language != Language.GO || !Shell.in(folder).run("", "sh", "-c", "go version").out()
                 .matches("(?s).* go1\\.(1\\d|2[01])\\D.*"), "go (1.22 or newer)");
-        Shell.Result first = valid(language.bin(), IN_A_CUT, "--seed", "7v4");
-        assertTrue(first.out().matches("(?s)Engine: sim \\(virtual time; --seed 7v4 .*"), first::out);
+        Shell.Result first = valid(language.bin(), IN_A_CUT, "--seed", "7v5");
+        assertTrue(first.out().matches("(?s)Engine: sim \\(virtual time; --seed 7v5 .*"), first::out);
         String journal = journal();
-        valid(language.bin(), IN_A_CUT, "--seed", "7v4");
+        valid(language.bin(), IN_A_CUT, "--seed", "7v5");
         assertEquals(journal, journal());
-        valid(language.bin(), IN_A_CUT, "--seed", "8v4");
+        valid(language.bin(), IN_A_CUT, "--seed", "8v5");
         assertNotEquals(journal, journal());
     }
 
     @Test
     void aNodeThatLosesValuesIsMadeSmall() {
-        Shell.Result result = test(Language.C.bin(), IN_A_SHORT_CUT, "--seed", "2v4", "--shrink", "--", "once");
+        Shell.Result result = test(Language.C.bin(), IN_A_SHORT_CUT, "--seed", "2v5", "--shrink", "--", "once");
         assertEquals(1, result.status(), result::out);
         Matcher shrunk = SHRUNK.matcher(result.out());
         assertTrue(shrunk.find(), result::out);
@@ -176,7 +176,7 @@ class SimulationProbeTest {
     @Test
     void programsAreKilledPausedAndMisledAboutTheTime() throws IOException {
         List<String> options = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "5", "--rate", "10",
-                "--nemesis", "kill,pause,clock", "--nemesis-interval", "1", "--seed", "1v4");
+                "--nemesis", "kill,pause,clock", "--nemesis-interval", "1", "--seed", "1v5");
         Shell.Result first = test(Language.C.bin(), options);
         for (String fault : List.of("kill", "pause", "clock")) {
             assertTrue(journal().contains("\"fault\":\"" + fault + "\""), fault);
@@ -445,7 +445,7 @@ class SimulationProbeTest {
                         send("n1", {"type": "retry"})
                 """);
         Shell.Result result = test("python3 burst.py", List.of("-w", "echo", "--node-count", "2", "--rate", "20",
-                "--time-limit", "20", "--engine", "sim", "--seed", "1v4"));
+                "--time-limit", "20", "--engine", "sim", "--seed", "1v5"));
         assertEquals(0, result.status(), result::out);
         assertTrue(Pattern.compile("Messages +1\\d\\b").matcher(result.out()).find(), result::out);
     }
@@ -526,7 +526,7 @@ class SimulationProbeTest {
                     print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)
                 """);
         String ids = valid("python3 dice.py", List.of("-w", "unique-ids", "--node-count", "3", "--time-limit", "5",
-                "--rate", "20", "--nemesis", "kill", "--nemesis-interval", "1", "--seed", "5v4")).out();
+                "--rate", "20", "--nemesis", "kill", "--nemesis-interval", "1", "--seed", "5v5")).out();
         assertTrue(ids.startsWith("Engine: sim ") && ids.contains("killed: n"), ids);
     }
 

@@ -48,7 +48,7 @@ class InJvmEligibilityTest {
                 }
                 """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
         assertTrue(valid("--once").contains(CodeText.of(Code.PROCESSES)));
-        assertTrue(valid("--seeds", "1..2v4").contains("2 valid"));
+        assertTrue(valid("--seeds", "1..2v5").contains("2 valid"));
     }
 
     @Test

@@ -47,7 +47,7 @@ class PipeSizeTest {
         Shell.program(folder.resolve("start.sh"), "LD_PRELOAD= '%s' %d && exec python3 '%s'"
                 .formatted(folder.resolve("resize"), pages * PAGE_BYTES, node));
         Shell.Result result = MaelstromCommand.run(folder, "test", "--once", "-w", "echo", "--bin", "./start.sh",
-                "--engine", "sim", "--node-count", "2", "--time-limit", "1", "--rate", "10", "--seed", "1v4");
+                "--engine", "sim", "--node-count", "2", "--time-limit", "1", "--rate", "10", "--seed", "1v5");
         assertEquals(0, result.status(), () -> result.out() + result.err());
         return Files.readString(folder.resolve("store/latest/journal.jsonl"));
     }

@@ -35,7 +35,7 @@ class PythonHookTest {
         Path home = Files.createDirectories(folder.resolve(subfolder));
         Files.writeString(home.resolve("node.py"), NODE.formatted(bug, send));
         return MaelstromCommand.run(home, "test", "--once", "-w", "echo", "--node-count", "1", "--time-limit", "1",
-                "--rate", "3", "--seed", "1v4", "--bin", "python3 node.py").out();
+                "--rate", "3", "--seed", "1v5", "--bin", "python3 node.py").out();
     }
 
     /** @param sendToNobody sends `reply`, which is addressed to a node that does not exist */

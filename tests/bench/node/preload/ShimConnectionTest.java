@@ -30,7 +30,7 @@ class ShimConnectionTest {
         Path node = Files.writeString(folder.resolve("node.py"), code + Python.ECHO);
         Shell.program(folder.resolve("start.sh"), "%s && exec python3 '%s'".formatted(command, node));
         Shell.Result result = MaelstromCommand.run(folder, "test", "--once", "-w", "echo", "--bin", "./start.sh",
-                "--engine", "sim", "--node-count", "1", "--time-limit", "1", "--rate", "10", "--seed", "1v4");
+                "--engine", "sim", "--node-count", "1", "--time-limit", "1", "--rate", "10", "--seed", "1v5");
         assertEquals(0, result.status(), () -> result.out() + result.err());
         return Files.readString(folder.resolve("store/latest/journal.jsonl"));
     }

@@ -122,7 +122,7 @@ class HopWaitsTest {
     /** Asserts that each hop names this waker, and the line with this code, which is listed. */
     private void assertWaitsFor(String waker, String code, String file, String source) throws IOException {
         Files.writeString(folder.resolve(file), source).toFile().setExecutable(true);
-        Shell.Result result = MaelstromCommand.run(folder, ("test -w broadcast --engine sim --node-count 2 --seed 1v4 "
+        Shell.Result result = MaelstromCommand.run(folder, ("test -w broadcast --engine sim --node-count 2 --seed 1v5 "
                 + "--time-limit 3 --rate 30 --latency 10 --max-latency 200 --bin " + file).split(" "));
         String screen = result.out() + result.err();
         long line = 1 + source.lines().takeWhile(text -> !text.contains(code)).count();

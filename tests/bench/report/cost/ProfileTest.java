@@ -31,7 +31,7 @@ class ProfileTest {
             }); }
             """;
     private static final String TEST = "test -w broadcast --bin node.java --node-count 4 --time-limit 5 --rate 20 "
-            + "--latency 100 --seed 1v4 --json out.json ";
+            + "--latency 100 --seed 1v5 --json out.json ";
 
     @TempDir
     private Path folder;
@@ -111,7 +111,7 @@ class ProfileTest {
     @Tag("slow")
     @Test
     void aStormThatBeginsLateDoesNotGetTheLinesOfTheStart() throws IOException {
-        String screen = run(1, "challenge 3b node.java --once --seed 1v4", """
+        String screen = run(1, "challenge 3b node.java --once --seed 1v5", """
                 record Offer() {} record Taken(boolean yes) {} int[] offers = {0};
                 node.on(Broadcast.class, _ -> new BroadcastOk());
                 node.on(Offer.class, _ -> { if (offers[0]++ < 600)

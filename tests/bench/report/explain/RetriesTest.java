@@ -36,7 +36,7 @@ class RetriesTest {
     private String explanation(int tries) throws IOException {
         Files.writeString(folder.resolve("lock.java"), NODE.formatted(Shell.home().resolve("lib/Maelstrom.java")));
         return MaelstromCommand.run(folder, "test", "-w", "echo", "--bin", "lock.java", "--node-count", "1",
-                "--concurrency", "2", "--time-limit", "2", "--seed", "1v4", "--", String.valueOf(tries)).out();
+                "--concurrency", "2", "--time-limit", "2", "--seed", "1v5", "--", String.valueOf(tries)).out();
     }
 
     @Test

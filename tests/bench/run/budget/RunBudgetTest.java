@@ -21,7 +21,7 @@ class RunBudgetTest {
     private Path folder;
 
     private Shell.Result run(String command, String extension, String mode) {
-        return run(command, "1v4", extension, mode);
+        return run(command, "1v5", extension, mode);
     }
 
     private Shell.Result run(String command, String seed, String extension, String mode) {
@@ -87,7 +87,7 @@ class RunBudgetTest {
             Shell.assumeThereIs(tool);
         }
         // With some other seeds, the replay of the leak in Go gives no source line.
-        assertFails(run("challenge " + level, "3v4", extension, mode), hint, comment);
+        assertFails(run("challenge " + level, "3v5", extension, mode), hint, comment);
     }
 
     @Tag("slow")

@@ -20,7 +20,7 @@ class LogReaderTest {
 
     private static List<Event.Log> logOf(Player player) {
         return RecordedRun.of(Scripts.parse(Scripts.scenario("""
-                test -w echo --nodes n0 --seed 1v4
+                test -w echo --nodes n0 --seed 1v5
                 ----
                 2 s n0 echo "a"
                 """)), player).log().lines();

@@ -25,10 +25,10 @@ class HinderedRequestsTest {
     /** An older version excuses nothing, and keeps its verdict. */
     @ParameterizedTest
     @CsvSource(textBlock = """
-            write_ahead,                     --sim-version 4 --require safety, valid
-            write_ahead,                     --sim-version 4,                  invalid: never-succeeded
+            write_ahead,                     --sim-version 5 --require safety, valid
+            write_ahead,                     --sim-version 5,                  invalid: never-succeeded
             write_ahead,                     --sim-version 2 --require safety, invalid: never-succeeded
-            broadcast_saved_after_its_reply, --sim-version 4 --require safety, invalid: lost
+            broadcast_saved_after_its_reply, --sim-version 5 --require safety, invalid: lost
             """)
     void aKillMayHitTheOnlyWrite(String node, String options, String expected) {
         assertEquals(expected, verdict(node, """
@@ -46,7 +46,7 @@ class HinderedRequestsTest {
     @CsvSource({"2, invalid: never-succeeded", "3.5, valid", "13, valid", "15, invalid: never-succeeded"})
     void onlyTheFaultAndItsRecoveryAreExcused(String seconds, String expected) {
         assertEquals(expected, verdict("echo", """
-                test -w unique-ids --nodes n0,n1 --sim-version 4 --require safety
+                test -w unique-ids --nodes n0,n1 --sim-version 5 --require safety
                 ----
                 3 s  kill n1
                 4 s  restart

@@ -159,7 +159,7 @@ class CounterexampleSearchTest {
         Player player = Scripts.compile(List.of(script, Shell.home().resolve("tests/broken/Logs.java")), folder)
                 .player("hasty");
         RecordedRun large = RecordedRun.of(Scripts.parse(List.of("-w", "kafka", "--node-count", "1", "--concurrency",
-                "4n", "--time-limit", "15", "--rate", "500", "--require", "safety", "--sim-version", "4"), 1), player);
+                "4n", "--time-limit", "15", "--rate", "500", "--require", "safety", "--sim-version", "5"), 1), player);
         assertEquals(List.of("lost-commit"), large.result().cause().anomalies());
         String stored = shrink(large, player).orElseThrow();
         assertTrue(stored.lines().count() < 40, stored);

@@ -60,7 +60,7 @@ class ExcerptsTest {
         Player buggy = Scripts.compile(List.of(Shell.home().resolve("tests/broken/txn_reads_from_a_copy.java")), folder)
                 .player("txn_reads_from_a_copy");
         RecordedRun large = RecordedRun.of(Scripts.parse(Scripts.scenario("""
-                test -w txn-list-append --nodes n0,n1 --seed 1v4
+                test -w txn-list-append --nodes n0,n1 --seed 1v5
                 ----
                 2 s  cut n0 | n1
                 3 s  n0 txn [[:append 2 1]]

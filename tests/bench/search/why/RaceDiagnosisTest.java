@@ -32,7 +32,7 @@ class RaceDiagnosisTest {
 
     private static Shell.Result test(String program, List<String> options, String... more) {
         List<String> words = new ArrayList<>(List.of("test", "--bin", Shell.home().resolve(program).toString(),
-                "--engine", "sim", "--seeds", "1..12v4"));
+                "--engine", "sim", "--seeds", "1..12v5"));
         words.addAll(options);
         words.addAll(List.of(more));
         return MaelstromCommand.run(WORKPLACE.folder(), words.toArray(String[]::new));

@@ -39,7 +39,7 @@ class KillHooksTest {
 
     private static TestOptions scenario(String steps) {
         return Scripts.parse(Scripts.scenario("""
-                test -w echo --nodes n0 --concurrency 2 --sim-version 4
+                test -w echo --nodes n0 --concurrency 2 --sim-version 5
                 ----
                 2 s  n0 {"type":"save","way":"prepare"}
                 """ + steps));

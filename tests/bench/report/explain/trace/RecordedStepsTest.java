@@ -36,7 +36,7 @@ class RecordedStepsTest {
             }
             """;
 
-    private static final String TWO_NODES = "test -w broadcast --nodes n0,n1 --latency 10 --seed 1v4\n----\n";
+    private static final String TWO_NODES = "test -w broadcast --nodes n0,n1 --latency 10 --seed 1v5\n----\n";
 
     @TempDir
     private Path folder;
@@ -122,7 +122,7 @@ class RecordedStepsTest {
                             .replace('`', '"'));
                     none[IO.readln().length()]++;
                 }
-                """, "test -w unique-ids --nodes n0 --seed 1v4\n----\n2 s  n0 generate nil");
+                """, "test -w unique-ids --nodes n0 --seed 1v5\n----\n2 s  n0 generate nil");
         String field = screen.get(row("| int[] none", row("aborts the test", -1)));
         assertTrue(field.matches(" +1 +1 \\|.*"), String.join("\n", screen));
     }
@@ -150,7 +150,7 @@ class RecordedStepsTest {
                     node.linKv().write("last", 0);
                     unsent.add(request.message());
                     return new BroadcastOk();
-                }));""", "test -w broadcast --nodes n0 --concurrency 2n --latency 10 --seed 1v4\n----\n",
+                }));""", "test -w broadcast --nodes n0 --concurrency 2n --latency 10 --seed 1v5\n----\n",
                 "1.1 s  n0 broadcast 1\n1.105 s  n0/1 broadcast 2\n12 s  n0 read nil :final?");
         assertNames("B: waits for the lock \"log\"; its holder,", "withLock");
         assertTrue(screen.get(row("B: waits", -1) + 1).contains("A's handler, waits in node.rpc for lin-kv"));
@@ -204,7 +204,7 @@ class RecordedStepsTest {
                     long ignored = request.message();
                     node.sleep(10);
                     return new BroadcastOk();
-                });""", "test -w broadcast --nodes n0 --seed 1v4\n----\n",
+                });""", "test -w broadcast --nodes n0 --seed 1v5\n----\n",
                 "1.1 s  n0 broadcast 1\n12 s  n0 read nil :final?");
         String step = screen.get(row("A → n0", -1)).strip().split(" ")[0];
         assertTrue(screen.get(row("long ignored", -1)).strip().startsWith(step + " "), String.join("\n", screen));
@@ -219,7 +219,7 @@ class RecordedStepsTest {
                     }
                     seen.add(request.message());
                     return new BroadcastOk();
-                });""", "test -w broadcast --nodes n0 --seed 1v4\n----\n", IntStream.rangeClosed(0, 30)
+                });""", "test -w broadcast --nodes n0 --seed 1v5\n----\n", IntStream.rangeClosed(0, 30)
                 .mapToObj(i -> "1.%d s  n0 broadcast %d\n".formatted(10 + i, i)).collect(Collectors.joining())
                 + "12 s  n0 read nil :final?");
         assertTrue(row("n0.seen: −0 +30", -1) > row("28× broadcast, like those above (until 1.380)", -1));
