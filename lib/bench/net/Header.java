@@ -67,6 +67,16 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
         return !inReplyTo.isEmpty();
     }
 
+    /** Scans only the bodies that can be one. */
+    public static boolean isReply(String body) {
+        return mentionsReply(body) && of(body).isReply();
+    }
+
+    /** True of every reply, but also if the field is null, or belongs to an inner object. */
+    public static boolean mentionsReply(String body) {
+        return body.contains("\"in_reply_to\":");
+    }
+
     public boolean isError() {
         return type.equals("error");
     }

@@ -24,10 +24,6 @@ public record Message(long id, String src, String dest, Body body, String claime
         return !isClient(src) && !isClient(dest);
     }
 
-    public static boolean isReply(String body) {
-        return body.contains("\"in_reply_to\":");
-    }
-
     /** A body without {@code msg_id} and {@code in_reply_to}, which differ each time that it is sent. */
     public static String withoutIds(String body) {
         return IDS.matcher(body).replaceAll("");

@@ -76,6 +76,8 @@ public enum Rule {
     SINGLE_USE_KEYS,
     /** Audits allow for slow nodes: they list a few commits at a time, and read again after a pending write. */
     PATIENT_AUDITS,
+    /** The work budget takes {@code "in_reply_to": null} for no reply, as all other code does. */
+    NULL_IS_NO_REPLY,
 
     // ---- searching and shrinking ----
 

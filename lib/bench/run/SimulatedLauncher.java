@@ -12,6 +12,7 @@ import bench.net.nemesis.WallClocks;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
+import bench.rules.Rule;
 import bench.run.budget.RunBudget;
 import bench.run.result.RunResult;
 
@@ -59,7 +60,7 @@ public final class SimulatedLauncher implements Node.Launcher {
         this.handlers = new HandlerChecker(options);
         this.logs = Journal.all(List.of(logs, handlers.journal()));
         this.patience = patience;
-        this.budget = new RunBudget(loop, options.settings().nodes().size());
+        this.budget = new RunBudget(loop, options.settings().nodes().size(), options.follows(Rule.NULL_IS_NO_REPLY));
         if (options.hasPlan() && options.plan().fork() != null) {
             long newSeed = options.plan().fork().seed();
             loop.at(options.plan().fork().nanos(), () ->

@@ -1,6 +1,7 @@
 package bench.node.jvm;
 
 import module java.base;
+import bench.net.Header;
 import bench.net.Message;
 import bench.net.StdoutLine;
 
@@ -46,6 +47,6 @@ final class BlockedReplyDetector {
         List<String> requests = sent.stream().filter(line -> message.src().equals(line.dest()))
                 .map(StdoutLine::text).toList();
         return slept.compareTo(MAX_SLEEP) < 0 ? Set.copyOf(requests).size() < requests.size()
-                : !requests.isEmpty() || message.body().json().hasNonNull("in_reply_to");
+                : !requests.isEmpty() || Header.isReply(message.text());
     }
 }

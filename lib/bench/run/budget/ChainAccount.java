@@ -27,6 +27,7 @@ final class ChainAccount {
     private static final int FREE_DEPTH = 10;
 
     private final int nodes;
+    private final Predicate<String> isReplyBody;
     /** A message and its reply between all pairs of nodes. */
     private final long floodMessages;
     private long debt;
@@ -56,14 +57,15 @@ final class ChainAccount {
         }
     }
 
-    ChainAccount(int nodes) {
+    ChainAccount(int nodes, Predicate<String> isReplyBody) {
+        this.isReplyBody = isReplyBody;
         this.nodes = nodes;
         this.floodMessages = 2L * nodes * nodes;
     }
 
     /** Adds a message to the chain of its cause. It is free if it is work for a client, unless that times out. */
     Link extend(Link cause, Event.Send send, boolean isForClient) {
-        boolean isReply = Message.isReply(send.body());
+        boolean isReply = isReplyBody.test(send.body());
         Link link = new Link(cause.chain, Math.max(0, cause.depth + (isReply ? -1 : 1)));
         longest = Math.max(longest, ++link.chain.length);
         if (isForClient) {

@@ -6,6 +6,7 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.OpError;
 import bench.net.EventLoop;
+import bench.net.Header;
 import bench.net.Message;
 import bench.net.Service;
 import bench.node.NodeFailure;
@@ -58,10 +59,11 @@ public final class RunBudget implements Journal {
     private Link cause = Link.first();
     private boolean hasEnded;
 
-    public RunBudget(EventLoop loop, int nodes) {
+    /** @param readsHeaders false only for versions 1 to 4, in which a storm with a null in_reply_to stops later */
+    public RunBudget(EventLoop loop, int nodes, boolean readsHeaders) {
         this.loop = loop;
         this.nodes = nodes;
-        this.chains = new ChainAccount(nodes);
+        this.chains = new ChainAccount(nodes, readsHeaders ? Header::isReply : Header::mentionsReply);
         this.timers = new TimerAccount(nodes);
     }
 

@@ -5,8 +5,10 @@ import bench.check.Phrases;
 import bench.finding.Code;
 import bench.finding.Mistake;
 import bench.history.OpError;
+import bench.history.format.Json;
 import bench.net.Cluster;
 import bench.net.EventLoop;
+import bench.net.Header;
 import bench.net.Message;
 import bench.net.Network;
 import tools.jackson.databind.JsonNode;
@@ -141,13 +143,10 @@ public final class RpcClient {
 
     /** What is wrong with this message as a reply, or null if it is the expected one. */
     private Code offence(ObjectNode body) {
-        if (!body.has("in_reply_to")) {
-            return Code.NOT_A_REPLY;
-        }
-        JsonNode inReplyTo = body.get("in_reply_to");
+        JsonNode inReplyTo = body.path("in_reply_to");
         int msgId = inReplyTo.isIntegralNumber() ? inReplyTo.intValue(0) : 0; // 1.0 is not 1
         if (msgId < 1 || !sent.get(msgId)) {
-            return Code.STRAY_REPLY;
+            return Header.isReply(Json.text(body)) ? Code.STRAY_REPLY : Code.NOT_A_REPLY;
         } else if (answeredBy.containsKey(msgId)) {
             return Code.SECOND_REPLY;
         }

@@ -39,6 +39,7 @@ class ConductTest {
             1 | 'in_reply_to': '1'   | stray-reply
             1 | 'in_reply_to': 1.5   | stray-reply
             1 | 'msg_id': 1          | not-a-reply
+            1 | 'in_reply_to': null  | not-a-reply
             1 | 'in_reply_to': ASKED, 'type': 'generated' | malformed-reply
             2 | 'msg_id': 1          | not-a-reply
             2 |                      | missing-reply
