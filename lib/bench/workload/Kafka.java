@@ -128,7 +128,8 @@ public final class Kafka implements Workload {
     @Override
     public Model model() {
         boolean isBounded = settings.rules().contains(Rule.CHECK_HIGHEST_OFFSET);
-        return new LogModel(isBounded ? KafkaChecker.HIGHEST_OFFSET : Long.MAX_VALUE);
+        return new LogModel(isBounded ? KafkaChecker.HIGHEST_OFFSET : Long.MAX_VALUE,
+                settings.rules().contains(Rule.CHECK_LISTED_OFFSETS));
     }
 
     @Override

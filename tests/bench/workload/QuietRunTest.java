@@ -112,9 +112,13 @@ class QuietRunTest {
                     on(Txn.class, TxnOk.class, this::txn);
                     node.on(CommitOffsets.class, commit -> store(() -> commit.offsets().forEach(
                             is("first-commit") ? commits::putIfAbsent : commits::put), new CommitOffsetsOk()));
-                    node.on(ListCommittedOffsets.class, list -> new ListCommittedOffsetsOk(list.keys().stream()
-                            .filter(key -> is("lists-zero") || commits.containsKey(key))
-                            .collect(Collectors.toMap(key -> key, key -> commits.getOrDefault(key, 0L)))));
+                    node.on(ListCommittedOffsets.class, list -> {
+                        Map<String, Long> listed = new HashMap<>();
+                        list.keys().stream().filter(key -> habit.startsWith("lists-") || commits.containsKey(key))
+                                .forEach(key -> listed.put(key,
+                                        commits.getOrDefault(key, is("lists-null") ? null : 0L)));
+                        return new ListCommittedOffsetsOk(listed);
+                    });
                 });
             }
             """;
@@ -188,6 +192,7 @@ class QuietRunTest {
             5a, refuses-some, failed-requests
             5a, one-offset,   wrong-reply
             5a, high-offsets, unusable-reply
+            5a, lists-null,   unusable-reply
             5a, from-commit,  wrong-reply
             5a, first-commit, wrong-reply
             5b, alone,        wrong-reply
@@ -204,6 +209,11 @@ class QuietRunTest {
         String stored = new Scenario("", run.test().withPlan(plan(run)), List.of(), "").write();
         RunResult replay = run(Scripts.parse(Scripts.scenario(stored)), habit);
         assertEquals(List.of(anomaly), replay.reason().anomalies(), "as a stored scenario");
+    }
+
+    @Test
+    void anOldVersionAcceptsAListedOffsetOfNull() {
+        assertEquals("valid", run(quietRun("5a").with(TestOption.SIM_VERSION, 4), "lists-null").reason().toString());
     }
 
     @Tag("slow")

@@ -109,11 +109,13 @@ final class ExchangeChecker {
     private Outcome checkRound(Exchange exchange, Expected expected) {
         if (expected.isMetBy(exchange)) {
             return accept(exchange, expected);
-        } else if (expected.tolerates().test(exchange.reply())) {
+        }
+        boolean isUsable = !expected.isUnusable(exchange);
+        if (isUsable && expected.tolerates().test(exchange.reply())) {
             firstTolerated = firstTolerated.or(() -> Optional.of(tries.mismatch(expected)));
             return accept(exchange, expected);
         }
-        boolean mayLag = expected.kind() == Expected.Kind.LAGGING_READ && exchange.end().isOk();
+        boolean mayLag = isUsable && expected.kind() == Expected.Kind.LAGGING_READ && exchange.end().isOk();
         boolean mayElect = coordination != Coordination.NONE && exchange.isRefused() && !isElectionOver;
         if ((mayLag || mayElect) && tries.waitedNanos() < QuietClient.MAX_WAIT_NANOS) {
             return Outcome.TRY_LATER;

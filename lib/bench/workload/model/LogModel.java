@@ -22,6 +22,7 @@ public final class LogModel implements Model {
     private static final long FIRST_MESSAGE = 101;
 
     private final long maxOffset;
+    private final boolean listsOnlyNumbers;
     private final Map<String, Log> logs = new HashMap<>();
     private int sends;
 
@@ -46,8 +47,10 @@ public final class LogModel implements Model {
         }
     }
 
-    public LogModel(long maxOffset) {
+    /** @param listsOnlyNumbers whether a list of committed offsets must not have null, or anything else */
+    public LogModel(long maxOffset, boolean listsOnlyNumbers) {
         this.maxOffset = maxOffset;
+        this.listsOnlyNumbers = listsOnlyNumbers;
     }
 
     private Log log(String key) {
@@ -184,7 +187,13 @@ public final class LogModel implements Model {
                 Expected.like(Kind.LAGGING_READ, "offsets", committed,
                                 offsets -> hasCommits(offsets, keys, Objects::isNull))
                         .warningOf(reply -> hasCommits(reply.get("offsets"), keys,
-                                none -> none == null || none instanceof Long offset && offset <= 0)));
+                                none -> none == null || none instanceof Long offset && offset <= 0))
+                        .inForm(new Description("a whole number for each key with a commit, and no other key"),
+                                offsets -> !listsOnlyNumbers || hasOnlyNumbers(offsets)));
+    }
+
+    private static boolean hasOnlyNumbers(Object offsets) {
+        return !(offsets instanceof Map<?, ?> listed) || listed.values().stream().allMatch(Long.class::isInstance);
     }
 
     private boolean hasCommits(Object offsets, List<String> keys, Predicate<Object> meansNone) {
