@@ -21,8 +21,12 @@ public final class DurabilityChecker {
     private DurabilityChecker() {
     }
 
-    /** Finds keys of registers that were written, and gone later; nothing in a workload deletes a key. */
-    public static Optional<Violation> forgotten(History history) {
+    /**
+     * Finds keys of registers that were written, and gone later; nothing in a workload deletes a key.
+     *
+     * @param readsProve whether a value that was read shows that, too. Its write may have timed out
+     */
+    public static Optional<Violation> forgotten(History history, boolean readsProve) {
         Map<Object, Op> written = new HashMap<>();
         Map<Op, Op> begun = new HashMap<>(); // for an operation that is under way, the last write before it
         Map<Object, List<Op>> gone = new LinkedHashMap<>();
@@ -37,13 +41,16 @@ public final class DurabilityChecker {
                 gone.putIfAbsent(key, List.of(before, op));
             } else if (op.isOk() && !op.f().equals("read")) {
                 written.put(key, op);
+            } else if (readsProve && op.isOk() && !foundNothing(op)) {
+                written.putIfAbsent(key, op);
             }
         });
         return gone.entrySet().stream().findFirst().map(first -> new Violation("forgotten-key",
                 List.of(first.getKey()), first.getValue(), clients -> List.of(
-                        "Key %s must exist: %s wrote it at %s, and %s did not find it at %s.".formatted(
+                        "Key %s must exist: %s %s it at %s, and %s did not find it at %s.".formatted(
                                 Json.write(first.getKey()),
                                 clients.of(first.getValue().getFirst()),
+                                first.getValue().getFirst().f().equals("read") ? "read" : "wrote",
                                 Times.seconds(first.getValue().getFirst().time()),
                                 clients.of(first.getValue().getLast()),
                                 Times.seconds(first.getValue().getLast().time()))),

@@ -76,6 +76,8 @@ public enum Rule {
     SINGLE_USE_KEYS,
     /** Audits allow for slow nodes: they list a few commits at a time, and read again after a pending write. */
     PATIENT_AUDITS,
+    /** Where safety is required, a value that was read proves that its key exists, as an acknowledged write does. */
+    READS_PROVE_KEYS,
     /** The quiet run refuses a listed offset that is no number, as the clients of logs do. */
     CHECK_LISTED_OFFSETS,
     /** The work budget takes {@code "in_reply_to": null} for no reply, as all other code does. */

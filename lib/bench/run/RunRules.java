@@ -13,7 +13,7 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
             Rule.TOLERATE_LAG, Rule.OPTIONAL_FINAL_READS, Rule.CHECK_HANDLERS, Rule.SHRINK_SIZES);
 
     private static final Set<Rule> OF_SAFETY = EnumSet.of(Rule.AUDIT_COMMITS, Rule.TOLERATE_NO_PROGRESS,
-            Rule.EXCUSE_HINDERED_REQUESTS, Rule.SINGLE_USE_KEYS);
+            Rule.EXCUSE_HINDERED_REQUESTS, Rule.SINGLE_USE_KEYS, Rule.READS_PROVE_KEYS);
 
     private static final List<TestOption<?>> OWN_KEYS_OR_FAULTS =
             List.of(TestOption.KEY_COUNT, TestOption.MAX_WRITES_PER_KEY, TestOption.WRITES, TestOption.NEMESIS);

@@ -158,16 +158,17 @@ public record LinKv(Settings settings) implements Workload {
         SafetyChecker safety = SafetyChecker.of(history ->
                 DurabilityChecker.unwritten(history, this::accesses).or(() -> wrongNegativeAnswer(history)));
         return Checkers.of(new Linearizable(), safety, Checkers.Expectation.FAILOVER)
-                .exempting(Set.of(), LinKv::answeredByErrors);
+                .exempting(Set.of(), this::answeredByErrors);
     }
 
     /** A missing key and a failed comparison are answers, unless the history proves one of them wrong. */
-    private static Set<String> answeredByErrors(History history) {
+    private Set<String> answeredByErrors(History history) {
         return wrongNegativeAnswer(history).isPresent() ? Set.of()
                 : history.clientOps().filter(RegisterCall::isNegativeAnswer).map(Op::f).collect(Collectors.toSet());
     }
 
-    private static Optional<Violation> wrongNegativeAnswer(History history) {
-        return DurabilityChecker.forgotten(history).or(() -> FailedCasChecker.in(history));
+    private Optional<Violation> wrongNegativeAnswer(History history) {
+        boolean readsProve = settings.rules().contains(Rule.READS_PROVE_KEYS);
+        return DurabilityChecker.forgotten(history, readsProve).or(() -> FailedCasChecker.in(history));
     }
 }

@@ -94,7 +94,7 @@ class VerdictsTest {
         KeyAccess.Reader accesses = Histories.accesses(history);
         boolean hasTransactions = history.invocations().allMatch(op -> op.f().equals("txn"));
         return Verdict.of(Map.of(), Stream.of(DurabilityChecker.leftOver(history, accesses),
-                DurabilityChecker.forgotten(history),
+                DurabilityChecker.forgotten(history, false),
                 DurabilityChecker.nothingRead(history, accesses).filter(_ -> hasTransactions))
                 .flatMap(Optional::stream).toList());
     }

@@ -60,7 +60,7 @@ public final class Judge {
         if (!options.required().contains(Requirement.SAFETY) // which includes this check
                 && history.faults().anyMatch(fault -> fault.has(Property.LOSES_MEMORY))) {
             // Maelstrom takes a read that fails for no read at all, and so finds a store right that keeps nothing.
-            DurabilityChecker.forgotten(history).ifPresent(found ->
+            DurabilityChecker.forgotten(history, false).ifPresent(found ->
                     verdicts.put("memory", Verdict.of(Map.of(), List.of(found))));
         }
         Map<?, ?> latencies = stableLatencies(verdicts.get("workload"));

@@ -8,6 +8,7 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.course.Catalogue;
 import bench.finding.Finding;
+import bench.history.Journal;
 import bench.run.TestOptions;
 import bench.run.result.FaultCoverage;
 import bench.run.result.Reason;
@@ -256,5 +257,33 @@ class RequirementCheckerTest {
         Scripts.Run run = FakeNode.run(options, () -> new LazyCluster("echo", Habit.NONE));
         assertEquals(Optional.ofNullable(gap), FaultCoverage.gap(Scripts.parse(List.of(options.split(" ")), 1),
                 run.outcome().history(), run.verdicts()).map(Finding::code));
+    }
+
+    /** A write times out, n0 reads its value, and n1 does not find the key. An older version misses that. */
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            --require safety,                  invalid: forgotten-key
+            --require safety --sim-version 4,  valid
+            --require majority,                valid
+            """)
+    void aValueThatWasReadProvesThatItsKeyExists(String options, String verdict) {
+        TestOptions test = Scripts.parse(Scripts.scenario("""
+                test -w lin-kv --nodes n0,n1 --concurrency 2n %s
+                ----
+                2 s  n0 write [5 1]
+                3 s  n0 write [0 7]
+                4 s  n0 read [0 nil]
+                5 s  n1 read [0 nil]
+                """.formatted(options)));
+        Scripts.Run run = FakeNode.run(test, Journal.NOBODY, () -> (node, message) -> {
+            if (FakeNode.type(message).equals("read")) {
+                node.reply(message, node.id().equals("n0") ? "{'type': 'read_ok', 'value': 7}"
+                        : "{'type': 'error', 'code': 20}");
+            } else if (FakeNode.type(message).equals("write")) {
+                node.reply(message, message.at("/body/value").asInt() == 7 ? "{'type': 'error', 'code': 0}"
+                        : "{'type': 'write_ok'}");
+            }
+        });
+        assertEquals(verdict, run.outcome().reason().toString());
     }
 }
