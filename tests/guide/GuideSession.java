@@ -41,12 +41,18 @@ final class GuideSession {
         JsonResult result = JsonResult.run(folder, Stream.of(words).skip(1).toArray(String[]::new));
         if (words[1].equals("challenge") && CostPlot.LEVELS.contains(words[2])) {
             String name = line.replaceAll("^.* 3[de] (\\S*/)?| --seed \\S+", "").replace(" --topology", ",")
-                    .replaceFirst(" -- (\\d+)", ", $1 ms batches");
+                    .replaceFirst(" -- \\d+", "") + batchesOf(result);
             JsonNode json = result.json();
             designs.add(new CostPlot.Design(name, json.get("msgs-per-op").asDouble(),
                     json.get("median-ms").asDouble(), json.get("max-ms").asDouble()));
         }
         return result.output().out() + result.output().err();
+    }
+
+    /** A level's first line ends with the nodes' argument, which may come from the script's header. */
+    private static String batchesOf(JsonResult level) {
+        Matcher argument = Pattern.compile("(?m)^Level .* -- (\\d+)$").matcher(level.output().out());
+        return argument.find() ? ", " + argument.group(1) + " ms batches" : "";
     }
 
     /** Whether any run so far had this message, which is written as on the wire. */

@@ -53,7 +53,10 @@ final class FakeNode implements Node {
     }
 
     static Scripts.Run run(String options, long seed, Journal journal, Supplier<Behaviour> behaviours) {
-        TestOptions parsed = Scripts.parse(List.of(options.split(" ")), seed);
+        return run(Scripts.parse(List.of(options.split(" ")), seed), journal, behaviours);
+    }
+
+    static Scripts.Run run(TestOptions parsed, Journal journal, Supplier<Behaviour> behaviours) {
         EventLoop loop = new EventLoop(new Clock.Virtual());
         Node.Launcher launcher = (id, output) -> new FakeNode(id, output, behaviours.get());
         Testbed bed = new Testbed(parsed, loop, launcher, new WallClocks(), true, journal);

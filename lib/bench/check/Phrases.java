@@ -73,7 +73,11 @@ public final class Phrases {
 
     /** Why an operation did not succeed, as a clause to append to its name; empty if the reason is unknown. */
     public static String because(Op op) {
-        return switch (op.error()) {
+        return because(op.error());
+    }
+
+    public static String because(OpError failure) {
+        return switch (failure) {
             case null -> "";
             case OpError.Timeout _ -> ", which got no answer in time";
             case OpError.Malformed(String reason) -> ", which got a malformed reply: " + plain(reason);

@@ -68,6 +68,7 @@ public enum Code {
     KILL_POINT_MISSED(Kind.CAVEAT, Severity.NOTE),
     SLOW_DOES_NOTHING(Kind.CAVEAT, Severity.NOTE),
     NODE_NOT_ENDED(Kind.CAVEAT, Severity.NOTE),
+    RECOVERY_CUT_SHORT(Kind.CAVEAT, Severity.NOTE),
     AUDIT_FAILED(Kind.CAVEAT, Severity.NOTE),
     AUDIT_UNANSWERED(Kind.CAVEAT, Severity.NOTE),
     EMPTY_POLLS(Kind.CAVEAT, Severity.NOTE),

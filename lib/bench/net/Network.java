@@ -43,6 +43,7 @@ public final class Network {
     private int waitingMessages;
     private long waitingCharacters;
     private long lastId;
+    private long lastLateNanos;
     /** Consecutive events with equal bodies share this string. That saves memory, and the work of their readers. */
     private String lastBody = "";
     private boolean putsInitFirst;
@@ -91,6 +92,11 @@ public final class Network {
     public void remove(String id, Function<ObjectNode, Mistake.Type> why) {
         Optional.ofNullable(inboxes.remove(id)).ifPresent(Inbox::abandon);
         departed.put(id, why);
+    }
+
+    /** Makes the ids that were removed valid destinations again, at which messages are dropped. */
+    public void silenceDeparted() {
+        departed.keySet().forEach(this::silence);
     }
 
     /** Why nobody receives this body at an id that was removed; empty if the network never had it. */
@@ -168,6 +174,7 @@ public final class Network {
         if (untilNanos > 0) {
             journal.record(loop.now(), new Event.Late(message.id(), src, dest, untilNanos));
             holdClocks.hold(message);
+            lastLateNanos = Math.max(lastLateNanos, untilNanos);
             loop.at(untilNanos, () -> arriveLate(message, fate, inbox));
             return;
         }
@@ -245,6 +252,11 @@ public final class Network {
     /** The time of the run so far in which no message from or to this server was late or held. */
     public long unheldNanos(String id) {
         return holdClocks.nanos(id);
+    }
+
+    /** When the last of all late messages so far arrives; 0 if there was none. */
+    public long lastLateNanos() {
+        return lastLateNanos;
     }
 
     /** Loses the messages of this type that servers send to each other, until {@link #stopDropping}. */
@@ -405,24 +417,32 @@ public final class Network {
     /**
      * The numbers of messages, counted like Maelstrom's {@code :net} results: each counts when it is sent, even if it
      * is lost. Those with services are between servers, too.
+     *
+     * @param later those that came after the test. They are in no result, but simulating them is work
      */
-    public record Stats(Count clients, Count servers) {
+    public record Stats(Count clients, Count servers, Count later) {
 
-        public static final Stats NONE = new Stats(new Count(0, 0, 0), new Count(0, 0, 0));
+        public static final Stats NONE = new Stats(Count.NONE, Count.NONE, Count.NONE);
 
         private Stats with(Message message, Count more) {
-            return message.involvesClient() ? new Stats(clients.plus(more), servers)
-                    : new Stats(clients, servers.plus(more));
+            return message.involvesClient() ? new Stats(clients.plus(more), servers, later)
+                    : new Stats(clients, servers.plus(more), later);
         }
 
-        /** All messages, those of clients included. */
+        /** @param atEnd the numbers of the same run at a later time */
+        public Stats followedBy(Stats atEnd) {
+            return new Stats(clients, servers,
+                    later.plus(new Count(atEnd.sent() - sent(), 0, atEnd.characters() - characters())));
+        }
+
+        /** All messages, those of clients and the later ones included. */
         public long sent() {
-            return clients.sent + servers.sent;
+            return clients.sent + servers.sent + later.sent;
         }
 
         /** The length of the bodies of all these messages. */
         public long characters() {
-            return clients.characters + servers.characters;
+            return clients.characters + servers.characters + later.characters;
         }
 
         /** Messages between servers for each operation that clients invoked. */
@@ -439,6 +459,7 @@ public final class Network {
 
     private record Count(long sent, long received, long characters) {
 
+        private static final Count NONE = new Count(0, 0, 0);
         private static final Count RECEIVED = new Count(0, 1, 0);
 
         private Count plus(Count other) {

@@ -44,6 +44,8 @@ public enum Rule {
     TOLERATE_FAILED_REQUESTS,
     /** Under chaos, in which only safety counts, no request need succeed. */
     TOLERATE_NO_PROGRESS,
+    /** A kind of request need not succeed before the recovery phase, which repeats it. */
+    TOLERATE_STARVATION,
 
     /**
      * A kind of request need not succeed if faults have hit each one, as a scenario or aimed faults do on purpose. A
@@ -76,6 +78,8 @@ public enum Rule {
     SINGLE_USE_KEYS,
     /** Audits allow for slow nodes: they list a few commits at a time, and read again after a pending write. */
     PATIENT_AUDITS,
+    /** A run that requires liveness, or tolerates failed requests, ends by repeating those until they are served. */
+    RECOVERY_PHASE,
     /** Where safety is required, a value that was read proves that its key exists, as an acknowledged write does. */
     READS_PROVE_KEYS,
     /** The quiet run refuses a listed offset that is no number, as the clients of logs do. */

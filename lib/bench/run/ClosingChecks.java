@@ -5,6 +5,7 @@ import bench.base.text.Nouns;
 import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.check.liveness.Recovery;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.History;
@@ -16,6 +17,7 @@ import bench.run.result.Judge;
 import bench.workload.Backlog;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
+import bench.workload.model.QuietClient;
 
 /** The phases after a test's last operation, in which the bench asks the nodes questions of its own. */
 final class ClosingChecks {
@@ -29,35 +31,40 @@ final class ClosingChecks {
     private final EventLoop loop;
     private final Supplier<RpcClient> clients;
     private final Consumer<String> beginPhase;
-    private final FailedRequests failedRequests = new FailedRequests();
+    private final RecoveryPhase recovery;
+    private final Executor calming;
     private final LateReplies lateReplies = new LateReplies();
     private final Set<String> auditedAnswers = new HashSet<>();
     private final List<Finding> notes = new ArrayList<>();
     private final List<Violation> stillMissing = new ArrayList<>();
     private final List<Violation> lostCommits = new ArrayList<>();
     private ClosingAudit.Result audited = ClosingAudit.Result.NONE;
-    private Optional<Violation> stuck = Optional.empty();
+    private boolean hasCheckedRecovery;
 
-    /** @param beginPhase gets the name of each phase that has anything to ask */
+    /**
+     * @param beginPhase gets the name of each phase that has anything to ask
+     * @param calming    runs the recovery phase as soon as nothing disturbs the network any more
+     */
     ClosingChecks(TestOptions options, Workload workload, EventLoop loop, Supplier<RpcClient> clients,
-                  Consumer<String> beginPhase) {
+                  Consumer<String> beginPhase, RecoveryPhase recovery, Executor calming) {
         this.options = options;
         this.mayLag = options.follows(Rule.TOLERATE_LAG);
         this.workload = workload;
         this.loop = loop;
         this.clients = clients;
         this.beginPhase = beginPhase;
+        this.recovery = recovery;
+        this.calming = calming;
     }
 
     /** What must get the events of the run. */
     Journal journal() {
-        return options.follows(Rule.TOLERATE_FAILED_REQUESTS) ? Journal.all(List.of(failedRequests, lateReplies))
-                : lateReplies;
+        return lateReplies;
     }
 
-    /** The probes come last, because they may write. */
+    /** The recovery phase comes last, because it may write. */
     void run(History history, Runnable next) {
-        catchUp(history, () -> auditCommits(history, () -> audit(history, () -> probe(history, next))));
+        catchUp(history, () -> auditCommits(history, () -> audit(history, () -> recover(history, next))));
     }
 
     /** Waits for nodes whose final reads lack values, unless the workload's checker fails the run anyway. */
@@ -101,7 +108,7 @@ final class ClosingChecks {
     }
 
     private ProgressTimeout newTimeout(History history) {
-        return new ProgressTimeout(loop, mayLag, history.invocations().count());
+        return new ProgressTimeout(loop, QuietClient.MAX_WAIT_NANOS, mayLag, history.invocations().count());
     }
 
     /** Runs the workload's audit, if it has one. */
@@ -133,29 +140,30 @@ final class ClosingChecks {
                 }));
     }
 
-    private void probe(History history, Runnable next) {
-        if (failedRequests.all().isEmpty() || !canRecover()) {
+    private void recover(History history, Runnable next) {
+        hasCheckedRecovery = options.hasRecoveryPhase() && !(recovery.hasRequests() && hasNeverWorked(history));
+        // Versions 1 to 4 repeat failed requests, too, if they tolerate those.
+        boolean repeats = hasCheckedRecovery || options.follows(Rule.TOLERATE_FAILED_REQUESTS) && canRecover();
+        if (!repeats || !recovery.hasRequests()) {
             next.run();
             return;
         }
         beginPhase.accept("repeating failed requests");
-        long largestValue = history.invocations().flatMap(op -> workload.accesses(op).stream())
-                .mapToLong(access -> access.value() instanceof Long value ? value : 0).max().orElse(0);
-        probe(history, failedRequests.all().iterator(), new AtomicLong(largestValue)::incrementAndGet, next);
+        Executor whenCalm = hasCheckedRecovery ? calming : Runnable::run;
+        whenCalm.execute(() -> recovery.run(history, () -> {
+            recovery.shortfall().ifPresent(notes::add);
+            next.run();
+        }));
     }
 
-    /** Repeats one request after the other, up to the first that is never served. */
-    private void probe(History history, Iterator<FailedRequests.Request> rest, LongSupplier unusedValues,
-                       Runnable next) {
-        if (stuck.isPresent() || !rest.hasNext()) {
-            next.run();
-            return;
-        }
-        new ProgressProbe(loop, workload, nodes(), clients.get(), newTimeout(history), rest.next(), unusedValues,
-                violation -> {
-                    stuck = violation;
-                    probe(history, rest, unusedValues, next);
-                }).start();
+    /**
+     * Whether the run fails already, because a kind of request never succeeded although nothing disturbed the nodes.
+     * There is nothing to recover from then. A search does not count that failure in its runs under stress.
+     */
+    private boolean hasNeverWorked(History history) {
+        boolean isDisturbed = options.stress() || history.faults().findAny().isPresent()
+                || options.hasPlan() && options.plan().hasMishaps();
+        return !isDisturbed && Judge.checkStats(options, history).valid() == Status.INVALID;
     }
 
     private List<String> nodes() {
@@ -173,7 +181,12 @@ final class ClosingChecks {
     /** The verdict that replaces the checks of liveness and of final reads, if nodes may be slow. */
     Map<String, Verdict> progressVerdict() {
         return !mayLag ? Map.of() : Map.of("progress",
-                Verdict.of(Map.of(), Stream.concat(stuck.stream(), stillMissing.stream()).toList()));
+                Verdict.of(Map.of(), Stream.concat(recovery.stuck().stream(), stillMissing.stream()).toList()));
+    }
+
+    /** What the recovery phase adds to the verdict on liveness, unless that on progress has it. */
+    Recovery recovery() {
+        return new Recovery(hasCheckedRecovery, mayLag ? Optional.empty() : recovery.stuck());
     }
 
     /** The violations that count only in a test that requires safety. */

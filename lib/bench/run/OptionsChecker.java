@@ -34,6 +34,8 @@ final class OptionsChecker {
         if (test.has(TestOption.AIM) && !test.hasPlan()) {
             checkAim(test);
         }
+        require(!test.has(TestOption.ALLOW_STARVATION) || test.follows(Rule.RECOVERY_PHASE),
+                "--allow-starvation needs version 5 of the simulator or later, as with --seed 1v5");
         test.hotNode().ifPresent(node -> {
             require(test.has(TestOption.WRITES), "--hot-node needs --writes");
             requireOneOf("--hot-node", node, test.settings().nodes().subList(0, test.settings().nodesWithClients()));

@@ -74,6 +74,10 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
         return faults.stream().anyMatch(change -> change.target instanceof KillPoint);
     }
 
+    boolean hasMishaps() {
+        return !mishaps.isEmpty() || !causalMishaps.isEmpty();
+    }
+
     public boolean losesMessages() {
         return mishaps.stream().anyMatch(Mishap.Loss.class::isInstance)
                 || causalMishaps.stream().anyMatch(mishap -> mishap.kind() == CausalMishap.Kind.LOSS);

@@ -2,7 +2,6 @@ package bench.run;
 
 import module java.base;
 import bench.net.EventLoop;
-import bench.workload.model.QuietClient;
 
 /** Decides how long the bench waits for nodes that lag after a test. */
 final class ProgressTimeout {
@@ -16,13 +15,13 @@ final class ProgressTimeout {
     private final long minNanos;
     private long endNanos;
 
-    /** Begins now, and lasts as long as the quiet run would wait. If nodes may lag, it grows with the run. */
-    ProgressTimeout(EventLoop loop, boolean mayLag, long operations) {
+    /** Begins now, and lasts for at least this time. If nodes may lag, it grows with the run. */
+    ProgressTimeout(EventLoop loop, long usualNanos, boolean mayLag, long operations) {
         this.loop = loop;
         this.mayLag = mayLag;
         this.beginNanos = loop.now();
-        this.minNanos = Math.max(QuietClient.MAX_WAIT_NANOS, operations * NANOS_PER_OPERATION);
-        this.endNanos = beginNanos + QuietClient.MAX_WAIT_NANOS;
+        this.minNanos = Math.max(usualNanos, operations * NANOS_PER_OPERATION);
+        this.endNanos = beginNanos + usualNanos;
         noteProgress();
     }
 

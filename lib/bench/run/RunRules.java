@@ -15,6 +15,9 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
     private static final Set<Rule> OF_SAFETY = EnumSet.of(Rule.AUDIT_COMMITS, Rule.TOLERATE_NO_PROGRESS,
             Rule.EXCUSE_HINDERED_REQUESTS, Rule.SINGLE_USE_KEYS, Rule.READS_PROVE_KEYS);
 
+    private static final Set<Rule> RELY_ON_RECOVERY =
+            EnumSet.of(Rule.TOLERATE_FAILED_REQUESTS, Rule.TOLERATE_STARVATION);
+
     private static final List<TestOption<?>> OWN_KEYS_OR_FAULTS =
             List.of(TestOption.KEY_COUNT, TestOption.MAX_WRITES_PER_KEY, TestOption.WRITES, TestOption.NEMESIS);
 
@@ -34,6 +37,12 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
         Set<Rule> rules = SimVersion.rulesOf(options.get(TestOption.SIM_VERSION));
         if (options.get(TestOption.ALLOW_SLOW)) {
             rules.addAll(OF_ALLOW_SLOW);
+        }
+        if (options.get(TestOption.ALLOW_STARVATION)) {
+            rules.add(Rule.TOLERATE_STARVATION);
+        }
+        if (!options.required().contains(Requirement.LIVENESS) && Collections.disjoint(rules, RELY_ON_RECOVERY)) {
+            rules.remove(Rule.RECOVERY_PHASE);
         }
         if (options.required().isEmpty()) { // such a test keeps upstream Maelstrom's verdict
             rules.remove(Rule.CHECK_CONCURRENT_MODIFICATION);

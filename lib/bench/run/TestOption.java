@@ -101,8 +101,8 @@ public final class TestOption<T> {
     public static final TestOption<Set<Requirement>> REQUIRE = new TestOption<>("--require", "NAMES",
             OptionType.REQUIREMENTS, Set.of(),
             "+ Comma-separated requirements whose violation fails the test, as at a level: liveness (nodes "
-                    + "answer), safety (no write is lost or invented), majority (a majority serves during a "
-                    + "partition), no-services. Without this option, a violation is a warning.");
+                    + "answer, and recover from faults), safety (no write is lost or invented), majority (a majority "
+                    + "serves during a partition), no-services. Without this option, a violation is a warning.");
 
     /** The only value of {@link #INVARIANTS}. */
     public static final String RAFT = "raft";
@@ -120,7 +120,7 @@ public final class TestOption<T> {
 
     public static final TestOption<Boolean> CHAOS = new TestOption<>("--chaos", "", OptionType.SWITCH, false,
             "+ With --stress, one fault follows another without a pause, several nodes may be down at once, "
-                    + "and the clients of lin-kv write each value only once.");
+                    + "and the clients of lin-kv write each value only once. Its recovery phase has no latency.");
 
     public static final TestOption<Boolean> AIM = new TestOption<>("--aim", "", OptionType.SWITCH, false,
             "+ Targeted faults. With --stress, partitions and kills begin right after a node has sent or "
@@ -147,6 +147,11 @@ public final class TestOption<T> {
     public static final TestOption<Boolean> ALLOW_SLOW = new TestOption<>("--allow-slow", "", OptionType.SWITCH, false,
             "+ Nodes may time out, refuse and lag, for as long as they make progress (sim, live). On sim, an "
                     + "exception that leaves a request unanswered fails the test.");
+
+    public static final TestOption<Boolean> ALLOW_STARVATION = new TestOption<>("--allow-starvation", "",
+            OptionType.SWITCH, false,
+            "+ A kind of request need not succeed during the run. Instead, the failed requests are repeated "
+                    + "once all faults have ended, and each must then be served (sim, live).");
 
     public static final TestOption<Boolean> QUIET_RUN = new TestOption<>("--quiet-run", "", OptionType.SWITCH, false,
             "+ Runs only the quiet run, with which each level begins: no faults, one request at a time, and "

@@ -242,9 +242,10 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
         return Optional.ofNullable(get(TestOption.HOT_NODE));
     }
 
-    /** The first of the {@link TestOption#OF_LARGER_RUNS} options that it has. */
-    public Optional<TestOption<?>> largerRunOption() {
-        return TestOption.OF_LARGER_RUNS.stream().filter(this::has).findFirst();
+    /** The first of its options that need the bench's own clients, and so cannot go to upstream Maelstrom. */
+    public Optional<TestOption<?>> optionOfOwnClients() {
+        return Stream.concat(TestOption.OF_LARGER_RUNS.stream(), Stream.of(TestOption.ALLOW_STARVATION))
+                .filter(this::has).findFirst();
     }
 
     /** The ranges of the workload, as far as this test's faults allow them. */
@@ -296,6 +297,12 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
     /** Whether clients send the requests of a scenario or of a model, which the workload's checkers do not know. */
     public boolean hasOwnRequests() {
         return isQuietRun() || hasPlan() && plan.hasOwnRequests();
+    }
+
+    /** Whether its run on the bench ends with a {@link RecoveryPhase}. That needs all faults to end. */
+    public boolean hasRecoveryPhase() {
+        return follows(Rule.RECOVERY_PHASE) && !hasOwnRequests()
+                && (!hasPlan() || plan.faultsAt(Long.MAX_VALUE).isEmpty());
     }
 
     public boolean isQuietRun() {

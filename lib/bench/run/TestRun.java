@@ -217,6 +217,8 @@ public final class TestRun {
             bed.loop.at(lastHealNanos, next);
         } else if (options.follows(Rule.OPTIONAL_FINAL_READS) && !options.plan().endsWithFinalRead()) {
             bed.loop.at(lastHealNanos, () -> recover(next));
+        } else if (lastHealNanos > bed.loop.now() && options.hasRecoveryPhase()) {
+            bed.loop.at(lastHealNanos, next);
         } else {
             next.run();
         }

@@ -3,6 +3,7 @@ package bench.run;
 import module java.base;
 import bench.check.Requirement;
 import bench.check.SafetyChecker;
+import bench.check.Status;
 import bench.check.Verdict;
 import bench.finding.Code;
 import bench.finding.Finding;
@@ -94,6 +95,7 @@ public final class Testbed {
     /** Taken after the clients' last operation, so later messages count only if nodes are allowed to lag. */
     private Network.Stats stats = Network.Stats.NONE;
     private boolean isOver;
+    private boolean isCalm;
     private NodeFailure broken;
 
     /**
@@ -122,7 +124,9 @@ public final class Testbed {
         this.safety = workload.checkers().safety();
         Journal causalNemesis = options.hasPlan() && !options.plan().causalMishaps().isEmpty()
                 ? new CausalNemesis(options, fates) : Journal.NOBODY;
-        this.closing = new ClosingChecks(options, workload, loop, this::newClient, this::endTest);
+        RecoveryPhase recovery = new RecoveryPhase(loop, options, workload, this::newClient, isSimulated);
+        this.closing = new ClosingChecks(options, workload, loop, this::newClient, this::endTest, recovery,
+                this::calmDown);
         StartupRequests startupRequests = new StartupRequests();
         Journal ofClosing = closing.journal();
         this.journal = (nanos, event) -> {
@@ -132,7 +136,9 @@ public final class Testbed {
                 aimed.get().record(nanos, event);
             }
             deliveryCost.record(nanos, event);
-            safety.record(nanos, event);
+            if (!isCalm) { // a repeated request must not make up for what a client has missed
+                safety.record(nanos, event);
+            }
             serviceUse.record(nanos, event);
             startupRequests.record(nanos, event);
             ofClosing.record(nanos, event);
@@ -153,7 +159,7 @@ public final class Testbed {
         this.introduction = new Introduction(nodes(), workload, cluster, network, this::newClient, conduct,
                 startupRequests, this::abort);
         this.interpreter = new Interpreter(loop, workload, options.settings(), recorder, random, this::newClient,
-                conduct, this.journal);
+                conduct, this.journal, recovery::note);
         this.faults = new Faults(loop, nodes(), network, fates, cluster, wallClocks, this::restart, random,
                 stress.redrawsEmptyPartitions(), this::noteFault);
         this.plannedKills = new PlannedKills(loop, target -> faults.begin(FaultType.KILL, target));
@@ -286,9 +292,25 @@ public final class Testbed {
         closing.run(recorder.history(), () -> {
             if (options.follows(Rule.TOLERATE_LAG)) { // catching up is then part of a node's work
                 stats = network.stats();
+            } else if (isCalm) {
+                stats = stats.followedBy(network.stats());
             }
             next.run();
         });
+    }
+
+    /**
+     * Prepares the recovery phase. From now on, a scenario's lines for single messages do nothing. Upstream's test
+     * would have ended by now, so a reply to a client that has left no longer makes a node deaf.
+     */
+    private void calmDown(Runnable next) {
+        isCalm = true;
+        fates.stopForcing();
+        if (options.get(TestOption.CHAOS)) { // its latency is a fault, too, under which nothing may get done
+            fates.slowDown(0);
+        }
+        network.silenceDeparted();
+        loop.at(Math.max(loop.now(), network.lastLateNanos()), next);
     }
 
     /** Runs the event loop until it is stopped, unless a node has broken the run. */
@@ -325,16 +347,19 @@ public final class Testbed {
         History history = recorder.history();
         Network.Stats traffic = stats;
         RequirementChecker requirements = new RequirementChecker(options, history, deafNodes, safety, serviceUse,
-                closing.safetyViolations());
+                closing.safetyViolations(), closing.recovery());
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
         Map<String, Verdict> counted = new LinkedHashMap<>(auditCounts ? closing.auditVerdicts() : Map.of());
         counted.putAll(closing.progressVerdict());
         Map<String, Verdict> advised = auditCounts ? Map.of() : closing.auditVerdicts();
         TestOptions test = options; // so that the result does not keep the nodes in memory
-        return raft.complete(new RunResult(test, history, traffic,
+        RunResult checked = new RunResult(test, history, traffic,
                 Stream.of(deafNodes, conduct.kinds(), closing.notes(), notes, lateness()).flatMap(List::stream)
-                        .toList(), failure(),
-                () -> Judge.judge(test, history, traffic, counted, requirements), () -> requirements.advice(advised)));
+                        .toList(), Optional.empty(),
+                () -> Judge.judge(test, history, traffic, counted, requirements), () -> requirements.advice(advised));
+        // A breakdown in the recovery phase must not hide what was wrong before it.
+        boolean keepsVerdict = broken == null || isCalm && checked.asVariant().ending() == Status.INVALID;
+        return raft.complete(keepsVerdict ? checked : checked.brokenBy(broken));
     }
 
     /** A note if the machine was too busy for exact latencies. */

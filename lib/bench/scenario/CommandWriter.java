@@ -21,7 +21,7 @@ public final class CommandWriter {
             TestOption.TOPOLOGY, TestOption.CONSISTENCY_MODELS, TestOption.AVAILABILITY, TestOption.MAX_MSGS_PER_OP,
             TestOption.MAX_MEDIAN, TestOption.MAX_LATENCY, TestOption.CHAOS, TestOption.QUIET_RUN, TestOption.REQUIRE,
             TestOption.INVARIANTS, TestOption.ADDED_CLIENTS, TestOption.SERVICE_LATENCY, TestOption.ALLOW_SLOW,
-            TestOption.SIM_VERSION, TestOption.SEED);
+            TestOption.ALLOW_STARVATION, TestOption.SIM_VERSION, TestOption.SEED);
 
     private CommandWriter() {
     }

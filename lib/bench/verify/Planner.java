@@ -136,7 +136,7 @@ final class Planner {
             return engines.get(spec.engine().get());
         }
         boolean suitsUpstream = !spec.options().isQuietRun() && spec.options().without().isEmpty()
-                && spec.options().largerRunOption().isEmpty();
+                && spec.options().optionOfOwnClients().isEmpty();
         if (engines.maelstrom().isPresent() && suitsUpstream && !spec.avoidsUpstream()) {
             Optional<String> missing = RealMaelstrom.needs(engines.context());
             if (missing.isEmpty()) {

@@ -108,6 +108,15 @@ public final class Kafka implements Workload {
                 Audits.renewing("msg"));
     }
 
+    @Override
+    public List<?> keysOf(ObjectNode request) {
+        return switch (request.get("type").asString()) {
+            case "send" -> List.of(request.get("key"));
+            case "list_committed_offsets" -> request.get("keys").valueStream().toList();
+            default -> List.copyOf(request.get("offsets").propertyNames());
+        };
+    }
+
     private List<Backlog> beginCommitAudit() {
         List<Backlog> backlogs = new ArrayList<>();
         int keysAtOnce = settings.rules().contains(Rule.PATIENT_AUDITS) ? KEYS_OF_A_LISTING : Integer.MAX_VALUE;

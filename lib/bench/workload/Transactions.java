@@ -143,6 +143,12 @@ public record Transactions(Settings settings, boolean ofLists) implements Worklo
         return isLong ? DurabilityChecker.nothingRead(history, Mop::accesses) : Optional.empty();
     }
 
+    /** Each key comes with the kind of its step, because a lock may keep out only the writers. */
+    @Override
+    public List<?> keysOf(ObjectNode request) {
+        return request.path("txn").valueStream().map(step -> List.of(step.get(0), step.get(1))).toList();
+    }
+
     /** Only registers need their replicas compared: a list tells Elle the order of its writes. */
     @Override
     public Audits audits() {

@@ -66,6 +66,11 @@ public interface Workload {
         return operation(op.f()).accesses().of(op);
     }
 
+    /** The keys of a client's request. A node may be stuck for one of them, and serve all others. */
+    default List<?> keysOf(ObjectNode request) {
+        return request.has("key") ? List.of(request.get("key")) : List.of();
+    }
+
     /** Translates operations into requests to its node, and replies into results. */
     interface Client {
 

@@ -43,6 +43,7 @@ class CommandWriterTest {
             --stress
             --stress --stall-at main.go:7 --stall-at ../store/log.go:12
             --stress --chaos
+            --allow-starvation --sim-version 5
             --added-clients 2
             --writes 50
             --writes 50 --hot-node n1

@@ -24,9 +24,12 @@ public record RegisterCall(String f, Object key, Object found, Object left) {
 
     /** Whether an operation failed with an error that is its answer: the key is missing, or has another value. */
     public static boolean isNegativeAnswer(Op end) {
-        return isOne(end) && end.error() instanceof OpError.Reply(int code, _)
-                && (code == NO_SUCH_KEY && !end.f().equals("write")
-                || code == PRECONDITION_FAILED && end.f().equals("cas"));
+        return isOne(end) && end.error() instanceof OpError.Reply(int code, _) && isNegativeAnswer(end.f(), code);
+    }
+
+    /** Whether this error answers a request of this type. */
+    public static boolean isNegativeAnswer(String type, int code) {
+        return code == NO_SUCH_KEY && !type.equals("write") || code == PRECONDITION_FAILED && type.equals("cas");
     }
 
     /** Reads the value of an operation: {@code [key value]}, or {@code [key [from to]]} for a compare-and-set. */

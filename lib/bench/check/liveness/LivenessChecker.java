@@ -37,14 +37,20 @@ public final class LivenessChecker {
 
     private final History history;
     private final Coordination coordination;
+    private final boolean hasRecoveryPhase;
     private final List<FaultPeriod> faults;
     private final List<Attempt> attempts;
 
     /** The attempts that neither a fault nor an election excuses. */
     private final List<Attempt> due;
 
-    /** @param nodeOf the node that an operation was sent to */
-    public LivenessChecker(History history, Function<Op, String> nodeOf, Coordination coordination) {
+    /**
+     * @param nodeOf           the node that an operation was sent to
+     * @param hasRecoveryPhase whether the run has had one, which shows what is stuck for ever
+     */
+    public LivenessChecker(History history, Function<Op, String> nodeOf, Coordination coordination,
+                           boolean hasRecoveryPhase) {
+        this.hasRecoveryPhase = hasRecoveryPhase;
         this.history = history;
         this.coordination = coordination;
         this.faults = FaultPeriod.in(history);
@@ -88,7 +94,9 @@ public final class LivenessChecker {
         if (!silent.isEmpty()) {
             warnings.add(violation(silent.getFirst(), Nouns.count(silent.size(), "request") + " got no answer."));
         }
-        RareFailures.stuckKey(accesses, due).ifPresent(warnings::add);
+        if (!hasRecoveryPhase) {
+            RareFailures.stuckKey(accesses, due).ifPresent(warnings::add);
+        }
         return warnings;
     }
 
@@ -111,8 +119,14 @@ public final class LivenessChecker {
                 Nouns.count(same.size(), first.kind()), faults.isEmpty() ? "" : " while no fault was active")));
     }
 
-    /** Finds that a node stopped serving for good. A single timeout may be a stall of the machine, but two are not. */
-    private static Optional<Violation> outage(List<Attempt> same) {
+    /**
+     * Finds that a node stopped serving. A single timeout may be a stall of the machine, but two are not. After a
+     * fault, the recovery phase decides instead, because a node may then need longer than the run lasts.
+     */
+    private Optional<Violation> outage(List<Attempt> same) {
+        if (hasRecoveryPhase && !faults.isEmpty()) {
+            return Optional.empty();
+        }
         List<Attempt> failed = Attempt.trailingFailures(same);
         List<Attempt> silent = failed.stream().filter(Attempt::isSilent).toList();
         if (!isLasting(failed) && (silent.size() < 2 || Attempt.spanNanos(silent) < 2 * OUTAGE_NANOS)) {

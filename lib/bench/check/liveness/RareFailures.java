@@ -41,7 +41,10 @@ final class RareFailures {
         return (OpError.Reply) failed.end().error();
     }
 
-    /** Finds a key on which transactions fail for good, as under a lock that nobody releases. */
+    /**
+     * Finds a key on which transactions fail for good, as under a lock that nobody releases. This is a guess, for the
+     * runs that have no recovery phase.
+     */
     static Optional<Violation> stuckKey(KeyAccess.Reader accesses, List<Attempt> attempts) {
         double failedShare = (double) attempts.stream().filter(each -> !each.isServed()).count() / attempts.size();
         Map<Object, List<Attempt>> failures = new LinkedHashMap<>();

@@ -18,7 +18,7 @@ public enum OptionGroup {
     FAULTS("Network and faults", "--latency", "--latency-dist", "--service-latency", "--nemesis", "--nemesis-interval",
             "--stress", "--chaos", "--aim", "--stall-at"),
     CHECKS("What is checked", "--availability", "--consistency-models", "--max-msgs-per-op", "--max-median",
-            "--max-latency", "--require", "--invariants", "--allow-slow"),
+            "--max-latency", "--require", "--invariants", "--allow-slow", "--allow-starvation"),
     RUNS("Runs and seeds", "--watch", "--quiet-run", "--test-count", "--other-runs", "--search-seed", "--seeds",
             "--keep-going", "--shard", "--sim-version"),
     INVESTIGATION("Investigating a failure", "--debug", "--scenario", "--shrink", "--shrink-time", "--exhaustive",

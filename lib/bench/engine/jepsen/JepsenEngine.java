@@ -9,6 +9,7 @@ import bench.base.shell.Arguments;
 import bench.check.SafetyChecker;
 import bench.check.Status;
 import bench.check.Verdict;
+import bench.check.liveness.Recovery;
 import bench.engine.Engine;
 import bench.engine.RunFlag;
 import bench.finding.Code;
@@ -68,8 +69,8 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
                     "Upstream Maelstrom always tries all operations; --without needs sim or live"));
         } else if (request.options().isQuietRun()) {
             return Optional.of(Arguments.invalid("--engine", name(), "--quiet-run needs sim or live"));
-        } else if (request.options().largerRunOption().isPresent()) {
-            return request.options().largerRunOption()
+        } else if (request.options().optionOfOwnClients().isPresent()) {
+            return request.options().optionOfOwnClients()
                     .map(option -> Arguments.invalid("--engine", name(), option + " needs sim or live"));
         }
         return request.options().nemesis().stream()
@@ -183,7 +184,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
         RaftCheck raft = new RaftCheck(options);
         store.recording().replay(raft.besides(Journal.all(List.of(safety, serviceUse))));
         var requirements = new RequirementChecker(options, history, List.copyOf(findings), safety, serviceUse,
-                List.of());
+                List.of(), Recovery.UNCHECKED);
         Map<String, Verdict> verdicts = Judge.judge(options, history);
         verdicts.putAll(requirements.verdicts());
         Status ofRaft = raft.status(history);

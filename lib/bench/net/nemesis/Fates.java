@@ -22,6 +22,7 @@ public final class Fates {
     private long serviceMillis;
     private int slowness = 1;
     private Delays delays = Delays.NONE;
+    private boolean isForcing = true;
 
     private record Link(String src, String dest) {
         @Override
@@ -92,6 +93,11 @@ public final class Fates {
         stream(new Link(mishap.src(), mishap.dest())).mishaps.put(mishap.number(), mishap);
     }
 
+    /** From now on, each message gets the fate that is drawn for it, whatever was or will be forced. */
+    public void stopForcing() {
+        isForcing = false;
+    }
+
     /** Lets the next message of a link arrive at this time. */
     void holdNext(String src, String dest, long untilNanos) {
         force(new Mishap.Delay(src, dest, stream(new Link(src, dest)).count + 1, untilNanos));
@@ -111,7 +117,8 @@ public final class Fates {
     public Fate next(String src, String dest) {
         Stream stream = stream(new Link(src, dest));
         SplittableRandom random = stream.random.split();
-        Mishap mishap = stream.mishaps.get(++stream.count);
+        stream.count++;
+        Mishap mishap = isForcing ? stream.mishaps.get(stream.count) : null;
         boolean lost = random.nextDouble() < lossProbability || mishap instanceof Mishap.Loss;
         boolean doubled = random.nextDouble() < duplicateProbability || mishap instanceof Mishap.Duplication;
         long heldUntilNanos = mishap instanceof Mishap.Delay delay ? delay.untilNanos() : 0;

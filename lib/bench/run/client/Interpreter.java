@@ -42,6 +42,7 @@ public final class Interpreter {
     private final Supplier<RpcClient> connections;
     private final Conduct conduct;
     private final Journal journal;
+    private final Consumer<FailedRequest> onFailure;
     private final List<Worker> workers = new ArrayList<>();
     private Phase phase;
 
@@ -59,11 +60,13 @@ public final class Interpreter {
         }
     }
 
-    /** @param connections makes a new client in the network */
+    /**
+     * @param connections makes a new client in the network
+     * @param onFailure   gets each request that ends its operation with an error or a timeout
+     */
     public Interpreter(EventLoop loop, Workload workload, Settings settings,
                        History.Recorder recorder, RandomGenerator random, Supplier<RpcClient> connections,
-                       Conduct conduct,
-                       Journal journal) {
+                       Conduct conduct, Journal journal, Consumer<FailedRequest> onFailure) {
         this.loop = loop;
         this.workload = workload;
         this.settings = settings;
@@ -72,6 +75,7 @@ public final class Interpreter {
         this.connections = connections;
         this.conduct = conduct;
         this.journal = journal;
+        this.onFailure = onFailure;
         for (int thread = 0; thread < settings.concurrency(); thread++) {
             workers.add(new Worker(thread, settings.nodeOf(thread)));
         }
@@ -201,6 +205,7 @@ public final class Interpreter {
         private Workload.Client client;
         private RpcClient rpc;
         private Invocation current;
+        private ClientStep.Ask lastAsk;
 
         private Worker(int thread, String node) {
             this.thread = thread;
@@ -238,6 +243,7 @@ public final class Interpreter {
             switch (action) {
                 case ClientStep.Ask ask -> {
                     long askedNanos = loop.now();
+                    lastAsk = ask;
                     rpc.call(node, ask.request(), workload.timeoutMillis(), answer -> take(ask, askedNanos, answer));
                 }
                 case ClientStep.Done(Object value) -> complete(Op.Type.OK, value, null);
@@ -295,6 +301,9 @@ public final class Interpreter {
         private void record(Op.Type type, Object value, OpError error) {
             Op op = recorder.add(loop.now(), type, process, current.f(), value, error, current.flags());
             journal.record(op.time(), new Event.Operation(op, node, rpc.id()));
+            if (error != null) {
+                onFailure.accept(new FailedRequest(node, lastAsk, op));
+            }
             phase.update(thread, op);
         }
     }

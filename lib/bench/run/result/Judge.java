@@ -67,28 +67,34 @@ public final class Judge {
         TestOptions.Limits limits = options.isQuietRun() ? TestOptions.Limits.NONE : options.limits();
         verdicts.put(LIMITS, limits(limits, traffic.serverMessagesPerOp(operations),
                 millis(latencies.get(0.5)), millis(latencies.get(1))));
-        if (options.hasPlan() && leavesNothingToJudge(options, history, verdicts)) {
+        boolean mayProveLittle = options.hasPlan() || !starved(options, history).isEmpty();
+        if (mayProveLittle && leavesNothingToJudge(options, history, verdicts)) {
             verdicts.put("workload", Verdict.of(Map.of(), List.of()));
         }
         return verdicts;
     }
 
-    /** A scenario may be a single transaction, or its faults may keep every element out of a set. */
-    private static boolean leavesNothingToJudge(TestOptions scenario, History history, Map<String, Verdict> verdicts) {
+    /** A scenario may be a single transaction, and faults may keep every element out of a set. */
+    private static boolean leavesNothingToJudge(TestOptions options, History history, Map<String, Verdict> verdicts) {
         Verdict workload = verdicts.get("workload");
         boolean hasEmptySet = workload.valid() == Status.UNKNOWN && SetFull.hasNoStableElement(workload);
-        return hasEmptySet && !excused(scenario, history).isEmpty()
+        return hasEmptySet && !excused(options, history).isEmpty()
                 || Reason.of(verdicts).anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE));
     }
 
     /** The verdicts that a history alone allows. */
     public static Map<String, Verdict> judge(TestOptions options, History history) {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        verdicts.put(STATS, check(new Stats(mayAlwaysFail(options, history)), history));
+        verdicts.put(STATS, checkStats(options, history));
         Double availability = options.isQuietRun() ? null : options.availability(); // the model judges each error
         verdicts.put("availability", check(Stats.availability(availability), history));
         verdicts.put("workload", checkWorkload(options, history));
         return verdicts;
+    }
+
+    /** Whether each kind of operation has succeeded that must. */
+    public static Verdict checkStats(TestOptions options, History history) {
+        return check(new Stats(mayAlwaysFail(options, history)), history);
     }
 
     private static Set<String> mayAlwaysFail(TestOptions options, History history) {
@@ -103,7 +109,22 @@ public final class Judge {
     }
 
     private static Set<String> excused(TestOptions options, History history) {
-        return options.follows(Rule.EXCUSE_HINDERED_REQUESTS) ? FaultPeriod.alwaysHindered(history) : Set.of();
+        Set<String> kinds = new HashSet<>(starved(options, history));
+        if (options.follows(Rule.EXCUSE_HINDERED_REQUESTS)) {
+            kinds.addAll(FaultPeriod.alwaysHindered(history));
+        }
+        return kinds;
+    }
+
+    /** The kinds of operations that have always failed, if the recovery phase judges them instead. */
+    private static Set<String> starved(TestOptions options, History history) {
+        if (!options.follows(Rule.TOLERATE_STARVATION) || !options.hasRecoveryPhase()) {
+            return Set.of();
+        }
+        Set<String> kinds = history.clientOps().filter(op -> op.error() != null).map(Op::f)
+                .collect(Collectors.toCollection(HashSet::new));
+        history.clientOps().filter(Op::isOk).map(Op::f).forEach(kinds::remove);
+        return kinds;
     }
 
     /** If nodes may be slow, what their final reads lack does not count yet: they get time to catch up. */

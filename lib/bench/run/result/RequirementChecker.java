@@ -8,6 +8,7 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.LivenessChecker;
 import bench.check.liveness.MajorityChecker;
+import bench.check.liveness.Recovery;
 import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
@@ -34,6 +35,7 @@ public final class RequirementChecker {
     private final ServiceUseChecker serviceUse;
     private final Optional<QuietRun.Deviations> quiet;
     private final List<Violation> audited;
+    private final Recovery recovery;
     private final Map<Requirement, List<Violation>> violations = new ConcurrentHashMap<>();
 
     /**
@@ -41,8 +43,8 @@ public final class RequirementChecker {
      * @param safety    the workload's checker, which has read the run's journal
      * @param audited   the violations of safety that requests after the test have shown; upstream Maelstrom sends none
      */
-    public RequirementChecker(TestOptions options, History history, List<Finding> deafNodes,
-                              SafetyChecker safety, ServiceUseChecker serviceUse, List<Violation> audited) {
+    public RequirementChecker(TestOptions options, History history, List<Finding> deafNodes, SafetyChecker safety,
+                              ServiceUseChecker serviceUse, List<Violation> audited, Recovery recovery) {
         this.options = options;
         this.workload = options.newWorkload();
         this.history = history;
@@ -50,22 +52,32 @@ public final class RequirementChecker {
         this.safety = safety;
         this.serviceUse = serviceUse;
         this.audited = audited;
+        this.recovery = recovery;
         this.quiet = options.isQuietRun() ? Optional.of(options.newQuietRun().check(history)) : Optional.empty();
     }
 
-    /** A verdict for each requirement of the test, by its name. */
+    /** A verdict for each requirement that counts, by its name. */
     public Map<String, Verdict> verdicts() {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        options.required().stream().sorted().forEach(each ->
+        counted().forEach(each ->
                 verdicts.put(each.toString(), Judge.check(_ -> Verdict.of(Map.of(), violations(each)), history)));
         return verdicts;
+    }
+
+    /** Those of the test. A node that is stuck violates liveness in any test, but a wrong answer comes first. */
+    private SequencedSet<Requirement> counted() {
+        SequencedSet<Requirement> counted = new LinkedHashSet<>(new TreeSet<>(options.required()));
+        if (recovery.stuck().isPresent()) {
+            counted.addLast(Requirement.LIVENESS);
+        }
+        return counted;
     }
 
     /** The violations of all other requirements, the mistakes that never fail a test, and this further advice. */
     public Map<String, Verdict> advice(Map<String, Verdict> further) {
         Map<String, Verdict> advice = new LinkedHashMap<>();
         Stream.of(Requirement.LIVENESS, Requirement.SAFETY, Requirement.MAJORITY)
-                .filter(each -> !options.required().contains(each))
+                .filter(each -> !counted().contains(each))
                 .forEach(each -> advice.put(each.toString(), Verdict.of(Map.of(), violations(each))));
         if (violations(Requirement.SAFETY).isEmpty() && !options.hasOwnRequests()) {
             Optional<Violation> odd = workload.checkers().oddReply().apply(history);
@@ -84,7 +96,7 @@ public final class RequirementChecker {
 
     private List<Violation> violations(Requirement requirement) {
         return violations.computeIfAbsent(requirement, _ -> switch (requirement) {
-            case LIVENESS -> deafness().or(() -> ofModel(requirement))
+            case LIVENESS -> deafness().or(() -> ofModel(requirement)).or(recovery::stuck)
                     .or(() -> liveness().flatMap(checker -> checker.violation(options.stress()))).stream().toList();
             case SAFETY -> options.hasOwnRequests() ? ofModel(requirement).stream().toList()
                     : Stream.concat(audited.stream(), safety.violations(history, audited).stream()).toList();
@@ -106,7 +118,7 @@ public final class RequirementChecker {
 
     private Optional<LivenessChecker> liveness() {
         return hasFailuresToCheck()
-                ? Optional.of(new LivenessChecker(history, this::nodeOf, workload.coordination()))
+                ? Optional.of(new LivenessChecker(history, this::nodeOf, workload.coordination(), recovery.isChecked()))
                 : Optional.empty();
     }
 

@@ -8,6 +8,7 @@ import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.Violation;
 import bench.check.liveness.FaultPeriod;
+import bench.check.liveness.Recovery;
 import bench.finding.Finding;
 import bench.history.History;
 import bench.history.Op;
@@ -15,6 +16,7 @@ import bench.history.OpError;
 import bench.history.format.EdnMap;
 import bench.net.Network;
 import bench.node.NodeFailure;
+import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.storage.Store;
@@ -151,7 +153,7 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
 
     /**
      * Whether all that is wrong is that some kinds of request never succeeded, while a fault has hit each of those
-     * requests, and no node has refused one.
+     * requests, and no node has refused one. Only the soaks of versions 1 to 4 ask this.
      */
     public boolean isStarvedByFaults() {
         if (!reason().anomalies().contains(Stats.NEVER_SUCCEEDED)) {
@@ -186,6 +188,12 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
     public Reason cause() {
         Reason other = asVariant().reason();
         return other.ending().isFailure() ? other : reason();
+    }
+
+    /** Whether its {@link #cause} is a request that the recovery phase has repeated in vain. */
+    public boolean isStuck() {
+        return test.follows(Rule.RECOVERY_PHASE) && cause().shownBy(verdicts()).values().stream()
+                .flatMap(verdict -> verdict.violations().stream()).anyMatch(Recovery::isFailedBy);
     }
 
     /**

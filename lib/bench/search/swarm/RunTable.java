@@ -175,7 +175,10 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         return Collections.nCopies(kind.test().allowsSingleUseKeys() ? 4 : 0, kind.where(Stress::hasSingleUseKeys));
     }
 
-    /** Liveness shows only in a long period without a change of faults, which no other run need have. */
+    /**
+     * Liveness shows only in a long period without a change of faults, which no other run need have. A recovery phase
+     * repeats only requests that have failed, so a node that a heal gets stuck needs clients that go on after it.
+     */
     private List<RunKind> forLiveness() {
         List<RunKind> runs = new ArrayList<>();
         if (official.required().contains(Requirement.LIVENESS) && official.availability() == null) {

@@ -33,7 +33,7 @@ class ErrorRepliesTest {
         }
         TestOptions test = Scripts.parse(List.of("-w", workload, "--node-count", "2", "--concurrency", "2n"), 1);
         List<Violation> warnings = new LivenessChecker(recorder.history(), op -> test.settings().nodeOf(op.process()),
-                test.newWorkload().coordination()).warnings(test.newWorkload()::accesses);
+                test.newWorkload().coordination(), false).warnings(test.newWorkload()::accesses);
         assertEquals(List.of(said), Verdict.of(Map.of(), warnings).complaints());
     }
 
