@@ -299,6 +299,10 @@ final class TraceOracle {
                 return at != position || other < index && message.position < trace.steps().get(other).position();
             } else if (label.startsWith("the last of ")) {
                 return label.equals("the last of " + tries(message) + " tries");
+            } else if (label.startsWith("try ")) { // the bench repeats each request with a client of its own
+                List<JournalFacts.Sent> all = journal.messages()
+                        .filter(it -> it.send.src().equals(message.send.src())).toList();
+                return label.equals("try " + (all.indexOf(message) + 1) + " of " + all.size());
             }
             return switch (label) {
                 case "held back" -> message.isHeldBack;

@@ -2,6 +2,8 @@ package bench.report;
 
 import module java.base;
 import bench.base.Lazy;
+import bench.check.liveness.Recovery;
+import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Cause;
@@ -50,12 +52,26 @@ final class Headline {
             return List.of(); // an exceeded limit follows from no single event
         }
         List<Incident> mistakes = incidents.stream().filter(each -> each.finding().kind().isCause()
-                && each.finding().severity() != Finding.Severity.NOTE).toList();
+                && each.finding().severity() != Finding.Severity.NOTE && !isSideIssue(each)).toList();
         // A lost reply leaves nothing to explain for a mistake that was over by then.
         boolean isExplained = mistakes.stream().anyMatch(this::hasCostReply);
         return mistakes.stream().filter(each -> hasCostReply(each) || hasStoppedNeededWork(each, mistakes)
                 && (!isExplained || each.isLasting() || cameWithFailure(each, Effect.OBJECTED, Effect.BLOCKED)))
                 .toList();
+    }
+
+    /**
+     * If a node does not recover, the question is not why its request first failed. So a timeout does not lead, and an
+     * exception leads only if it has ended a thread or a task, or comes again in the recovery phase.
+     */
+    private boolean isSideIssue(Incident mistake) {
+        if (!Recovery.isFailedBy(detail.violation()) || mistake.finding().kind() != Finding.Kind.EXCEPTION
+                || mistake.isLasting() || mistake.has(Effect.ENDED_TASK)) {
+            return false;
+        }
+        long runEndNanos = run.history.ops().getLast().time();
+        return mistake.finding().is(Code.UNCAUGHT_TIMEOUT)
+                || mistake.occurrences().stream().allMatch(each -> each.nanos() <= runEndNanos);
     }
 
     /** A program that prints an exception may have recovered from it, unless it has lost a reply each time. */

@@ -135,7 +135,8 @@ final class NodeReplay {
         isRestarting = beforeKill.isPresent() && input.isPresent()
                 && Header.of(input.get().body()).type().equals("init");
         TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger);
-        boolean isWanted = input.isPresent() ? plan.watches(input.get()) : watchesTimer();
+        boolean isWanted = !plan.isAfterTrace(launcher.loop.now())
+                && (input.isPresent() ? plan.watches(input.get()) : watchesTimer());
         boolean isOnTrail = plan.isOnTrail(launcher.loop.now());
         boolean readsLines = (isWanted || isOnTrail) && (isMain(trigger) || plan.stateBudget().allowsTurn());
         if (!readsLines) {

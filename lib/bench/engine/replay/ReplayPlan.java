@@ -28,6 +28,8 @@ public final class ReplayPlan {
     private static final int FURTHER_STEPS = 50;
     /** A node that crashed is ended this much later, so that it gets to the turn in which it may loop. */
     private static final long CRASH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** A trace that ends with an unanswered request shows what happened while its client waited. */
+    private static final long REPLY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** A sample has at least this many steps of its first node, so that a share is known to some percent. */
     private static final int MIN_SAMPLE_STEPS = 300;
@@ -68,6 +70,7 @@ public final class ReplayPlan {
     /** When the last message of the trace was sent or received. */
     private long traceEndNanos;
     private long trailBeginNanos = Long.MAX_VALUE;
+    private long watchEndNanos = Long.MAX_VALUE;
     private boolean hasCrashed;
     private double millisLeft;
 
@@ -209,6 +212,15 @@ public final class ReplayPlan {
             case WHOLE -> true;
             case SAMPLE -> !Message.isClient(message.src()) && !Service.NAMES.contains(message.src());
         };
+    }
+
+    /** Watches no turn that comes long after this time, at which the trace shows its failure. */
+    public void endTraceAt(long nanos) {
+        watchEndNanos = Math.max(nanos, traceEndNanos) + REPLY_TIMEOUT_NANOS;
+    }
+
+    boolean isAfterTrace(long nanos) {
+        return nanos > watchEndNanos;
     }
 
     /** Watches all turns from this time to the end of the trace. */

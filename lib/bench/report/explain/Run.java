@@ -49,6 +49,7 @@ public final class Run {
     /** Whether there is a journal; otherwise all that is known of the run is its history. */
     boolean isKnown;
     private boolean nodesTalked;
+    private long lastServerMessageNanos;
     private long endNanos;
     private long eventCount;
     /** Of the bodies of messages between nodes and services, so far, and among the counted events. */
@@ -114,6 +115,7 @@ public final class Run {
     private void noteSend(long nanos, Event.Send send) {
         if (Message.isBetweenServers(send.src(), send.dest())) {
             nodesTalked |= !send.src().equals(send.dest());
+            lastServerMessageNanos = nanos;
             bytes += bodyBytes.get(send);
         }
         if (Message.isClient(send.dest())) {
@@ -291,6 +293,12 @@ public final class Run {
     Optional<String> silence() {
         return nodesTalked || nodes.size() == 1 ? Optional.empty()
                 : Optional.of("The nodes never sent each other a message.");
+    }
+
+    /** A sentence if the nodes had stopped talking for good by the last operation or fault. */
+    Optional<String> finalSilence() {
+        return !nodesTalked || lastServerMessageNanos > history.ops().getLast().time() ? Optional.empty()
+                : Optional.of("No node sent a server message after " + Times.seconds(lastServerMessageNanos) + ".");
     }
 
     public boolean wentDeaf(String node) {

@@ -4,8 +4,10 @@ import module java.base;
 import bench.base.text.Times;
 import bench.check.Anomaly;
 import bench.check.Phrases;
+import bench.check.Requirement;
 import bench.check.Verdict;
 import bench.check.Violation;
+import bench.check.liveness.Recovery;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.history.Event;
@@ -53,16 +55,21 @@ public final class RunExplainer {
         Set<String> found = violations.stream().map(Violation::anomaly).collect(Collectors.toSet());
         Set<Op> neverSucceeded = violations.stream().filter(violation -> violation.anomaly().equals("never-succeeded"))
                 .flatMap(violation -> violation.operations().stream()).collect(Collectors.toSet());
+        boolean isStuck = violations.stream().anyMatch(Recovery::isFailedBy);
         Set<List<Object>> proofs = new HashSet<>(); // two checkers may find the same
         List<Violation> explained = violations.stream().filter(violation -> !isToldBy(neverSucceeded, violation))
                 .filter(violation -> violation.operations().isEmpty()
                         || proofs.add(List.of(violation.anomaly(), violation.operations())))
                 .filter(violation -> found.size() == 1 || !violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
                 .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
-                .sorted(Comparator.comparingInt(this::rank)).toList();
+                .sorted(Comparator.comparingInt(violation -> rank(violation, isStuck))).toList();
         Violation slowest = explained.stream().filter(RunExplainer::isLatencyLimit).findFirst().orElse(null);
         Optional<Verdict> workload = Optional.ofNullable(verdicts.get("workload"));
-        return explained.stream().map(violation -> finding(violation, workload, violation == slowest)).toList();
+        boolean isUnsafe = verdicts.get(Requirement.SAFETY.toString()) instanceof Verdict safety
+                && !safety.violations().isEmpty();
+        // What the workload's checker accepts must not be called correct beside a violation of safety.
+        return explained.stream().map(violation -> finding(violation,
+                isUnsafe && violation != slowest ? Optional.empty() : workload, violation == slowest)).toList();
     }
 
     private Finding finding(Violation violation, Optional<Verdict> workload, boolean isSlowest) {
@@ -115,9 +122,13 @@ public final class RunExplainer {
         if (violation.anomaly().equals(Judge.LIMITS) && !isLatencyLimit(violation)) {
             mostFrequentType().ifPresent(facts::add);
         }
-        detail.retries().map(Retries::sentences).ifPresent(facts::addAll);
-        detail.failed().flatMap(this::whyNoReply).ifPresent(facts::add);
-        detail.failed().flatMap(this::missingCode).ifPresent(facts::add);
+        if (Recovery.isFailedBy(violation)) { // how the request first failed may have been lawful
+            detail.failed().flatMap(this::deafness).or(run::finalSilence).ifPresent(facts::add);
+        } else {
+            detail.retries().map(Retries::sentences).ifPresent(facts::addAll);
+            detail.failed().flatMap(this::whyNoReply).ifPresent(facts::add);
+            detail.failed().flatMap(this::missingCode).ifPresent(facts::add);
+        }
         if (detail.failed().isEmpty() && !finding.operations().isEmpty()) {
             run.silence().filter(_ -> detail.needsOthers()).ifPresent(facts::add);
             run.leftOver().filter(_ -> !violation.anomaly().equals("left-over"))
@@ -143,12 +154,16 @@ public final class RunExplainer {
             return Optional.empty();
         }
         String node = run.nodeOf(end);
-        return run.deafness(end).map("Maelstrom had stopped reading the node's output by then, because %s."::formatted)
+        return deafness(end)
                 .or(() -> run.droppedReply(end).map(age -> "The helper dropped the reply, because the request was "
                         + Times.seconds(age.toNanos()) + " old."))
                 .or(() -> strayReply(run.exchange(end)))
                 .or(() -> run.hungSince(end).stream().mapToObj(nanos -> node + " last replied to a client at "
                         + Times.seconds(nanos) + ".").findFirst());
+    }
+
+    private Optional<String> deafness(Op end) {
+        return run.deafness(end).map("Maelstrom had stopped reading the node's output by then, because %s."::formatted);
     }
 
     /** A history has one code for all errors that Maelstrom does not know, so only the journal tells. */
@@ -199,11 +214,13 @@ public final class RunExplainer {
 
     /**
      * A violation that names no operation or message has no trace, and comes last. In a shrunk run, a kind of request
-     * may never succeed only because it was tried once.
+     * may never succeed only because it was tried once. If a node is stuck, the recovery phase shows that best.
      */
-    private int rank(Violation violation) {
+    private int rank(Violation violation, boolean isStuck) {
         if (violation.operations().isEmpty()) {
             return violation.messages().isEmpty() && violation.moment().isEmpty() ? 3 : 1;
+        } else if (isStuck && violation.anomaly().equals("never-succeeded")) {
+            return 2;
         } else if (run.hungSince(violation.operations().getFirst()).isPresent()) {
             return 0;
         }
@@ -219,7 +236,7 @@ public final class RunExplainer {
     /** An operation that failed every time is told once, also where a checker misses its result. */
     private static boolean isToldBy(Set<Op> neverSucceeded, Violation violation) {
         return !violation.anomaly().equals("never-succeeded") && !violation.operations().isEmpty()
-                && neverSucceeded.containsAll(violation.operations());
+                && neverSucceeded.containsAll(violation.operations()) && !Recovery.isFailedBy(violation);
     }
 
     /** All faults of a run with their times, one line each, such as {@code partition: n2 | n0 n1, 0 to 9.94 s}. */

@@ -53,8 +53,8 @@ final class CalmRequests {
     }
 
     /**
-     * Empty if the failure needs none. The quiet run and {@code --allow-slow} repeat a failed request by themselves,
-     * and total availability excuses no failure of a node that runs.
+     * Empty if the failure needs none. The quiet run and the options that allow failed requests repeat those by
+     * themselves, and total availability excuses no failure of a node that runs.
      *
      * @param getsFinalPhase whether {@link Fairness} completes the candidates
      */
@@ -62,7 +62,8 @@ final class CalmRequests {
         boolean hasNoExcuse = Objects.equals(whole.availability(), 1.0)
                 && whole.plan().faults().stream().noneMatch(change -> change.fault().has(Property.STOPS_NODE));
         boolean isLiveness = cause.anomalies().stream().limit(1).anyMatch(ANOMALIES::contains);
-        boolean getsRepeated = whole.follows(Rule.TOLERATE_FAILED_REQUESTS) || whole.hasOwnRequests();
+        boolean getsRepeated = whole.follows(Rule.TOLERATE_FAILED_REQUESTS) || whole.follows(Rule.TOLERATE_STARVATION)
+                || whole.hasOwnRequests();
         return !isLiveness || hasNoExcuse || getsRepeated ? Optional.empty()
                 : Optional.of(new CalmRequests(whole, getsFinalPhase));
     }

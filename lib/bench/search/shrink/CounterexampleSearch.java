@@ -6,6 +6,7 @@ import bench.engine.CostModel;
 import bench.engine.sim.Player;
 import bench.history.Journal;
 import bench.rules.Rule;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.Deadline;
@@ -82,17 +83,24 @@ public final class CounterexampleSearch {
     private CounterexampleSearch(RecordedRun large, Player player, Listener listener,
                                  ToDoubleFunction<RunResult> budgetShare, BooleanSupplier isLate) {
         this.large = large;
-        this.whole = large.scenario();
+        this.whole = asScenario(large);
         this.staysFair = !large.test().hasPlan() || Fairness.isFair(whole, whole.settings().nodes());
         this.calmRequests = CalmRequests.forFailure(whole, large.result().cause(), staysFair);
         this.dependsOnElections = whole.newWorkload().coordination() == Coordination.CONSENSUS
                 && whole.availability() == null && !whole.plan().faults().isEmpty() && !whole.hasOwnRequests()
-                && calmRequests.isEmpty() && !whole.follows(Rule.SHRINK_SIZES) && large.result().failure().isEmpty();
+                && calmRequests.isEmpty() && !whole.follows(Rule.SHRINK_SIZES) && large.result().failure().isEmpty()
+                && !large.result().isStuck();
         this.symptoms = Symptoms.of(large);
         this.player = player;
         this.listener = listener;
         this.budgetShare = budgetShare;
         this.isLate = isLate;
+    }
+
+    /** If a node is stuck, one failed request shows that. A correct node may fail it, too, but then recovers. */
+    private static TestOptions asScenario(RecordedRun large) {
+        boolean needsExcuse = large.result().isStuck() && !large.test().follows(Rule.TOLERATE_FAILED_REQUESTS);
+        return needsExcuse ? large.scenario().with(TestOption.ALLOW_STARVATION, true) : large.scenario();
     }
 
     /**

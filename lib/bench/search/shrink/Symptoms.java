@@ -21,9 +21,10 @@ import bench.search.RecordedRun;
  * @param consequences how else they let clients down, as by silence
  * @param failure      how a node ended the run early, if one did
  * @param limits       those that the run was measured to exceed, if that is all that is wrong with it
+ * @param isStuck      whether it fails because a repeated request was never served
  */
 record Symptoms(Set<Object> mistakes, Set<String> consequences, Optional<NodeFailure.Kind> failure,
-                Set<String> limits) {
+                Set<String> limits, boolean isStuck) {
 
     /** The error codes not-supported, malformed-request and crash, with which libraries report a failed handler. */
     private static final Set<Integer> HANDLER_ERRORS = Set.of(10, 12, 13);
@@ -37,7 +38,8 @@ record Symptoms(Set<Object> mistakes, Set<String> consequences, Optional<NodeFai
         return new Symptoms(Stream.of(deafness, errors, log.exceptionKeys()).<Object>flatMap(each -> each)
                 .collect(Collectors.toSet()),
                 run.findings(Finding.Kind.PROTOCOL).stream().map(Finding::code).collect(Collectors.toSet()),
-                run.failure().map(NodeFailure::kind), run.cause().isOnlyLimits() ? exceededLimits(run) : Set.of());
+                run.failure().map(NodeFailure::kind), run.cause().isOnlyLimits() ? exceededLimits(run) : Set.of(),
+                run.isStuck());
     }
 
     /** A run that is too short to measure anything fails its limits, too, but for another reason. */
@@ -49,7 +51,8 @@ record Symptoms(Set<Object> mistakes, Set<String> consequences, Optional<NodeFai
 
     /** Whether a smaller run adds no symptom of its own, and keeps one of the mistakes if there are any. */
     boolean areKeptBy(Symptoms smaller) {
-        return failure.equals(smaller.failure) && mistakes.containsAll(smaller.mistakes)
+        return failure.equals(smaller.failure) && (smaller.isStuck || !isStuck)
+                && mistakes.containsAll(smaller.mistakes)
                 && (limits.isEmpty() || !Collections.disjoint(limits, smaller.limits))
                 && (mistakes.isEmpty() ? consequences.containsAll(smaller.consequences) : !smaller.mistakes.isEmpty());
     }

@@ -178,6 +178,9 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
                 : trace.trail().isPresent() ? Scope.TRAIL : Scope.SELECTION;
         ReplayPlan plan = new ReplayPlan(events, trace.messages(), scope, culprit, costs);
         trace.trail().ifPresent(trail -> plan.followWriteFrom(trail.beginNanos()));
+        if (trace.steps().stream().anyMatch(step -> step.role() == Trace.Role.FAILURE)) {
+            plan.endTraceAt(trace.steps().getLast().nanos());
+        }
         if (!request.options().hasPlan() || scope == Scope.TRAIL) { // in a small run, any change may matter
             plan.limitStateReading();
         }

@@ -16,7 +16,7 @@ import bench.run.log.LogReader;
  * @param tries see {@link ProofEvents#tries}
  */
 record FlowBuilder(List<Fold> steps, List<String> nodes, Timeline timeline, ClientNames names, StepLines lines,
-                   Map<Entry, Integer> tries) {
+                   Map<Entry, String> tries) {
 
     /** A request that arrives this shortly before the end of a run may just not have its reply yet. */
     private static final long REPLY_TIME_NANOS = 100_000_000;
@@ -59,7 +59,7 @@ record FlowBuilder(List<Fold> steps, List<String> nodes, Timeline timeline, Clie
                 fault(message.isLate && !message.hasArrived() ? "held back" : ""), describe(fate, message),
                 plain(crossed > 0 && !namesTime ? sentBefore : ""), fault(message.surprise),
                 plain(lines.ignoredAt(fold).isPresent() ? "changes nothing" : ""),
-                plain(tries.containsKey(message) ? "the last of " + tries.get(message) + " tries" : ""),
+                plain(tries.getOrDefault(message, "")),
                 repetitions(fold)));
     }
 

@@ -1,6 +1,7 @@
 package bench.report.explain.trace;
 
 import module java.base;
+import bench.check.Phrases;
 import bench.check.Violation;
 import bench.finding.Finding;
 import bench.history.Op;
@@ -13,6 +14,9 @@ import bench.workload.model.QuietRun;
 /** The events that a finding names as its proof, the one in which the failure shows, and where its trace ends. */
 final class ProofEvents {
 
+    /** A few usual timeouts, in which a trace shows what the nodes do once the faults have ended. */
+    private static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     /** The events of each operation of the run, but for those that are {@linkplain #isLeftOut left out}. */
     final Map<Op, List<Entry>> byOperation = new LinkedHashMap<>();
     /** The operations of the proof that the timeline has. */
@@ -24,8 +28,8 @@ final class ProofEvents {
     /** The turn after which an invariant did not hold. */
     final Optional<Violation.NodeTurn> turn;
     final boolean showsAtEnd;
-    /** For the last try of a request that the quiet run has repeated, how many there were. */
-    final Map<Entry, Integer> tries = new HashMap<>();
+    /** For the one try that stands for a request which the bench has repeated, which of how many it is. */
+    final Map<Entry, String> tries = new HashMap<>();
 
     private final Timeline timeline;
     private final Finding finding;
@@ -99,21 +103,42 @@ final class ProofEvents {
         return List.of(request, request.reply.isEmpty() || last.isTimeout() ? last : request.reply.get());
     }
 
-    /** For each key, the last read on each node. A cluster that is stuck has no keys, and fails the last request. */
+    /** For each key, the last read on each node. A cluster that is stuck has no keys, but a repeated request. */
     private List<MessageEntry> auditOf(List<Object> keys) {
         List<MessageEntry> requests = MessageEntry.among(timeline.entries)
                 .filter(entry -> entry.begin.position() > timeline.auditPosition && entry.isClientRequest()).toList();
         Map<List<Object>, MessageEntry> last = new HashMap<>();
+        if (keys.isEmpty() && !requests.isEmpty()) {
+            last.put(keys, typicalRepetition(requests));
+        }
         for (MessageEntry request : requests) {
-            if (keys.isEmpty()) {
-                last.put(keys, request);
-            } else if (request.reply.filter(reply -> !reply.isError()).isPresent()) {
+            if (request.reply.filter(reply -> !reply.isError()).isPresent()) {
                 request.body().path("txn").valueStream().map(step -> Json.read(step.path(1))).filter(keys::contains)
                         .forEach(key -> last.put(List.of(key, request.dest), request));
             }
         }
         return last.values().stream().flatMap(request -> Stream.concat(Stream.of(request), request.reply.stream()))
                 .distinct().sorted(Entry.IN_ORDER).toList();
+    }
+
+    /**
+     * An early repetition that has got the same answer as the last one. The minutes after it would only add steps,
+     * because each repetition may leave something behind.
+     */
+    private MessageEntry typicalRepetition(List<MessageEntry> requests) {
+        MessageEntry last = requests.getLast();
+        List<MessageEntry> all = requests.stream().filter(request -> request.src.equals(last.src)).toList();
+        long settledNanos = all.getFirst().nanos() + SETTLING_NANOS;
+        MessageEntry typical = all.stream()
+                .filter(request -> request.nanos() >= settledNanos && request.dest.equals(last.dest))
+                .filter(request -> answerTo(request).equals(answerTo(last)))
+                .findFirst().orElse(last);
+        tries.put(typical, "try %d of %d".formatted(all.indexOf(typical) + 1, all.size()));
+        return typical;
+    }
+
+    private static Optional<String> answerTo(MessageEntry request) {
+        return request.reply.map(reply -> reply.linked.header().code() + Phrases.withoutValues(reply.text));
     }
 
     /** The quiet run repeats a request whose reply lags. Its first try and its last one stand for all. */
@@ -124,7 +149,7 @@ final class ProofEvents {
         Set<Op> inner = byOperation.keySet().stream()
                 .filter(op -> op.index() > first.index() && op.index() < operations.getLast().index())
                 .collect(Collectors.toSet());
-        tries.put(exchangeOf(operations.getLast()).getFirst(), inner.size() + 2);
+        tries.put(exchangeOf(operations.getLast()).getFirst(), "the last of " + (inner.size() + 2) + " tries");
         return inner;
     }
 
@@ -152,13 +177,24 @@ final class ProofEvents {
         return turn.map(Violation.NodeTurn::node).orElse(Message.isClient(last().dest) ? last().src : last().dest);
     }
 
+    /** If its last request got no reply, the audit lasts until the client's next one. */
+    private long endOfAudit() {
+        MessageEntry last = audit.getLast();
+        if (!last.isClientRequest()) {
+            return last.position();
+        }
+        return MessageEntry.among(timeline.entries)
+                .filter(next -> next.src.equals(last.src) && next.position() > last.position())
+                .mapToLong(next -> next.begin.position() - 1).findFirst().orElse(last.position());
+    }
+
     /** After an exception, the trace still shows what its client got. After a failed init, it shows why that failed. */
     long endPosition() {
         Entry last = named.getLast();
         if (turn.isPresent()) {
             return timeline.positionAt(turn.get().nanos() + 1);
         } else if (showsAtEnd) {
-            return audit.isEmpty() ? timeline.auditPosition : audit.getLast().position();
+            return audit.isEmpty() ? timeline.auditPosition : endOfAudit();
         } else if (finding.detail() instanceof NodeFailure failure && failure.kind() == NodeFailure.Kind.PROTOCOL) {
             return timeline.entries.reversed().stream()
                     .filter(entry -> entry == last || List.of(entry.src, entry.dest).contains(failure.node()))
