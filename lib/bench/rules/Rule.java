@@ -105,6 +105,8 @@ public enum Rule {
     AIMED_FAULTS,
     /** Goroutines stall at the lines of a data race in larger runs, too, which have added clients. */
     PROVOKE_RACES_IN_LARGER_RUNS,
+    /** A soak's runs with further faults have {@code --allow-starvation}. */
+    SOAKS_CHECK_RECOVERY,
     /** A failure may need a certain size, so shrinking looks for the fewest writes and clients that show it. */
     SHRINK_SIZES;
 

@@ -18,7 +18,8 @@ public enum SimVersion {
             Rule.TOLERATE_NO_PROGRESS, Rule.EXCUSE_HINDERED_REQUESTS, Rule.CAP_STATELESS_RUNS, Rule.COUNT_BYTES),
     V4(Rule.SERVICE_JITTER, Rule.KILL_INSIDE_MOVE, Rule.SINGLE_USE_KEYS, Rule.PATIENT_AUDITS,
             Rule.PROVOKE_RACES_IN_LARGER_RUNS),
-    V5(Rule.RECOVERY_PHASE, Rule.READS_PROVE_KEYS, Rule.CHECK_LISTED_OFFSETS, Rule.NULL_IS_NO_REPLY);
+    V5(Rule.RECOVERY_PHASE, Rule.SOAKS_CHECK_RECOVERY, Rule.READS_PROVE_KEYS, Rule.CHECK_LISTED_OFFSETS,
+            Rule.NULL_IS_NO_REPLY);
 
     /** The version of a run that no seed or scenario names. */
     public static final int LATEST = values().length;

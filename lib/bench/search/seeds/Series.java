@@ -17,7 +17,7 @@ public record Series(LongFunction<Run> runs, long first, List<Run> checks, Optio
     public enum Origin {
         /** The user has asked for it, so every checker counts. */
         REQUEST,
-        /** It is a short run whose faults can starve a correct node, so that no request of some kind succeeds. */
+        /** Only in versions 1 to 4: a short run whose faults can keep a correct node from serving some request. */
         STARVING_FAULTS,
         /** It is a variant, which may be too short for the stats checker. */
         VARIANT,

@@ -14,6 +14,7 @@ import bench.history.FaultType;
 import bench.history.FaultType.Property;
 import bench.net.nemesis.Fates.Latency;
 import bench.net.nemesis.Fates.Latency.Distribution;
+import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.workload.Checkers.Expectation;
@@ -34,6 +35,7 @@ import bench.workload.Settings;
  * <li>A client may wait in vain: for a node that is paused or dead, or for one that waits for a store whose reply was
  * lost. Of few requests, maybe none would succeed, so each node has four clients. Where nodes stop, availability is not
  * asked for. An only node is not stopped at all.
+ * <li>Faults may still hit every request of one kind. So a variant with faults must only serve them in the end.
  * <li>Slow links take ten times as long. Behind such a message a request waits up to 1 s at a constant latency, and up
  * to 2 s at a uniform one. An exponential one has no bound, so a request could wait longer than its client, who gives
  * up after 5 s. And ten times nothing is nothing. A node that asks a store twice for each change is often too late, so
@@ -133,7 +135,8 @@ public record Variants(List<TestOptions> all) {
         for (List<FaultType> mix : mixes) {
             TestOptions test = shortRun(challenge, Math.min(challenge.rate(), MOST_OPERATIONS_A_SECOND),
                     INTERVAL_SECONDS).withClients(concurrency).with(TestOption.AVAILABILITY, availability)
-                    .with(TestOption.NEMESIS, mix);
+                    .with(TestOption.NEMESIS, mix)
+                    .with(TestOption.ALLOW_STARVATION, !mix.isEmpty() && challenge.follows(Rule.SOAKS_CHECK_RECOVERY));
             latencies.forEach(latency -> all.add(test.withLatency(latency)));
         }
     }
@@ -151,10 +154,11 @@ public record Variants(List<TestOptions> all) {
     /**
      * A run of the variants that {@link #withFaults} has made. A stopped node holds up its clients for 5 s, which
      * leaves a handful of requests for the running ones. If messages are lost as well, all of those can time out.
+     * Versions 1 to 4 excuse that, because they have no recovery phase that could tell it from a bug.
      */
     public Series.Run runWithFurtherFaults(long number) {
         TestOptions test = test(number);
-        boolean canStarve = stopsNodes(test.nemesis()) && test.nemesis().contains(LOSS);
+        boolean canStarve = stopsNodes(test.nemesis()) && test.nemesis().contains(LOSS) && !test.hasRecoveryPhase();
         return new Series.Run(test, canStarve ? Series.Origin.STARVING_FAULTS : Series.Origin.REQUEST);
     }
 

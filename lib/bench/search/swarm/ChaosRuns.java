@@ -5,12 +5,14 @@ import bench.check.Requirement;
 import bench.check.liveness.Coordination;
 import bench.engine.sim.Player;
 import bench.net.nemesis.Fates.Latency;
+import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 
 /**
  * The runs for nodes that must agree in spite of faults, or survive kills. Faults follow each other at the pace of the
- * nodes' own timeouts, and latencies come near these. Correct nodes may then make no progress, so only safety counts.
+ * nodes' own timeouts, and latencies come near these. Correct nodes may then make no progress, so only safety counts,
+ * and that they recover afterwards.
  */
 public final class ChaosRuns {
 
@@ -49,7 +51,8 @@ public final class ChaosRuns {
         Set<Requirement> required = EnumSet.copyOf(official.required());
         required.removeAll(Set.of(Requirement.LIVENESS, Requirement.MAJORITY));
         TestOptions test = official.stressed(seconds, Math.min(official.rate(), Math.ceil(OPERATIONS / seconds)),
-                interval).with(TestOption.CHAOS, true).with(TestOption.REQUIRE, required);
+                interval).with(TestOption.CHAOS, true).with(TestOption.REQUIRE, required)
+                .with(TestOption.ALLOW_STARVATION, official.follows(Rule.RECOVERY_PHASE));
         if (!needsConsensus(official)) { // final reads need progress, which a slow network may prevent
             TestOptions busy = test.stressed(Math.min(seconds, MAX_BUSY_SECONDS), official.rate(), interval);
             return List.of(RunKind.near("chaos", official.canAim() ? busy : test, official).aimed());

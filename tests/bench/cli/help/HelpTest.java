@@ -35,7 +35,7 @@ class HelpTest {
     @CsvSource(delimiter = '|', textBlock = """
             test       | --node-count
             challenge  | maelstrom challenge [LEVEL [FILE [OPTIONS]]]
-            soak       | the following is not required
+            soak       | The following is not required
             broadcast  | {"type": "broadcast_ok", "in_reply_to": 2}
             lin-kv     | maelstrom help services
             protocol   | {"type": "init_ok", "in_reply_to": 1}
