@@ -40,6 +40,8 @@ mkdir "$work/home"
 cp -R . "$work/clone"
 [ ! -d "$HOME/.m2" ] || cp -RL "$HOME/.m2" "$work/home/.m2"
 chown -R "$user:$user" "$work"
+# The bench prepares its next start in the background, and would write into the folder while that is deleted.
+trap 'while pkill -KILL -U "$user" -r DRSTt; do sleep 1; done; rm -rf "$work"' EXIT
 cd "$work/clone"
 unset XDG_CACHE_HOME GOCACHE JBANG_DIR JBANG_CACHE_DIR
 HOME=$work/home setpriv --reuid "$user" --regid "$user" --clear-groups \
