@@ -8,6 +8,9 @@ public sealed interface OpError {
     /** Maelstrom does not keep the code of an error that it does not know. */
     int UNKNOWN_CODE = -1;
 
+    /** The code with which a node says that it cannot serve now, as a follower does. */
+    int TEMPORARILY_UNAVAILABLE = 11;
+
     String TIMEOUT = "net-timeout";
     String MALFORMED = "malformed-rpc-response";
 
@@ -38,6 +41,10 @@ public sealed interface OpError {
                     new Malformed(String.valueOf(parts.getLast()));
             default -> new Other(value);
         };
+    }
+
+    default boolean isUnavailable() {
+        return this instanceof Reply(int code, _) && code == TEMPORARILY_UNAVAILABLE;
     }
 
     /** The same in the notation of the history. */

@@ -108,7 +108,7 @@ final class ClosingChecks {
     }
 
     private ProgressTimeout newTimeout(History history) {
-        return new ProgressTimeout(loop, QuietClient.MAX_WAIT_NANOS, mayLag, history.invocations().count());
+        return new ProgressTimeout(loop, QuietClient.MAX_WAIT_NANOS, history.invocations().count(), mayLag, mayLag);
     }
 
     /** Runs the workload's audit, if it has one. */

@@ -19,8 +19,6 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class ProgressProbe {
 
-    private static final int UNAVAILABLE = 11;
-
     private final EventLoop loop;
     private final Workload workload;
     private final List<String> nodes;
@@ -28,7 +26,6 @@ final class ProgressProbe {
     private final ProgressTimeout timeout;
     private final FailedRequest failed;
     private final LongSupplier unusedValues;
-    private final boolean mayLag;
     /** Whatever depends on this is kept only for the runs and verdicts of versions 1 to 4. */
     private final boolean isOfOldVersion;
 
@@ -46,7 +43,6 @@ final class ProgressProbe {
         this.timeout = timeout;
         this.failed = failed;
         this.unusedValues = unusedValues;
-        this.mayLag = options.follows(Rule.TOLERATE_LAG);
         this.isOfOldVersion = !options.follows(Rule.RECOVERY_PHASE);
     }
 
@@ -59,9 +55,8 @@ final class ProgressProbe {
     private void ask(String node, Consumer<Optional<LastTry>> done) {
         ObjectNode request = failed.ask().request().deepCopy();
         workload.audits().renewal().accept(request, unusedValues);
-        long waitMillis = mayLag ? timeout.requestMillis(workload.timeoutMillis()) : workload.timeoutMillis();
         boolean isLastRound = timeout.isOver();
-        client.call(node, request, waitMillis, answer -> {
+        client.call(node, request, timeout.requestMillis(workload.timeoutMillis()), answer -> {
             Optional<OpError> error = errorIn(answer);
             if (error.isEmpty()) {
                 done.accept(Optional.empty());
@@ -106,7 +101,6 @@ final class ProgressProbe {
 
     /** A follower may refuse a request that another node serves. */
     private boolean isFollower(OpError error) {
-        return workload.coordination() == Coordination.CONSENSUS
-                && error instanceof OpError.Reply(int code, _) && code == UNAVAILABLE;
+        return workload.coordination() == Coordination.CONSENSUS && error.isUnavailable();
     }
 }

@@ -10,14 +10,21 @@ final class ProgressTimeout {
     private static final long NANOS_PER_OPERATION = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final EventLoop loop;
+    private final boolean growsWithRun;
     private final boolean mayLag;
     private final long beginNanos;
     private final long minNanos;
     private long endNanos;
 
-    /** Begins now, and lasts for at least this time. If nodes may lag, it grows with the run. */
-    ProgressTimeout(EventLoop loop, long usualNanos, boolean mayLag, long operations) {
+    /**
+     * Begins now, and lasts for at least the usual time.
+     *
+     * @param growsWithRun whether it lasts longer after a long run, or one with many operations
+     * @param mayLag       whether the test tolerates nodes that are slow to answer a request
+     */
+    ProgressTimeout(EventLoop loop, long usualNanos, long operations, boolean growsWithRun, boolean mayLag) {
         this.loop = loop;
+        this.growsWithRun = growsWithRun;
         this.mayLag = mayLag;
         this.beginNanos = loop.now();
         this.minNanos = Math.max(usualNanos, operations * NANOS_PER_OPERATION);
@@ -27,7 +34,7 @@ final class ProgressTimeout {
 
     /** Gives slow nodes at least as long again as the run has taken, which a node with exponential backoff needs. */
     void noteProgress() {
-        if (mayLag) {
+        if (growsWithRun) {
             endNanos = loop.now() + Math.max(minNanos, loop.now());
         }
     }

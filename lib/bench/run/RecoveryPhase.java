@@ -130,7 +130,9 @@ final class RecoveryPhase {
     /** In virtual time, a long run gets a longer timeout. In real time, it does so only if nodes may be slow. */
     private ProgressTimeout newTimeout() {
         long minNanos = isSimulated && !isOfOldVersion ? VIRTUAL_TIMEOUT_NANOS : REAL_TIMEOUT_NANOS;
-        return new ProgressTimeout(loop, minNanos, isSimulated || options.follows(Rule.TOLERATE_LAG), operations);
+        boolean mayLag = options.follows(Rule.TOLERATE_LAG);
+        boolean growsWithRun = isSimulated || mayLag;
+        return new ProgressTimeout(loop, minNanos, operations, growsWithRun, mayLag);
     }
 
     Optional<Violation> stuck() {

@@ -13,10 +13,8 @@ import bench.history.OpError;
 /** A request of a client to its node, from its invocation to its completion. */
 record Attempt(String node, Op begin, Op end) {
 
-    private static final int UNAVAILABLE = 11;
-
     /** Timeout (which is also an abort with an unknown outcome), temporarily unavailable, abort, and conflict. */
-    private static final Set<Integer> REFUSALS = Set.of(0, UNAVAILABLE, 14, 30);
+    private static final Set<Integer> REFUSALS = Set.of(0, OpError.TEMPORARILY_UNAVAILABLE, 14, 30);
 
     /** A key is missing, exists already, or has another value. Nodes pass these on from a service. */
     private static final Set<Integer> KEY_ERRORS =
@@ -67,7 +65,7 @@ record Attempt(String node, Op begin, Op end) {
 
     /** Whether the node said that it cannot serve now, as a follower does. */
     boolean isUnavailable() {
-        return end.error() instanceof OpError.Reply(int code, _) && code == UNAVAILABLE;
+        return end.error() != null && end.error().isUnavailable();
     }
 
     /** Whether the error is one that a conflict with another request can cause. */

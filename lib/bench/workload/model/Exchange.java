@@ -13,8 +13,6 @@ import bench.history.format.Json;
 /** A request of the quiet run, and the operation with which it has ended. */
 public record Exchange(Request request, Op end) {
 
-    private static final int TEMPORARILY_UNAVAILABLE = 11;
-
     /** @param begin the invocation of a {@link RequestExpectation} */
     public static Exchange of(String node, Op begin, Op end) {
         return new Exchange(new Request(node, (Map<?, ?>) RequestExpectation.of(begin.value()).body(), begin.time()),
@@ -40,7 +38,7 @@ public record Exchange(Request request, Op end) {
 
     /** Whether the reply is the error of a follower, or of a node that waits for an election. */
     public boolean isRefused() {
-        return hasError(TEMPORARILY_UNAVAILABLE);
+        return hasError(OpError.TEMPORARILY_UNAVAILABLE);
     }
 
     private boolean hasError(long code) {
