@@ -30,7 +30,8 @@ final class Baseline {
 
     /** The baseline of this name in tests/baselines. {@code REWRITE=1} rewrites it. */
     static Baseline named(String name) {
-        return new Baseline(Shell.home().resolve("tests/baselines/" + name + ".txt"), TestSwitch.REWRITE.isOn());
+        return new Baseline(Shell.home().resolve("tests/baselines/" + name + ".txt"),
+                TestSwitch.REWRITE.isOnForTool());
     }
 
     void add(String subject, List<String> misses) throws IOException {

@@ -145,4 +145,14 @@ class TestLauncherTest {
         assertFalse(TestSwitch.REWRITE.isOn(Map.of()));
         assertThrows(IllegalArgumentException.class, () -> TestSwitch.REWRITE.isOn(Map.of("REWRITE", "soak|why")));
     }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "0, false"})
+    void aToolGetsTheSwitchInAFormThatItsTestsDoNotInherit(String value, boolean isOn) {
+        ProcessBuilder tool = new ProcessBuilder("java", "Mutants");
+        tool.environment().put("REWRITE", value);
+        TestSwitch.REWRITE.keepFromTests(tool);
+        assertEquals(List.of("java", "-DREWRITE=" + isOn, "Mutants"), tool.command());
+        assertFalse(tool.environment().containsKey("REWRITE"));
+    }
 }

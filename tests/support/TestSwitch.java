@@ -13,6 +13,17 @@ enum TestSwitch {
         return isOn(System.getenv());
     }
 
+    /** Whether this JVM is a tool that has got the switch through {@link #keepFromTests}. */
+    boolean isOnForTool() {
+        return Boolean.getBoolean(name());
+    }
+
+    /** Turns the variable into a property of a tool's JVM, so that no test which the tool starts inherits it. */
+    void keepFromTests(ProcessBuilder java) {
+        java.command().add(1, "-D" + name() + "=" + isOn(java.environment()));
+        java.environment().remove(name());
+    }
+
     boolean isOn(Map<String, String> environment) {
         String value = environment.getOrDefault(name(), "");
         return switch (value) {

@@ -49,7 +49,7 @@ void main(String... args) throws Exception {
     ToolArguments arguments = new ToolArguments(args);
     simVersion = arguments.takeOption("--sim-version", SimVersion.LATEST);
     seeds = arguments.takeNumber().orElse(BASELINE_SEEDS);
-    if (TestSwitch.REWRITE.isOn() && seeds < BASELINE_SEEDS) {
+    if (TestSwitch.REWRITE.isOnForTool() && seeds < BASELINE_SEEDS) {
         System.err.println("The baseline is written with " + BASELINE_SEEDS + " seeds");
         System.exit(2);
     }

@@ -35,7 +35,7 @@ static final String MUTATORS = "DEFAULTS"; // PIT's name for its usual group
 void main(String... args) throws Exception {
     ToolArguments arguments = new ToolArguments(args);
     int seeds = arguments.takeNumber().orElse(50);
-    if (TestSwitch.REWRITE.isOn() && seeds != 1) {
+    if (TestSwitch.REWRITE.isOnForTool() && seeds != 1) {
         System.err.println("The baseline is written with 1 seed, so that it holds for any number of seeds");
         System.exit(2);
     }

@@ -2,7 +2,7 @@
 //JAVA 25+
 //COMPILE_OPTIONS -J-XX:TieredStopAtLevel=1
 //RUNTIME_OPTIONS -XX:TieredStopAtLevel=1
-//SOURCES ../runner/BenchBuild.java ../runner/TestBuild.java ../runner/TestProject.java
+//SOURCES ../runner/BenchBuild.java ../runner/TestBuild.java ../runner/TestProject.java ../support/TestSwitch.java
 
 // Runs a tool of this folder that uses classes of the bench. It is compiled against the bench that lib/bin/maelstrom
 // has built, and gets the libraries and JVM options of its own //DEPS and //RUNTIME_OPTIONS lines.
@@ -34,7 +34,9 @@ void main(String... args) throws IOException, InterruptedException {
     List<String> command = Stream.of(List.of(System.getProperty("java.home") + "/bin/java"),
             TestProject.directive("RUNTIME_OPTIONS", file), List.of("-cp", build(List.of(file)).classpath(), name),
             arguments).flatMap(List::stream).toList();
-    Process tool = new ProcessBuilder(command).inheritIO().start();
+    ProcessBuilder java = new ProcessBuilder(new ArrayList<>(command)).inheritIO();
+    TestSwitch.REWRITE.keepFromTests(java); // the tool writes its baseline, but tests must compare their results
+    Process tool = java.start();
     Runtime.getRuntime().addShutdownHook(new Thread(tool::destroy));
     System.exit(tool.waitFor());
 }

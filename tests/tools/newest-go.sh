@@ -3,6 +3,7 @@
 # patches Go's runtime, which changes with each release, and a distribution's Go is some releases behind.
 set -eu
 cd "$(dirname "$0")/../.."
+unset REWRITE # with it, tests would write their expected results instead of checking them
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -4,6 +4,7 @@
 # that depend most on such things.
 set -eu
 cd "$(dirname "$0")/../.."
+unset REWRITE # with it, tests would write their expected results instead of checking them
 
 # No account has this number, so nothing on the machine belongs to it, and no account has to be created.
 user=54321
