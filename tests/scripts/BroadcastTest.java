@@ -3,9 +3,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.testkit.Cluster;
 import bench.testkit.SentMessage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What broadcast.java promises beyond the challenges. */
 class BroadcastTest extends BroadcastPromise {
@@ -60,6 +64,40 @@ class BroadcastTest extends BroadcastPromise {
                 assertEquals(Set.of(7L), cluster.request(line.getLast(), new Read(), ReadOk.class).messages(),
                         line::toString);
             }
+        }
+    }
+
+    /** Each value comes a tenth later in the hub's period than the one before. */
+    @ParameterizedTest
+    @CsvSource({"240,", "100, 100", "1600, 1600"})
+    void aValueIsEverywhereAfterTheBatchTimeAndTwoHops(int batchMillis, String argument) {
+        String[] args = Stream.ofNullable(argument).toArray(String[]::new);
+        try (var cluster = cluster("broadcast", args).nodes(12).latency(HOP).start()) {
+            for (long value = 0; value < 10; value++) {
+                cluster.request("n1", new Broadcast(value));
+                cluster.advance(HOP.multipliedBy(2).plusMillis(batchMillis).plus(HANDLING));
+                assertAllHave(cluster, cluster.nodes(), value);
+                cluster.advance(Duration.ofMillis(2 * batchMillis + batchMillis / 10).minus(HOP.multipliedBy(2)));
+            }
+        }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void withoutTheHubAValueReaches25NodesWithinTenSeconds(int seed) {
+        try (var cluster = cluster("broadcast").nodes(25).latency(HOP).seed(seed).start()) {
+            cluster.isolate("n0");
+            cluster.request("n1", new Broadcast(7));
+            cluster.advance(Duration.ofSeconds(10));
+            assertAllHave(cluster, cluster.nodes().subList(1, 25), 7);
+        }
+    }
+
+    private static void assertAllHave(Cluster cluster, List<String> nodes, long value) {
+        for (String node : nodes) {
+            assertTrue(cluster.request(node, new Read(), ReadOk.class).messages().contains(value),
+                    node + " lacks " + value);
         }
     }
 

@@ -10,6 +10,7 @@ import bench.testkit.RequestFailedException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What kafka.java promises beyond the challenges. */
@@ -123,6 +124,48 @@ class KafkaTest extends ScriptPromise {
             assertEquals(2, send(cluster, "n0", 9), "the old leader finds its slot taken");
             cluster.nodes().forEach(node -> assertEquals(Map.of(), listed(cluster, node)));
             cluster.nodes().forEach(node -> assertEquals("[[0, 7], [1, 8], [2, 9]]", poll(cluster, node, 0)));
+        }
+    }
+
+    @Test
+    void aSendWaitsThreeMillisecondsAndTwoHopsOnTheLeaderAndTwiceThatOnAFollower() {
+        try (var cluster = cluster("kafka").nodes(2).latency(HOP).start()) {
+            send(cluster, "n0", 7);
+            cluster.advance(Duration.ofSeconds(1));
+            assertTakes(HOP.multipliedBy(2).plusMillis(3), cluster, cluster.send("n0", new Send("k", 8)));
+            cluster.advance(Duration.ofSeconds(1));
+            assertTakes(HOP.multipliedBy(4).plusMillis(6), cluster, cluster.send("n1", new Send("k", 9)));
+        }
+    }
+
+    /** The leader's next batch arrives just before, during or after the 3 ms between a takeover and its write. */
+    @ParameterizedTest
+    @ValueSource(ints = {990, 999, 1_000, 1_001, 1_002, 1_003, 1_004})
+    void aMissedBatchHoldsUpASendForASecond(int millisToNextSend) {
+        try (var cluster = cluster("kafka").nodes(2).start()) {
+            send(cluster, "n0", 7);
+            cluster.advance(Duration.ofMillis(10));
+            cluster.drop(Batch.class);
+            var reply = cluster.send("n1", new Send("k", 8));
+            cluster.advance(Duration.ofMillis(10));
+            cluster.heal();
+            cluster.advance(Duration.ofMillis(millisToNextSend - 10));
+            cluster.send("n0", new Send("k", 9));
+            cluster.advance(HANDLING.plusMillis(6 + 1_000 - millisToNextSend));
+            assertTrue(reply.isDone());
+            assertEquals(1, reply.await(SendOk.class).offset());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"cas, 2006", "cas_ok, 2003"})
+    void aLostMessageToOrFromTheStoreHoldsUpALeaderForTwoSeconds(String lostType, int millis) {
+        try (var cluster = cluster("kafka").start()) {
+            cluster.drop(lostType);
+            var reply = cluster.send("n0", new Send("k", 7));
+            cluster.advance(Duration.ofSeconds(1));
+            cluster.heal();
+            assertTakes(Duration.ofMillis(millis - 1_000), cluster, reply);
         }
     }
 

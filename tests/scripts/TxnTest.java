@@ -77,6 +77,38 @@ class TxnTest extends ScriptPromise {
         }
     }
 
+    @Test
+    void aTransactionIsAnsweredAtOnceEvenDuringAPartition() {
+        try (var cluster = cluster("txn").nodes(3).latency(HOP).start()) {
+            cluster.isolate("n0");
+            assertTakes(Duration.ZERO, cluster, cluster.send("n0", write(1, 7)));
+        }
+    }
+
+    /** Each write comes 50 ms later in the period of the digests than the one before. */
+    @Test
+    void aWriteIsEverywhereAfter500MillisecondsAndOneHop() {
+        try (var cluster = cluster("txn").nodes(3).latency(HOP).start()) {
+            cluster.advance(Duration.ofSeconds(1)); // until digests are in flight
+            for (int value = 0; value < 10; value++) {
+                cluster.request("n0", write(1, value));
+                cluster.advance(HOP.plusMillis(500).plus(HANDLING));
+                assertEquals(List.of(value, value), List.of(read(cluster, "n1", 1), read(cluster, "n2", 1)));
+                cluster.advance(Duration.ofMillis(550).minus(HOP));
+            }
+        }
+    }
+
+    @Test
+    void threeNodesSendTwelveDigestsASecond() {
+        try (var cluster = cluster("txn").nodes(3).start()) {
+            cluster.advance(Duration.ofSeconds(1));
+            int before = cluster.messages().size();
+            cluster.advance(Duration.ofSeconds(10));
+            assertEquals(10 * 12, cluster.messages().size() - before);
+        }
+    }
+
     private static Txn write(int key, int value) {
         return new Txn(List.of(List.of("w", key, value)));
     }

@@ -1,4 +1,5 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
@@ -12,6 +13,7 @@ import bench.net.Message;
 import bench.rules.SimVersion;
 import bench.testkit.Cluster;
 import bench.testkit.ClusterBuilder;
+import bench.testkit.PendingRequest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestInstance;
@@ -21,6 +23,11 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("quick")
 abstract class ScriptPromise {
+
+    /** A latency between servers. The clients of a {@link Cluster} have none. */
+    static final Duration HOP = Duration.ofMillis(50);
+    /** Besides its latency, a message takes a fraction of a millisecond, and one to a service up to 3 ms. */
+    static final Duration HANDLING = Duration.ofMillis(5);
 
     private final List<Path> files;
     Scripts scripts;
@@ -36,9 +43,18 @@ abstract class ScriptPromise {
     }
 
     /** Stands for {@code Cluster.of(script + ".java")}, with classes that tests/tools/Mutants.java can replace. */
-    ClusterBuilder cluster(String script) {
+    ClusterBuilder cluster(String script, String... args) {
         return Cluster.of(files.stream().filter(file -> file.endsWith(script + ".java")).findFirst().orElseThrow(),
-                scripts.script(script)).simVersion(SimVersion.LATEST);
+                scripts.script(script, args)).simVersion(SimVersion.LATEST);
+    }
+
+    /** Asserts that a request is served after this time from now, and the time to handle its messages. */
+    static void assertTakes(Duration time, Cluster cluster, PendingRequest request) {
+        cluster.advance(time);
+        assertFalse(request.isDone(), "it is done before " + time);
+        cluster.advance(HANDLING);
+        assertTrue(request.isDone(), "it is not done after " + time);
+        request.await();
     }
 
     /** Simulates a test on the first seeds, each of which must be valid. */

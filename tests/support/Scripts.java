@@ -165,8 +165,8 @@ final class Scripts {
     }
 
     /** A script, to be run in a host of the test's own. */
-    Script script(String name) {
-        return new Script(classpath, name, List.of());
+    Script script(String name, String... args) {
+        return new Script(classpath, name, List.of(args));
     }
 
     /** The same with parsed options. */
