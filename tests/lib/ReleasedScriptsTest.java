@@ -1,5 +1,4 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.check.Status;
@@ -58,7 +57,7 @@ class ReleasedScriptsTest {
     @ParameterizedTest
     @MethodSource("releases")
     void theKeptScriptsAreThoseOfTheCommit(Release release, @TempDir Path folder) throws IOException {
-        unpack(release, ":(glob)*.java", folder);
+        release.unpack(":(glob)*.java", folder);
         for (String name : CHALLENGES.keySet()) {
             assertEquals(Files.readString(folder.resolve(name + ".java")), Files.readString(release.script(name)));
         }
@@ -70,7 +69,7 @@ class ReleasedScriptsTest {
     @MethodSource("releases")
     void theCommandRunsAScriptWithItsEarlierHelper(Release release, @TempDir Path folder) throws IOException {
         Path lib = Files.createDirectories(folder.resolve("lib"));
-        for (Path file : helper(release, folder)) {
+        for (Path file : release.helper(folder)) {
             if (!file.getParent().equals(lib)) {
                 Files.copy(file, lib.resolve(file.getFileName()));
             }
@@ -144,22 +143,6 @@ class ReleasedScriptsTest {
         Shell.Result result = MaelstromCommand.run(folder,
                 "test --bin %s.java %s --seed 1v5".formatted(name, CHALLENGES.get(name)).split(" "));
         assertEquals(0, result.status(), result::toString);
-    }
-
-    /** A helper that has the same host as an older one is only in the history of this repository. */
-    private static List<Path> helper(Release release, Path folder) {
-        if (Files.exists(release.folder().resolve("helper"))) {
-            return Releases.files(release.folder().resolve("helper"));
-        }
-        unpack(release, "lib/Maelstrom*.java", folder);
-        return Releases.files(folder.resolve("lib"));
-    }
-
-    private static void unpack(Release release, String files, Path folder) {
-        Shell.assumeThereIs("git", "tar");
-        Shell.Result unpacked = Shell.in(Shell.home()).run("", "sh", "-c",
-                "git archive \"$1\" \"$2\" | tar -xf - -C \"$3\"", "sh", release.commit(), files, folder);
-        assumeTrue(unpacked.status() == 0, "this clone has no commit " + release.commit());
     }
 
     private static boolean isJava(Path file) {

@@ -1,3 +1,5 @@
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import module java.base;
 
 /**
@@ -17,6 +19,23 @@ record Release(String commit, int simVersion) {
         return Releases.all().reversed().stream().dropWhile(later -> !later.equals(this))
                 .map(release -> release.folder().resolve(name + ".java")).filter(Files::exists).findFirst()
                 .orElseThrow();
+    }
+
+    /** The files of its helper. One with the same host as an older helper is unpacked from Git into this folder. */
+    List<Path> helper(Path target) {
+        if (Files.exists(folder().resolve("helper"))) {
+            return Releases.files(folder().resolve("helper"));
+        }
+        unpack("lib/Maelstrom*.java", target);
+        return Releases.files(target.resolve("lib"));
+    }
+
+    /** Copies files of the commit into a folder. Skips the test in a clone that lacks the commit. */
+    void unpack(String files, Path target) {
+        Shell.assumeThereIs("git", "tar");
+        Shell.Result unpacked = Shell.in(Shell.home()).run("", "sh", "-c",
+                "git archive \"$1\" \"$2\" | tar -xf - -C \"$3\"", "sh", commit, files, target);
+        assumeTrue(unpacked.status() == 0, "this clone has no commit " + commit);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package bench.engine.replay;
 
+import static bench.program.java.HelperInternals.isHandle;
+
 import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
@@ -9,6 +11,7 @@ import bench.engine.replay.Snapshot.Scalar;
 import bench.history.format.Json;
 import bench.node.jvm.StaticStateLoader;
 import bench.program.java.HelperClasses;
+import bench.program.java.HelperInternals;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
@@ -21,10 +24,6 @@ public final class SnapshotReader {
     private static final int MAX_TEXT_LENGTH = 1_000;
     /** They are copied after each line, and a storm of calls leaves thousands waiting. */
     private static final int MAX_ALARMS = 500;
-
-    /** The helper's classes that hold no data of the script. */
-    private static final Set<String> HANDLES =
-            Set.of("Maelstrom$Node", "Maelstrom$Kv", "Maelstrom$KvClient", "MaelstromKv");
 
     /** Where a node of a JSON tree has its content, if the program has brought its own Jackson or Gson. */
     private static final Pattern JSON_CONTENT = Pattern.compile(
@@ -131,10 +130,6 @@ public final class SnapshotReader {
         return false;
     }
 
-    private static boolean isHandle(Class<?> type) {
-        return HANDLES.contains(type.getName());
-    }
-
     /** Whether it inherits fields of the JDK, which are closed to reflection. */
     private static boolean extendsLibrary(Class<?> type) {
         return type != null && type != Object.class && type != Record.class
@@ -154,17 +149,12 @@ public final class SnapshotReader {
      */
     static Set<Object> tasksOf(Collection<?> handlers) {
         Set<Object> tasks = Collections.newSetFromMap(new IdentityHashMap<>());
-        List<Object> handles = handlers.stream().limit(1).flatMap(SnapshotReader::captured)
-                .filter(value -> isHandle(value.getClass())).toList();
-        for (Object handle : handles) {
-            for (Field field : FIELDS.get(handle.getClass())) {
-                if (field.getName().equals("alarms") && valueOf(field, handle) instanceof Collection<?> alarms
-                        && alarms.size() <= MAX_ALARMS) {
-                    tasks.addAll(handlers);
-                    tasks.addAll(alarms);
-                    return tasks;
-                }
-            }
+        Optional<Collection<?>> alarms = handlers.stream().limit(1).flatMap(SnapshotReader::captured)
+                .filter(value -> isHandle(value.getClass()))
+                .flatMap(handle -> HelperInternals.alarmsOf(handle).stream()).findFirst();
+        if (alarms.isPresent() && alarms.get().size() <= MAX_ALARMS) {
+            tasks.addAll(handlers);
+            tasks.addAll(alarms.get());
         }
         return tasks;
     }

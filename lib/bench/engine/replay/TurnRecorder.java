@@ -11,6 +11,7 @@ import bench.node.stack.LineListener;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
 import bench.program.java.HelperClasses;
+import bench.program.java.HelperInternals;
 
 /** Records one {@link Turn}. If its state is watched, it reads that after each line that may have changed it. */
 final class TurnRecorder implements LineListener {
@@ -123,7 +124,7 @@ final class TurnRecorder implements LineListener {
         String name = exception.getClass().getSimpleName();
         if (!HelperClasses.contains(exception.getClass().getName())) {
             acts.add(new Effect(name, node + " catches " + name, thrownAt));
-        } else if (cause() == Cause.TIMER && name.equals("RemoteRpcError")) {
+        } else if (cause() == Cause.TIMER && HelperInternals.isErrorOfRpc(exception)) {
             timeout = Optional.of(new Effect(name, Printable.brief(exception.getMessage()), thrownAt));
         }
     }

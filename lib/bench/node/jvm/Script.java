@@ -9,6 +9,7 @@ import bench.node.jvm.rewrite.ClassRewriter;
 import bench.node.jvm.rewrite.Machine;
 import bench.node.jvm.rewrite.Redirector;
 import bench.program.java.HelperClasses;
+import bench.program.java.HelperInternals;
 import java.sql.Driver;
 import tools.jackson.databind.ObjectMapper;
 
@@ -87,8 +88,7 @@ public final class Script implements NodeFactory {
      */
     private static void forgetEarlierScripts() {
         try {
-            Field json = Class.forName("Maelstrom").getDeclaredField("JSON");
-            json.setAccessible(true);
+            Field json = HelperInternals.mapper();
             json.set(null, ((ObjectMapper) json.get(null)).rebuild().build());
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
@@ -113,13 +113,9 @@ public final class Script implements NodeFactory {
         return helper instanceof Loader;
     }
 
-    /** The field of the script's helper that takes a host. In two earlier versions it is in a class of its own. */
+    /** The field of the script's helper that takes a host. */
     Field hostKey() throws ReflectiveOperationException {
-        boolean isFormer = hasOwnHelper() && helper.getResource("MaelstromHost.class") != null;
-        Field key = Class.forName(isFormer ? "MaelstromHost" : "Maelstrom", true, helper)
-                .getDeclaredField(isFormer ? "CURRENT" : "HOST");
-        key.setAccessible(true);
-        return key;
+        return HelperInternals.hostKey(helper);
     }
 
     JavaOptions options() {

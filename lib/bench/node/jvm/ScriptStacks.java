@@ -9,6 +9,7 @@ import bench.node.stack.ThreadState;
 import bench.node.stack.ThreadState.Kind;
 import bench.node.stack.Wait;
 import bench.program.java.HelperClasses;
+import bench.program.java.HelperInternals;
 
 /** Reports the stacks of a script that runs in this JVM, and the lines that its probes name. */
 final class ScriptStacks implements LineListener {
@@ -72,7 +73,7 @@ final class ScriptStacks implements LineListener {
 
     /** The frames of the script that the helper's loop has called on this thread. */
     static List<Frame> ofCurrentTask() {
-        return frames(Stream.of(new Throwable().getStackTrace()).takeWhile(inHelper("loop").negate())
+        return frames(HelperInternals.framesOfTask(new Throwable().getStackTrace()).stream()
                 .filter(frame -> !HelperClasses.contains(frame.getClassName())).toList());
     }
 
@@ -85,14 +86,10 @@ final class ScriptStacks implements LineListener {
     /** Reports the handlers and timers that wait, without the loop that called them. The other threads are idle. */
     void waiting(Collection<Thread> threads) {
         listener.threadsAtEnd(threads.stream().sorted(Comparator.comparingLong(Thread::threadId))
-                .map(thread -> Stream.of(thread.getStackTrace()).takeWhile(inHelper("loop").negate()).toList())
-                .filter(trace -> trace.stream().anyMatch(inHelper("await")))
-                .map(trace -> new ThreadState(trace.stream().anyMatch(inHelper("sleep")) ? Kind.SLEEP : Kind.WAIT,
-                        frames(trace))).toList());
-    }
-
-    private static Predicate<StackTraceElement> inHelper(String method) {
-        return frame -> frame.getMethodName().equals(method) && HelperClasses.contains(frame.getClassName());
+                .map(thread -> HelperInternals.framesOfTask(thread.getStackTrace()))
+                .filter(HelperInternals::isWaiting)
+                .map(task -> new ThreadState(HelperInternals.isSleeping(task) ? Kind.SLEEP : Kind.WAIT, frames(task)))
+                .toList());
     }
 
     /** Leaves out the frames of the JDK and of the bench. */
