@@ -1,3 +1,18 @@
+// The helper: everything that a Maelstrom node needs besides its algorithm, in one file that each script includes.
+// Its manual is lib/docs/helper.md. To write a script, read the first three parts. The others are how it works.
+//
+//     Maelstrom         serve() starts a node. RpcError and Code are the errors that nodes send.
+//     Kv                Maelstrom's key-value stores, with readOr() and update().
+//     Node              Handlers, rpc, timers and locks. Its private half turns a line into a call of a handler.
+//
+//     EventLoop         Runs one handler or timer at a time, and others while one waits.
+//     MisuseDetector    Logs common mistakes in a script.
+//     LockTable         The queues of withLock.
+//     Handler, Action   The types of a script's lambdas.
+//     JSON              Turns records into messages, and back.
+//     Host              Input, output, clock and random numbers: those of the process, or of a simulator.
+//     Released names    What scripts for earlier releases need.
+
 import module java.base;
 // Each type is also imported by name, or else a script's own class, such as a Queue, would hide it.
 import com.fasterxml.jackson.annotation.JsonSetter;
@@ -89,7 +104,7 @@ import tools.jackson.databind.node.TreeBuildingGenerator;
 import tools.jackson.databind.node.ValueNode;
 
 /**
- * Everything a Maelstrom node needs besides its algorithm. A script says what it does with each type of message:
+ * Runs a script as a node of Maelstrom. The script says what it does with each type of message:
  *
  * <pre>{@code
  * record Echo(Object echo) {}
@@ -116,7 +131,7 @@ public final class Maelstrom {
     /** Runs a node until its input ends, then exits. The set-up runs once Maelstrom has told the node who it is. */
     public static void serve(Setup setup) {
         Host host = HOST.isBound() ? HOST.get() : new StandardStreams(setup); // only a simulator binds HOST
-        new Node(host, setup).loop(); // may return: while a handler waits, a virtual thread goes on with the loop
+        new Node(host, setup).events.loop(); // may return: while a handler waits, a virtual thread runs the loop
         new CompletableFuture<>().join(); // for ever, because a virtual thread keeps no process alive
     }
 
@@ -237,15 +252,13 @@ public final class Maelstrom {
         }
 
         private <T> T value(JsonNode json, Type type) {
-            node().checkStatic(JSON.constructType(type).getRawClass());
+            node().misuse.checkStatic(JSON.constructType(type).getRawClass());
             return decode(json, type, IllegalStateException::new);
         }
 
         private <T> T valueLike(T example, JsonNode json) {
             if (example == null || needsElementTypes(example.getClass(), json)) {
-                node().logMistake(Node.here(), "null, an Optional or a bare collection does not tell the stored types. "
-                        + "Add the type after it: Long.class, or new TypeReference<Set<Long>>() {}, "
-                        + "which needs: import tools.jackson.core.type.TypeReference;");
+                node().misuse.logMissingType();
             }
             return example != null ? value(json, example.getClass())
                     : JSON.readerFor(Object.class).with(DeserializationFeature.USE_LONG_FOR_INTS).readValue(json);
@@ -328,9 +341,10 @@ public final class Maelstrom {
         /** The same, with the sender's name. */
         public <M> void on(Class<M> type, HandlerFrom<M> handler) {
             JSON.readerFor(type); // prepares Jackson; otherwise the first message would be slow
-            checkStatic(type);
-            places.put(typeOf(type), here());
-            String name = "[handler] " + places.get(typeOf(type)) + "the handler of " + type.getSimpleName();
+            misuse.checkStatic(type);
+            String place = here();
+            misuse.noteHandler(typeOf(type), place);
+            String name = "[handler] " + place + "the handler of " + type.getSimpleName();
             if (handlers.containsKey(typeOf(type))) {
                 log(name + " replaces an earlier one");
             }
@@ -356,7 +370,7 @@ public final class Maelstrom {
         }
 
         /** Sends a record that gets no reply: see {@link #hear}. The network may lose, delay, double or reorder it. */
-        public void send(String to, Object message) { sendBody(to, checkedBody(message)); }
+        public void send(String to, Object message) { sendBody(to, misuse.checkedBody(message)); }
 
         /** {@link #rpc(String, Object, Class, long)} with a time-out of 2 s. */
         public <R> R rpc(String to, Object record, Class<R> type) { return rpc(to, record, type, RPC_TIMEOUT_MILLIS); }
@@ -370,12 +384,12 @@ public final class Maelstrom {
          *                  request may have been carried out, or may yet be
          */
         public <R> R rpc(String to, Object record, Class<R> type, long timeoutMillis) {
-            checkStatic(type);
+            misuse.checkStatic(type);
             long msgId = ++lastMsgId;
-            sendBody(to, checkedBody(record).put("msg_id", msgId));
+            sendBody(to, misuse.checkedBody(record).put("msg_id", msgId));
             CompletableFuture<JsonNode> answer = new CompletableFuture<>();
             answers.put(msgId, answer); // receive() completes it
-            await(answer, timeoutMillis, "rpc", to); // lets others run; when the time is up, the answer is null
+            events.await(answer, timeoutMillis, "rpc", to); // lets others run; if the time is up, the answer is null
             answers.remove(msgId);
             JsonNode body = answer.join();
             if (body == null) {
@@ -385,28 +399,28 @@ public final class Maelstrom {
             if (body.path("type").asString("").equals("error")) {
                 throw new RemoteRpcError(body.path("code").asInt(-1), body.path("text").asString(""), 0);
             }
-            checkReplyType(to, body, type);
+            misuse.checkReplyType(to, body, type);
             return decode(body, replyClass(body, type), IllegalStateException::new); // a field is missing or wrong
         }
 
         /** Passes a client's request to another node. Returns its reply, or throws an error for the client to get. */
         public <R> R forward(String to, Object request, Class<R> type) {
             try {
-                return rpc(to, request, type, isOfLinKv(checkedBody(request)) ? 800 : RPC_TIMEOUT_MILLIS);
+                return rpc(to, request, type, isOfLinKv(misuse.checkedBody(request)) ? 800 : RPC_TIMEOUT_MILLIS);
             } catch (RemoteRpcError e) {
                 throw new RpcError(e.number(), e.getMessage());
             }
         }
 
         /** Lets others run for this time, but at least for a millisecond. */
-        public void sleep(long millis) { await(new CompletableFuture<>(), Math.max(1, millis), "sleep"); }
+        public void sleep(long millis) { events.await(new CompletableFuture<>(), Math.max(1, millis), "sleep"); }
 
         /**
          * Waits until the condition holds, or the time is up, and returns whether it holds. The condition is looked at
          * before each message and timer: it must be quick, change nothing, and not wait itself.
          */
         public boolean waitUntil(BooleanSupplier condition, long timeoutMillis) {
-            return awaitTrue(condition, timeoutMillis, "waitUntil");
+            return events.awaitTrue(condition, timeoutMillis, "waitUntil");
         }
 
         /**
@@ -416,7 +430,7 @@ public final class Maelstrom {
          */
         public <T, R> List<R> together(List<T> things, Function<T, R> task) {
             List<CompletableFuture<R>> results = fork(things, task, heldTickets());
-            results.forEach(result -> await(result, Long.MAX_VALUE, "together"));
+            results.forEach(result -> events.await(result, Long.MAX_VALUE, "together"));
             try {
                 return results.stream().map(CompletableFuture::join).toList();
             } catch (CompletionException e) { // join() has wrapped the error
@@ -449,8 +463,8 @@ public final class Maelstrom {
                 });
             }
             try {
-                awaitTrue(() -> isEnough.test(results) || tasks.stream().allMatch(Future::isDone), Long.MAX_VALUE,
-                        "gather");
+                events.awaitTrue(() -> isEnough.test(results) || tasks.stream().allMatch(Future::isDone),
+                        Long.MAX_VALUE, "gather");
             } finally {
                 isWaiting.set(false);
             }
@@ -470,17 +484,17 @@ public final class Maelstrom {
 
         /** {@link #withLock(Object, Callable)}, but throws {@link Code#TIMEOUT} if its turn does not come in time. */
         public <T> T withLock(Object key, long timeoutMillis, Callable<T> task) {
-            checkThread();
+            events.checkThread();
             Predicate<Ticket> isHeld = heldTickets();
             Ticket ticket = locks.enter(key, host.currentTask());
             try {
                 if (!ticket.hasTurn()) {
-                    checkSharedLock(ticket);
+                    misuse.checkSharedLock(ticket);
                     if (heldTickets.isBound() && locks.waitsFor(ticket, isHeld)) {
                         throw new IllegalStateException(
                                 "this handler holds the lock " + key + ", and would wait for itself");
                     }
-                    if (!awaitTrue(ticket::hasTurn, timeoutMillis, "withLock", key, ticket.first().task)) {
+                    if (!events.awaitTrue(ticket::hasTurn, timeoutMillis, "withLock", key, ticket.first().task)) {
                         throw new RpcError(Code.TIMEOUT,
                                 "the lock " + key + " was not free for " + timeoutMillis + " ms");
                     }
@@ -488,7 +502,7 @@ public final class Maelstrom {
                 return ScopedValue.where(heldTickets, isHeld.or(held -> held == ticket)).call(() -> call(task));
             } finally {
                 locks.leave(ticket);
-                checkSharedLock(ticket); // a key may have changed by now
+                misuse.checkSharedLock(ticket); // a key may have changed by now
             }
         }
 
@@ -496,25 +510,10 @@ public final class Maelstrom {
         public void withLock(Object key, long millis, Action task) { withLock(key, millis, Executors.callable(task)); }
 
         /** Runs the action once, after this time, unless the timer is cancelled before. */
-        public Timer after(long millis, Action action) {
-            Alarm alarm = plan(millis, action);
-            return () -> {
-                if (alarms.remove(alarm)) {
-                    host.cancels(alarm.task);
-                }
-            };
-        }
+        public Timer after(long millis, Action action) { return events.after(millis, action); }
 
         /** Runs the action again and again, until the timer is cancelled. It waits a period before each time. */
-        public Timer every(long periodMillis, Action action) {
-            AtomicBoolean isOn = new AtomicBoolean(true);
-            Alarm first = repeat(Math.max(1, periodMillis), action, isOn);
-            return () -> {
-                if (isOn.getAndSet(false)) {
-                    host.cancels(first.task);
-                }
-            };
-        }
+        public Timer every(long periodMillis, Action action) { return events.every(periodMillis, action); }
 
         /** Milliseconds of a clock that never goes back. Only differences mean anything. */
         public long now() { return TimeUnit.NANOSECONDS.toMillis(host.nanoTime()); }
@@ -549,29 +548,23 @@ public final class Maelstrom {
         // ==== How it works: messages. A script needs nothing from here on. ====
 
         private final Host host;
+        private final MisuseDetector misuse;
+        private final EventLoop events;
         private String id;
         private List<String> nodes;
         private boolean isReady; // the set-up has succeeded
         private final Map<String, HandlerFrom<JsonNode>> handlers = new HashMap<>(); // by type of message
-        private final Map<String, String> places = new HashMap<>(); // of the handlers in the script, by the same type
-        private final Set<String> mistakes = ConcurrentHashMap.newKeySet(); // logged already, by any thread
         private final Map<Long, CompletableFuture<JsonNode>> answers = new HashMap<>(); // by msg_id of our requests
         private long lastMsgId;
         private final Map<Class<?>, Map<String, Class<?>>> replyRecords = new HashMap<>(); // by their interface
-        private final Set<List<Object>> misreadReplies = new HashSet<>(); // expected class and type, checked already
         private final Set<Throwable> loggedErrors = Collections.newSetFromMap(new WeakHashMap<>());
-        private record Alarm(long dueNanos, long number, Object task, Action action) {}
-        private final SortedSet<Alarm> alarms = // the earliest first
-                new TreeSet<>(Comparator.comparingLong(Alarm::dueNanos).thenComparingLong(Alarm::number));
-        private long lastAlarm;
-        private boolean isTimersTurn;
-        private final Map<CompletableFuture<?>, BooleanSupplier> conditions = new LinkedHashMap<>(); // of waitUntil()
         private final LockTable locks = new LockTable();
         private final ScopedValue<Predicate<Ticket>> heldTickets = ScopedValue.newInstance(); // by the running handler
-        private volatile Thread awake; // all other threads of this node wait
 
         private Node(Host host, Setup setup) {
             this.host = host;
+            misuse = new MisuseDetector(this::log, this::isClient);
+            events = new EventLoop(host, misuse, this::receive, e -> logFailure("a timer or a message", e));
             host.inspect(handlers.values());
             // A restarted node must not use an id again: a late answer would match it. This clock goes on meanwhile.
             lastMsgId = host.nanoTime() / 1_000;
@@ -594,6 +587,7 @@ public final class Maelstrom {
             }
         }
 
+        /** The event loop calls this for each line. A reply ends a wait in {@link #rpc}; a request runs a handler. */
         void receive(String line) {
             Message message;
             try {
@@ -628,15 +622,14 @@ public final class Maelstrom {
                 return;
             }
             long limitNanos = arrivedNanos + TimeUnit.MILLISECONDS.toNanos(REPLY_LIMIT_MILLIS + 1);
-            Alarm limit = new Alarm(limitNanos, ++lastAlarm, host.newTask(limitNanos), () -> {
+            Alarm limit = events.planAt(limitNanos, () -> {
                 boolean isOnTime = host.nanoTime() - limitNanos < 500_000_000; // unless the node was paused or busy
                 if (isOnTime && isClient(request.src) && !request.isInit() && !isOfLinKv(request.body)) {
                     reply(request, body(new Error(Code.TIMEOUT.number, "the handler still waits after 3.3 s")));
                 }
             });
-            alarms.add(limit);
             ObjectNode reply = handle(request);
-            alarms.remove(limit);
+            events.drop(limit);
             if (reply != null && !isTooOld(request, arrivedNanos)) {
                 reply(request, reply);
             }
@@ -667,11 +660,11 @@ public final class Maelstrom {
             try {
                 HandlerFrom<JsonNode> handler = handlers.get(type);
                 if (handler == null) {
-                    checkRequestName(type);
+                    misuse.checkRequestName(type);
                     throw new RpcError(Code.NOT_SUPPORTED, "no handler for messages of type \"" + type + "\"");
                 }
                 Object reply = handler.handle(request.body, request.src);
-                return reply == null ? null : checkedReply(request, reply);
+                return reply == null ? null : misuse.checkedReply(request, reply);
             } catch (Throwable e) {
                 boolean isAnswer = e instanceof RpcError && !(e instanceof RemoteRpcError); // otherwise it is a crash
                 if (!isAnswer) {
@@ -702,26 +695,94 @@ public final class Maelstrom {
         }
 
         private void sendBody(String to, ObjectNode body) {
-            checkThread();
+            events.checkThread();
             ObjectNode message = JSON.createObjectNode().put("src", id).put("dest", Objects.requireNonNull(to));
             host.send(host.format(message.set("body", body)));
         }
 
-        // ==== How it works: one thing at a time ====
+        /** Logs where in the script something failed, and why. The bench reads the [code] in front of the line. */
+        private void logFailure(String what, Throwable e) {
+            if (e instanceof java.lang.Error && !loggedErrors.add(e)) { // together() has logged it, and thrown it again
+                return;
+            }
+            RemoteRpcError error = e.getCause() instanceof RemoteRpcError cause ? cause
+                    : e instanceof RemoteRpcError own ? own : null;
+            host.fails(what, e, error == null ? null : error.number(), error == null ? 0 : error.waitedMillis);
+            String code = error == null ? "exception " + e.getClass().getSimpleName()
+                    : "uncaught-error " + error.number() + " " + error.waitedMillis;
+            log("[%s] %s%.200s failed: %s".formatted(code, placeInScript(e), what, e));
+            if (!(e instanceof RpcError || e instanceof JacksonException)) { // their text says enough
+                host.log(e);
+            }
+        }
 
-        /**
-         * Does one thing after another. If a handler waits, a new thread goes on with the loop:
-         *
-         * <pre>
-         * thread 1                                      thread 2
-         * loop: calls a handler, which calls rpc
-         * rpc: sends request 7, starts thread 2, waits
-         *      ...                                      loop: handles other messages and timers
-         *      ...                                      loop: gets answer 7, wakes thread 1, ends
-         * rpc: returns the answer; the handler ends
-         * loop: goes on
-         * </pre>
-         */
+        // ==== How it works: the tasks of together and gather ====
+
+        /** Makes each task a timer. The running handler waits for them, so they must not wait for its locks. */
+        private <T, R> List<CompletableFuture<R>> fork(List<T> things, Function<T, R> task, Predicate<Ticket> isHeld) {
+            Executor timers = start -> events.plan(0, () -> ScopedValue.where(heldTickets, isHeld).run(start));
+            return things.stream().map(each -> CompletableFuture.supplyAsync(() -> runTask(task, each), timers))
+                    .toList();
+        }
+
+        private <T, R> R runTask(Function<T, R> task, T thing) {
+            try {
+                return task.apply(thing);
+            } catch (java.lang.Error e) { // such as a failed assert
+                logFailure("a task", e);
+                throw e;
+            }
+        }
+
+        /** Tells which locks are held by the running handler, or by one that waits for the running task. */
+        private Predicate<Ticket> heldTickets() { return heldTickets.orElse(_ -> false); }
+    }
+
+    // ==== The event loop: one thing at a time ====
+
+    /** An action that is due at some time. Each timer has one, and so does each wait, for its timeout. */
+    private record Alarm(long dueNanos, long number, Object task, Action action) {}
+
+    /**
+     * Runs the handlers and timers of a node, one at a time, and lets them wait in the middle of plain code.
+     *
+     * <p>Exactly one thread of a node is <i>awake</i>. It runs {@link #loop}, and calls each handler or timer itself. A
+     * handler that waits keeps its thread, and starts a new one for the loop. The thread that ends the wait makes the
+     * waiting one awake again, and so ends its own loop:
+     *
+     * <pre>
+     * thread 1                                      thread 2
+     * loop: calls a handler, which calls rpc
+     * rpc: sends request 7, and calls await
+     * await: starts thread 2, and blocks
+     *      ...                                      loop: handles other messages and timers
+     *      ...                                      loop: gets answer 7, wakes thread 1, ends
+     * rpc: returns the answer; the handler ends
+     * loop: goes on
+     * </pre>
+     *
+     * So a node has one thread for each handler that waits, and one that is awake. Only that one touches the node's
+     * data. It hands over by starting a thread or by completing a future, so nothing here needs a lock.
+     */
+    private static final class EventLoop {
+        private final Host host;
+        private final MisuseDetector misuse;
+        private final Consumer<String> onLine;
+        private final Consumer<Throwable> onFailure;
+        private final SortedSet<Alarm> alarms = // the earliest first
+                new TreeSet<>(Comparator.comparingLong(Alarm::dueNanos).thenComparingLong(Alarm::number));
+        private long lastAlarm;
+        private boolean isTimersTurn;
+        private final Map<CompletableFuture<?>, BooleanSupplier> conditions = new LinkedHashMap<>(); // of awaitTrue()
+        private volatile Thread awake; // all other threads of this node wait
+
+        private EventLoop(Host host, MisuseDetector misuse, Consumer<String> onLine, Consumer<Throwable> onFailure) {
+            this.host = host;
+            this.misuse = misuse;
+            this.onLine = onLine;
+            this.onFailure = onFailure;
+        }
+
         private void loop() {
             awake = Thread.currentThread();
             while (awake == Thread.currentThread()) { // until it has woken another thread
@@ -729,7 +790,7 @@ public final class Maelstrom {
                 try {
                     next.perform();
                 } catch (Throwable e) {
-                    logFailure("a timer or a message", e);
+                    onFailure.accept(e);
                 }
             }
         }
@@ -748,7 +809,7 @@ public final class Maelstrom {
                 return alarms.removeFirst().action;
             }
             String line = host.receive(dueNanos); // does not wait if a timer is due already
-            return line == null ? () -> { } : () -> receive(line); // null: none came before a timer was due
+            return line == null ? () -> { } : () -> onLine.accept(line); // null: none came before a timer was due
         }
 
         /** Waits until the event is complete. When the time is up, completes it with null. See {@link Host#waits}. */
@@ -765,7 +826,7 @@ public final class Maelstrom {
             Thread.startVirtualThread(this::loop); // thread 2
             woken.join();
             host.runs(task);
-            alarms.remove(timeout);
+            drop(timeout);
         }
 
         private boolean awaitTrue(BooleanSupplier condition, long timeoutMillis, String method, Object... details) {
@@ -795,13 +856,29 @@ public final class Maelstrom {
             }
         }
 
-        private Alarm plan(long millis, Action action) {
-            checkThread();
-            long nanos = Math.clamp(TimeUnit.MILLISECONDS.toNanos(millis), 0, Long.MAX_VALUE / 2); // no overflow below
-            long dueNanos = host.nanoTime() + nanos;
-            Alarm timer = new Alarm(dueNanos, ++lastAlarm, host.newTask(dueNanos), action);
-            alarms.add(timer);
-            return timer;
+        private void checkThread() {
+            if (Thread.currentThread() != awake) {
+                throw misuse.wrongThread();
+            }
+        }
+
+        private Timer after(long millis, Action action) {
+            Alarm alarm = plan(millis, action);
+            return () -> {
+                if (drop(alarm)) {
+                    host.cancels(alarm.task);
+                }
+            };
+        }
+
+        private Timer every(long periodMillis, Action action) {
+            AtomicBoolean isOn = new AtomicBoolean(true);
+            Alarm first = repeat(Math.max(1, periodMillis), action, isOn);
+            return () -> {
+                if (isOn.getAndSet(false)) {
+                    host.cancels(first.task);
+                }
+            };
         }
 
         private Alarm repeat(long periodMillis, Action action, AtomicBoolean isOn) {
@@ -816,35 +893,50 @@ public final class Maelstrom {
             });
         }
 
-        /** Makes each task a timer. The running handler waits for them, so they must not wait for its locks. */
-        private <T, R> List<CompletableFuture<R>> fork(List<T> things, Function<T, R> task, Predicate<Ticket> isHeld) {
-            Executor timers = start -> plan(0, () -> ScopedValue.where(heldTickets, isHeld).run(start));
-            return things.stream().map(each -> CompletableFuture.supplyAsync(() -> runTask(task, each), timers))
-                    .toList();
+        private Alarm plan(long millis, Action action) {
+            checkThread();
+            long nanos = Math.clamp(TimeUnit.MILLISECONDS.toNanos(millis), 0, Long.MAX_VALUE / 2); // no overflow below
+            return planAt(host.nanoTime() + nanos, action);
         }
 
-        private <T, R> R runTask(Function<T, R> task, T thing) {
-            try {
-                return task.apply(thing);
-            } catch (java.lang.Error e) { // such as a failed assert
-                logFailure("a task", e);
-                throw e;
-            }
+        private Alarm planAt(long dueNanos, Action action) {
+            Alarm alarm = new Alarm(dueNanos, ++lastAlarm, host.newTask(dueNanos), action);
+            alarms.add(alarm);
+            return alarm;
         }
 
-        /** Tells which locks are held by the running handler, or by one that waits for the running task. */
-        private Predicate<Ticket> heldTickets() { return heldTickets.orElse(_ -> false); }
+        /** Returns false if its action has begun, or if it was dropped before. */
+        private boolean drop(Alarm alarm) { return alarms.remove(alarm); }
+    }
 
-        // ==== How it works: mistakes in a script ====
-        // The bench reads the [code] in front of a logged line, so the sentence behind it is free to change.
+    // ==== Mistakes in a script ====
 
-        private void checkThread() {
-            if (Thread.currentThread() != awake) {
-                String text = "only handlers and timers may call a node, not other threads or a condition of "
-                        + "waitUntil. Use node.every for a scheduled executor, and node.after(0, ...) for runAsync.";
-                logMistake(here(), text); // an executor would keep the exception to itself
-                throw new IllegalStateException(text);
-            }
+    /**
+     * Notices when a script uses the helper in a way that cannot work, but throws nothing: a reply that is never sent,
+     * for example. It only logs, and changes no message. Each mistake is logged once, with its place in the script,
+     * what is wrong, and what to write instead. The bench reads the {@code [misuse]} in front of such a line, so the
+     * sentences are free to change.
+     */
+    private static final class MisuseDetector {
+        private final Consumer<String> log;
+        private final Predicate<String> isClient;
+        private final Map<String, String> places = new HashMap<>(); // of the script's handlers, by type of message
+        private final Set<String> mistakes = ConcurrentHashMap.newKeySet(); // logged already, by any thread
+        private final Set<List<Object>> misreadReplies = new HashSet<>(); // expected class and type, checked already
+
+        private MisuseDetector(Consumer<String> log, Predicate<String> isClient) {
+            this.log = log;
+            this.isClient = isClient;
+        }
+
+        private void noteHandler(String type, String place) { places.put(type, place); }
+
+        /** This mistake is both logged and thrown, because an executor would keep the exception to itself. */
+        private IllegalStateException wrongThread() {
+            String text = "only handlers and timers may call a node, not other threads or a condition of "
+                    + "waitUntil. Use node.every for a scheduled executor, and node.after(0, ...) for runAsync.";
+            logMistake(here(), text);
+            return new IllegalStateException(text);
         }
 
         private void checkStatic(Class<?> type) {
@@ -867,7 +959,7 @@ public final class Maelstrom {
          */
         private void checkReplyType(String from, JsonNode reply, Class<?> expected) {
             String type = reply.path("type").asString("");
-            if (!expected.isRecord() || type.equals(typeOf(expected)) || !nodes.contains(from)) {
+            if (!expected.isRecord() || type.equals(typeOf(expected)) || isClient.test(from)) {
                 return;
             }
             if (misreadReplies.add(List.of(expected, type))
@@ -895,7 +987,7 @@ public final class Maelstrom {
         private ObjectNode checkedReply(Message request, Object reply) {
             String place = places.get(request.type());
             String type = typeOf(reply.getClass());
-            if (!type.endsWith("_ok") && !type.equals("error") && isClient(request.src)) {
+            if (!type.endsWith("_ok") && !type.equals("error") && isClient.test(request.src)) {
                 logMistake(place, "%s is sent as the type %s, but the client expects %s_ok. Reply with a record %sOk."
                         .formatted(reply.getClass().getSimpleName(), type, request.type(), nameOf(request.type())));
             }
@@ -913,10 +1005,10 @@ public final class Maelstrom {
             String place = places.get(request.type());
             // Nodes often pass a client's request on as it is. Its handler must reply, although they want no reply.
             boolean isForClients = request.type().matches("broadcast|add|send|commit_offsets|txn|write|cas");
-            if (isClient(request.src)) {
+            if (isClient.test(request.src)) {
                 logMistake(place, nameOf(replyType) + " is never sent, because the client's request has no msg_id. "
                         + "Add one to its body, such as \"msg_id\": 1.");
-            } else if (!isForClients || handlers.containsKey(replyType)) {
+            } else if (!isForClients || places.containsKey(replyType)) {
                 logMistake(place, nameOf(replyType) + " is never sent, because node.send asks for no reply. Use "
                         + "node.rpc to wait for one, or take the message with node.hear, and answer it with "
                         + "node.send.");
@@ -930,39 +1022,28 @@ public final class Maelstrom {
                     .formatted(field, message.getClass().getSimpleName()));
         }
 
-        /** Logs once what is wrong and, in a second sentence, what to write instead. */
+        private void logMissingType() {
+            logMistake(here(), "null, an Optional or a bare collection does not tell the stored types. "
+                    + "Add the type after it: Long.class, or new TypeReference<Set<Long>>() {}, "
+                    + "which needs: import tools.jackson.core.type.TypeReference;");
+        }
+
         private void logMistake(String place, String text) {
             if (mistakes.add(place + text)) {
-                log("[misuse] " + place + "mistake: " + text);
+                log.accept("[misuse] " + place + "mistake: " + text);
             }
         }
+    }
 
-        /** Logs where in the script something failed, and why. */
-        private void logFailure(String what, Throwable e) {
-            if (e instanceof java.lang.Error && !loggedErrors.add(e)) { // together() has logged it, and thrown it again
-                return;
-            }
-            RemoteRpcError error = e.getCause() instanceof RemoteRpcError cause ? cause
-                    : e instanceof RemoteRpcError own ? own : null;
-            host.fails(what, e, error == null ? null : error.number(), error == null ? 0 : error.waitedMillis);
-            String code = error == null ? "exception " + e.getClass().getSimpleName()
-                    : "uncaught-error " + error.number() + " " + error.waitedMillis;
-            log("[%s] %s%.200s failed: %s".formatted(code, placeInScript(e), what, e));
-            if (!(e instanceof RpcError || e instanceof JacksonException)) { // their text says enough
-                host.log(e);
-            }
-        }
+    private static String here() { return placeInScript(new Throwable()); }
 
-        private static String here() { return placeInScript(new Throwable()); }
-
-        /** Such as {@code echo.java:23: }. */
-        private static String placeInScript(Throwable e) {
-            return Stream.of(e.getStackTrace())
-                    .filter(frame -> !frame.getClassName().contains(".")) // no library's
-                    .filter(frame -> !frame.getClassName().matches("Maelstrom(Kv|Names)?(\\$.*)?")) // nor ours
-                    .map(frame -> frame.getFileName() + ":" + frame.getLineNumber() + ": ")
-                    .findFirst().orElse("");
-        }
+    /** Such as {@code echo.java:23: }. */
+    private static String placeInScript(Throwable e) {
+        return Stream.of(e.getStackTrace())
+                .filter(frame -> !frame.getClassName().contains(".")) // no library's
+                .filter(frame -> !frame.getClassName().matches("Maelstrom(Kv|Names)?(\\$.*)?")) // nor ours
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber() + ": ")
+                .findFirst().orElse("");
     }
 
     // ==== The locks of withLock ====

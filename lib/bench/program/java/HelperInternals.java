@@ -13,11 +13,13 @@ public final class HelperInternals {
     private static final Set<String> HANDLES =
             Set.of("Maelstrom$Node", "Maelstrom$Kv", "Maelstrom$KvClient", "MaelstromKv");
 
-    /** The fields that lead from a node to its alarms; none if its class does not show them. */
+    /** The fields that lead from a node to its alarms. They are in its event loop, or in older helpers in itself. */
     private static final ClassValue<List<Field>> WAY_TO_ALARMS = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> node) {
-            return field(node, "alarms").map(List::of).orElse(List.of());
+            Optional<Field> loop = field(node, "events");
+            Optional<Field> alarms = field(loop.isPresent() ? loop.get().getType() : node, "alarms");
+            return Stream.concat(loop.stream(), alarms.stream()).toList();
         }
     };
 
