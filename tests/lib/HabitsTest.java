@@ -78,6 +78,15 @@ class HabitsTest {
     }
 
     @Test
+    void anInnerClassInAStoreIsNamed() {
+        HandHeldNode node = HandHeldNode.started(n -> n.on(Ping.class, _ -> n.linKv().read("k", Inner.class)));
+        node.receive("c1", PING);
+        node.receive("lin-kv", "{'type': 'read_ok', 'in_reply_to': 1, 'value': {}}");
+        assertLinesMatch(List.of(".misuse. HabitsTest.java:\\d+: mistake: Inner is an inner class.*", ">>>>"),
+                node.takeLog());
+    }
+
+    @Test
     void aReservedFieldIsAMistakeOnlyIfItsValueIsLost() {
         assertMistakes(node -> node.on(Ping.class, _ -> new PingOk("ping_ok", 1)));
         assertMistakes(node -> node.on(Ping.class, _ -> new PingOk("pong", 2)), ".*\"type\".*", ".*\"in_reply_to\".*");

@@ -7,6 +7,7 @@ import module java.base;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** What lib/Maelstrom.java promises of a process: its stdin, its stdout, its stderr and its end. */
@@ -33,6 +34,12 @@ class HelperProcessTest {
         }
 
         private record RandomOk(long value) {
+        }
+
+        private record Look() {
+        }
+
+        private record LookOk(long now, String disk) {
         }
 
         private record Wait() {
@@ -74,6 +81,7 @@ class HelperProcessTest {
                 node.every(1, () -> { });
                 node.on(Echo.class, request -> new EchoOk(request.echo()));
                 node.on(Random.class, _ -> new RandomOk(node.random().nextLong()));
+                node.on(Look.class, _ -> new LookOk(node.now(), node.disk().toString()));
                 node.on(Wait.class, _ -> {
                     node.sleep(3_600_000);
                     return null;
@@ -366,6 +374,24 @@ class HelperProcessTest {
         assertEquals("żółw", JsonMapper.shared().readTree(run.stdout().get(3)).at("/body/echo").stringValue());
         assertTrue(run.stderr().contains("{broken"), "what was wrong is logged");
         assertFalse(run.stderr().length() > 10_000, "but not all of it");
+    }
+
+    @Test
+    void theClockCountsFrom1970AndTheEnvironmentNamesTheDisk() throws Exception {
+        ProcessBuilder program = program();
+        program.environment().put("MAELSTROM_DISK", folder.toString());
+        Run run = run(program, (INIT + message("{'type': 'look', 'msg_id': 2}")).getBytes(StandardCharsets.UTF_8));
+        JsonNode reply = JsonMapper.shared().readTree(run.stdout().getLast()).get("body");
+        assertEquals(System.currentTimeMillis(), reply.get("now").asLong(), TimeUnit.MINUTES.toMillis(10));
+        assertEquals(folder.toString(), reply.get("disk").asString());
+    }
+
+    @Test
+    void anExceptionIsLoggedWithItsStack() throws Exception {
+        ProcessBuilder program = program();
+        program.environment().remove("MAELSTROM_DISK");
+        Run run = run(program, (INIT + message("{'type': 'look', 'msg_id': 2}")).getBytes(StandardCharsets.UTF_8));
+        assertTrue(run.stderr().contains("set MAELSTROM_DISK") && run.stderr().contains("\tat "), run.stderr());
     }
 
     @Test

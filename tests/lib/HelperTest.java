@@ -125,9 +125,33 @@ class HelperTest {
         assertThrows(IllegalStateException.class, () -> self.get().rpc("n1", new Echo(1), Echo.class));
         assertThrows(IllegalStateException.class, () -> self.get().sleep(1));
         assertThrows(IllegalStateException.class, () -> self.get().waitUntil(() -> false, 1));
+        assertThrows(IllegalStateException.class, () -> self.get().withLock("free", () -> { }));
         assertEquals(List.of(), node.sent());
         String logged = node.takeLog().getFirst(); // because an executor would keep the exception to itself
         assertTrue(logged.matches("\\[misuse] HelperTest.java:\\d+: mistake: only handlers and timers .*"), logged);
+    }
+
+    @Test
+    void aRequestIsAnsweredUpToItsLimit() {
+        node.receiveLate("c1", "{'type': 'echo', 'msg_id': 1, 'echo': 1}", Maelstrom.REPLY_LIMIT_MILLIS);
+        node.receiveLate("c2", "{'type': 'echo', 'msg_id': 1, 'echo': 2}", Maelstrom.REPLY_LIMIT_MILLIS + 1);
+        assertEquals(List.of("c1 {'type': 'echo_ok', 'in_reply_to': 1, 'echo': 1}"), node.sent());
+    }
+
+    @Test
+    void onlyAClientIsToldToSendInitFirst() {
+        HandHeldNode node = HandHeldNode.unborn(Talker::serve);
+        node.receive("n1", "{'type': 'echo', 'msg_id': 1, 'echo': 1}");
+        assertEquals("", node.logged());
+        node.receive("c1", "{'type': 'echo', 'msg_id': 1, 'echo': 1}");
+        assertTrue(node.logged().startsWith("Waits for init"), node.logged());
+    }
+
+    @Test
+    void anExceptionInALibraryIsPlacedInTheScript() {
+        node.takeLog();
+        node.receive("n1", "{'type': 'fail', 'msg_id': 1, 'how': 'in Java'}");
+        assertTrue(node.logged().startsWith("[exception NoSuchElementException] Talker.java:"), node.logged());
     }
 
     @Test

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /** Which keys of {@code withLock} share a lock, also while they change. */
 @Tag("quick")
@@ -19,18 +20,18 @@ class LockKeysTest {
     private record Wrapper(Object key) { }
 
     /** A key that never changes, and counts how often it is compared. */
-    private record Counted(int number) {
+    private record Counted(Object value) {
         private static final AtomicInteger COMPARISONS = new AtomicInteger();
 
         @Override
         public boolean equals(Object other) {
             COMPARISONS.incrementAndGet();
-            return other instanceof Counted(int itsNumber) && number == itsNumber;
+            return other instanceof Counted(Object itsValue) && value.equals(itsValue);
         }
 
         @Override
         public int hashCode() {
-            return number;
+            return value.hashCode();
         }
     }
 
@@ -174,6 +175,19 @@ class LockKeysTest {
         assertEquals(List.of(0L, 100L), entered);
     }
 
+    static Stream<Supplier<Object>> emptyCollections() {
+        return Stream.of(HashMap::new, ArrayList::new);
+    }
+
+    @ParameterizedTest
+    @MethodSource("emptyCollections")
+    void theMistakeIsLoggedWhileTheSecondCallStillWaits(Supplier<Object> empty) {
+        timers.add(node -> node.after(0, () -> node.withLock(empty.get(), () -> node.sleep(Long.MAX_VALUE))));
+        lockAt(10, empty.get(), NO_CHANGE);
+        assertLinesMatch(Stream.of(".misuse. .* shares its lock .*"), run().lines());
+        assertEquals(List.of(), entered);
+    }
+
     @Test
     void keysShareALockIfTheyAreEqualAtTheLaterCall() {
         List<Long> list = new ArrayList<>(List.of(1L));
@@ -223,10 +237,21 @@ class LockKeysTest {
         assertEquals(List.of(50L), entered);
     }
 
-    @Test
-    void aValueIsNotComparedWithTheKeysOfOtherLocks() {
-        int locks = 500;
-        IntStream.range(0, locks).forEach(number -> lockAt(0, List.of("a", new Counted(number)), NO_CHANGE));
+    static Stream<IntFunction<Object>> constantKeys() {
+        return Stream.of(number -> List.of("a", new Counted(number)),
+                number -> new Counted(BigInteger.valueOf(number)),
+                number -> new Counted(BigDecimal.valueOf(number)),
+                number -> new Counted(new UUID(0, number)),
+                number -> new Counted(JsonNodeFactory.instance.numberNode(number)),
+                number -> number % 2 == 0 ? new Object() : new Counted(number));
+    }
+
+    @ParameterizedTest
+    @MethodSource("constantKeys")
+    void aKeyThatCannotChangeIsNotComparedWithThoseOfOtherLocks(IntFunction<Object> keys) {
+        int locks = 100;
+        Counted.COMPARISONS.set(0);
+        IntStream.range(0, locks).forEach(number -> lockAt(0, keys.apply(number), NO_CHANGE));
         run();
         assertEquals(Collections.nCopies(locks, 0L), entered);
         assertTrue(Counted.COMPARISONS.get() <= locks, Counted.COMPARISONS + " comparisons");

@@ -1,5 +1,6 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
@@ -132,6 +133,27 @@ class TypesTest {
             HandHeldNode node = call(stored, store -> store.update("k", initial, _ -> value));
             assertLinesMatch(List.of("lin-kv .'type': 'cas'.*"), node.sent(), node.logged());
         });
+    }
+
+    @Test
+    void anUntypedUpdateMayStoreNull() {
+        HandHeldNode node = call("[]", store -> store.update("k", Set.of(), _ -> null));
+        assertLinesMatch(List.of("lin-kv .'type': 'cas'.*'to': null.*"), node.sent(), node.logged());
+    }
+
+    @Test
+    void aRecordThatDeclaresItsTypesIsNotSearchedForTwins() {
+        record Bag(Set<Object> items) { }
+        HandHeldNode node = call("{'items': [1]}",
+                store -> store.update("k", new Bag(Set.of()), changing(bag -> bag.items().add(1L))));
+        assertLinesMatch(List.of("lin-kv .'type': 'cas'.*\\[1,1].*"), node.sent(), node.logged());
+    }
+
+    @Test
+    void theChangeOfAMissingKeyGetsTheInitialValueItself() {
+        Pair initial = new Pair(1);
+        call(null, store -> store.update("k", initial, changing(results::add)));
+        assertSame(initial, results.getFirst());
     }
 
     @Test

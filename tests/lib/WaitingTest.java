@@ -118,6 +118,18 @@ class WaitingTest {
     }
 
     @Test
+    void anEndlessTaskDoesNotHideTheFailedAssertionOfAnother() {
+        HandHeldNode node = HandHeldNode.started(n -> n.after(0, () -> n.together(List.of(true, false), isEndless -> {
+            if (isEndless) {
+                return n.waitUntil(() -> false, Long.MAX_VALUE);
+            }
+            throw new AssertionError("must hold");
+        })));
+        node.pass(100);
+        assertTrue(node.logged().contains("a task failed: java.lang.AssertionError: must hold"), node.logged());
+    }
+
+    @Test
     void gatherReturnsAsSoonAsEnoughHaveAnsweredOrAllHaveEnded() {
         Map<String, Long> millis = Map.of("slow", 300L, "quick", 10L, "refuses", 20L, "crashes", 30L, "later", 50L);
         HandHeldNode node = HandHeldNode.started(n -> n.hear(Work.class, (work, _) -> {
