@@ -204,6 +204,17 @@ class DocsTest {
     }
 
     @Test
+    void theScenarioOfTheHelpersPagePassesWithAScriptThatUsesAService() throws IOException {
+        List<String> lines = Files.readAllLines(MANUAL.resolve("helper.md")).stream()
+                .dropWhile(line -> !line.startsWith("    test ")).takeWhile(line -> !line.isEmpty())
+                .map(String::strip).toList();
+        Path scenario = Files.write(WORKPLACE.folder().resolve("by-hand.scenario"), lines);
+        Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), "test", "--scenario", scenario.toString(),
+                "--bin", Shell.home().resolve("kafka.java").toString());
+        assertEquals(0, result.status(), result::toString);
+    }
+
+    @Test
     void theOtherExamplesOfTheHelpersPageWork() throws IOException {
         List<String> examples = javaBlocks(MANUAL.resolve("helper.md")).stream().skip(1)
                 .sorted(Comparator.comparing(code -> !code.startsWith("import"))).toList();
