@@ -1,5 +1,5 @@
 // The helper: everything that a Maelstrom node needs besides its algorithm, in one file that each script includes.
-// Its manual is lib/docs/helper.md. To write a script, read the first three parts. The others are how it works.
+// Its manual is lib/docs/helper.md. To write a script, you need only the public methods of the first three parts.
 //
 //     Maelstrom         serve() starts a node. RpcError and Code are the errors that nodes send.
 //     Kv                Maelstrom's key-value stores, with readOr() and update().
@@ -11,7 +11,7 @@
 //     Handler, Action   The types of a script's lambdas.
 //     JSON              Turns records into messages, and back.
 //     Host              Input, output, clock and random numbers: those of the process, or of a simulator.
-//     Released names    What scripts for earlier releases need.
+//     Released names    What only scripts for earlier releases need.
 
 import module java.base;
 // Each type is also imported by name, or else a script's own class, such as a Queue, would hide it.
@@ -131,8 +131,8 @@ public final class Maelstrom {
     /** Runs a node until its input ends, then exits. The set-up runs once Maelstrom has told the node who it is. */
     public static void serve(Setup setup) {
         Host host = HOST.isBound() ? HOST.get() : new StandardStreams(setup); // only a simulator binds HOST
-        new Node(host, setup).events.loop(); // may return: while a handler waits, a virtual thread runs the loop
-        new CompletableFuture<>().join(); // for ever, because a virtual thread keeps no process alive
+        new Node(host, setup).events.loop(); // returns when this thread has handed the loop to another one
+        new CompletableFuture<>().join(); // until the host exits, because a virtual thread keeps no process alive
     }
 
     public static void serve(Consumer<Node> setup) { serve((Setup) setup::accept); }
@@ -320,7 +320,7 @@ public final class Maelstrom {
     public interface Timer { void cancel(); }
 
     /** One node of the cluster. Only its set-up, handlers and timers may call its methods. */
-    public static final class Node implements MaelstromNames { // only released names: see the end of this file
+    public static final class Node implements MaelstromNames { // which serves old scripts: see the end of this file
         /** This node's name, such as {@code n0}. */
         public String id() { return id; }
 
@@ -334,7 +334,7 @@ public final class Maelstrom {
          * Answers each request of this type, from a client or from {@link #rpc}, with what the handler returns: a
          * record, or null for no answer. To answer with an error, throw a new {@link RpcError}. Any other exception is
          * logged, and answered with {@link Code#CRASH}; so is an RpcError from {@link #rpc}. If the handler of a client
-         * still waits after 3.3 s, it goes on, but its reply is dropped: the client has timed out.
+         * still waits after 3.3 s, it goes on, but its reply is dropped, and most clients get {@link Code#TIMEOUT}.
          */
         public <M> void on(Class<M> type, Handler<M> handler) { on(type, (message, _) -> handler.handle(message)); }
 
@@ -377,8 +377,8 @@ public final class Maelstrom {
 
         /**
          * Sends a record, waits for the reply, and reads it as this type: a record, or {@link JsonNode}. If there are
-         * several possible replies, pass a sealed interface of their records: the reply's type chooses one. All waits
-         * for one client's request have 3.3 s together: see {@link #on}. A client of lin-kv may give up after 1 s.
+         * several possible replies, pass a sealed interface of their records: the reply's type chooses one. A handler
+         * must answer its client within 3.3 s, waits included: see {@link #on}. A client of lin-kv may leave after 1 s.
          *
          * @throws RpcError if the reply is an error, or with {@link Code#TIMEOUT} if none comes in time: then the
          *                  request may have been carried out, or may yet be
@@ -388,7 +388,7 @@ public final class Maelstrom {
             long msgId = ++lastMsgId;
             sendBody(to, misuse.checkedBody(record).put("msg_id", msgId));
             CompletableFuture<JsonNode> answer = new CompletableFuture<>();
-            answers.put(msgId, answer); // receive() completes it
+            answers.put(msgId, answer); // in time, because nothing is received before await()
             events.await(answer, timeoutMillis, "rpc", to); // lets others run; if the time is up, the answer is null
             answers.remove(msgId);
             JsonNode body = answer.join();
@@ -601,7 +601,7 @@ public final class Maelstrom {
             JsonNode body = message.body;
             if (body.hasNonNull("in_reply_to")) {
                 Optional.ofNullable(answers.get(body.path("in_reply_to").asLong(0))) // empty if rpc() no longer waits
-                        .ifPresent(answer -> answer.complete(body));
+                        .ifPresent(answer -> answer.complete(body)); // hands the loop to the thread that waits
                 return;
             }
             long arrivedNanos = host.arrivedNanos();
@@ -652,6 +652,7 @@ public final class Maelstrom {
             return isTooOld;
         }
 
+        /** Also true for a service. */
         private boolean isClient(String name) { return !nodes.contains(name); }
 
         /** The body of what the handler returns, or of the error that it throws. */
@@ -746,7 +747,7 @@ public final class Maelstrom {
     /**
      * Runs the handlers and timers of a node, one at a time, and lets them wait in the middle of plain code.
      *
-     * <p>Exactly one thread of a node is <i>awake</i>. It runs {@link #loop}, and calls each handler or timer itself. A
+     * <p>At most one thread of a node is <i>awake</i>. It runs {@link #loop}, and calls each handler or timer itself. A
      * handler that waits keeps its thread, and starts a new one for the loop. The thread that ends the wait makes the
      * waiting one awake again, and so ends its own loop:
      *
@@ -761,8 +762,9 @@ public final class Maelstrom {
      * loop: goes on
      * </pre>
      *
-     * So a node has one thread for each handler that waits, and one that is awake. Only that one touches the node's
-     * data. It hands over by starting a thread or by completing a future, so nothing here needs a lock.
+     * If a handler on thread 2 waits, too, thread 3 goes on with the loop, and so on. So each handler, timer or task
+     * that waits has a thread, and the loop belongs to the one that was started or woken last. Only that one touches
+     * the node's data. A handover is the last thing that a thread does with the data, so nothing here needs a lock.
      */
     private static final class EventLoop {
         private final Host host;
@@ -785,7 +787,7 @@ public final class Maelstrom {
 
         private void loop() {
             awake = Thread.currentThread();
-            while (awake == Thread.currentThread()) { // until it has woken another thread
+            while (awake == Thread.currentThread()) { // until an action ends a wait, and so wakes another thread
                 Action next = next(); // outside of try, because an exception of the host ends the loop
                 try {
                     next.perform();
@@ -795,7 +797,7 @@ public final class Maelstrom {
             }
         }
 
-        /** Wakes a waitUntil() whose condition holds. Otherwise timers and messages take turns. */
+        /** Chooses what to do: first end a wait whose condition holds. Otherwise timers and messages take turns. */
         private Action next() {
             for (Map.Entry<CompletableFuture<?>, BooleanSupplier> each : conditions.entrySet()) {
                 if (each.getValue().getAsBoolean()) {
@@ -817,14 +819,16 @@ public final class Maelstrom {
             if (event.isDone()) { // in together(), while others were waited for
                 return;
             }
-            Thread thread1 = Thread.currentThread();
+            Thread waiter = Thread.currentThread(); // thread 1 in the diagram
             Alarm timeout = plan(timeoutMillis, () -> event.complete(null));
             Object task = host.currentTask();
             host.waits(method, details);
-            // Whoever completes the event runs this, and so is no longer awake: its loop ends. Then join() returns.
-            CompletableFuture<?> woken = event.handle((_, _) -> awake = thread1);
+            CompletableFuture<?> woken = event.handle((_, _) -> {
+                awake = waiter; // the thread that completes the event runs this, and then its loop ends
+                return null;
+            });
             Thread.startVirtualThread(this::loop); // thread 2
-            woken.join();
+            woken.join(); // not event.join(), which could return before this thread is awake
             host.runs(task);
             drop(timeout);
         }
@@ -912,10 +916,10 @@ public final class Maelstrom {
     // ==== Mistakes in a script ====
 
     /**
-     * Notices when a script uses the helper in a way that cannot work, but throws nothing: a reply that is never sent,
-     * for example. It only logs, and changes no message. Each mistake is logged once, with its place in the script,
-     * what is wrong, and what to write instead. The bench reads the {@code [misuse]} in front of such a line, so the
-     * sentences are free to change.
+     * Notices mistakes in a script that would otherwise go unseen, such as a reply that is never sent. The node calls
+     * a check wherever one can show, and then goes on. Each mistake is logged once, with its place in the script, what
+     * is wrong, and what to write instead. Some show only when a record becomes JSON, so the node gets the bodies of
+     * its messages from here. The bench reads the {@code [misuse]} in front of a line, and not the sentences.
      */
     private static final class MisuseDetector {
         private final Consumer<String> log;
@@ -931,7 +935,7 @@ public final class Maelstrom {
 
         private void noteHandler(String type, String place) { places.put(type, place); }
 
-        /** This mistake is both logged and thrown, because an executor would keep the exception to itself. */
+        /** The exception for the caller to throw. It is also logged, because a script's executor would swallow it. */
         private IllegalStateException wrongThread() {
             String text = "only handlers and timers may call a node, not other threads or a condition of "
                     + "waitUntil. Use node.every for a scheduled executor, and node.after(0, ...) for runAsync.";
@@ -939,6 +943,7 @@ public final class Maelstrom {
             return new IllegalStateException(text);
         }
 
+        /** A class that is read from JSON must not need an instance of the script around it. */
         private void checkStatic(Class<?> type) {
             if (!Modifier.isStatic(type.getModifiers()) && type.getEnclosingClass() != null) {
                 logMistake(here(), type.getSimpleName() + " is an inner class, so it cannot be read from JSON. "
@@ -959,7 +964,7 @@ public final class Maelstrom {
          */
         private void checkReplyType(String from, JsonNode reply, Class<?> expected) {
             String type = reply.path("type").asString("");
-            if (!expected.isRecord() || type.equals(typeOf(expected)) || isClient.test(from)) {
+            if (!expected.isRecord() || type.equals(typeOf(expected)) || isClient.test(from)) { // here a service
                 return;
             }
             if (misreadReplies.add(List.of(expected, type))
