@@ -1,6 +1,9 @@
 import module java.base;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
+import org.pitest.classinfo.ClassName;
+import org.pitest.mutationtest.engine.Location;
+import org.pitest.mutationtest.engine.MutationIdentifier;
 import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
@@ -15,7 +18,7 @@ final class CheckerMutation {
     private static final Map<String, List<Class<?>>> TESTS = Map.ofEntries(
             Map.entry("Maelstrom", List.of(HelperTest.class, ConversationsTest.class, HabitsTest.class,
                     TypesTest.class, WaitingTest.class, LockKeysTest.class, RepliesTest.class,
-                    RandomProgramsTest.class)),
+                    RandomProgramsTest.class, HostTest.class)),
             Map.entry("Replica", List.of(ReplicaTest.class)),
             Map.entry("Rhythm", List.of(RhythmTest.class)),
             Map.entry("bench.check",
@@ -25,21 +28,40 @@ final class CheckerMutation {
             Map.entry("bench.check.kafka", List.of(KafkaOracleTest.class, VerdictsTest.class)),
             Map.entry("bench.check.linear", List.of(DefinitionsTest.class, VerdictsTest.class)),
             Map.entry("bench.workload", List.of(DefinitionsTest.class, VerdictsTest.class)));
+    /**
+     * Tests that get a new JVM for each survivor in these classes. PIT does not change the processes that a test
+     * starts, and its JVM keeps what Jackson has learned about a record from the unchanged code.
+     */
+    private static final Map<String, List<Class<?>>> TESTS_IN_NEW_JVM = Map.of(
+            "Maelstrom$StandardStreams", List.of(HelperProcessTest.class),
+            "Maelstrom$Host", List.of(HelperProcessTest.class),
+            "Maelstrom$1", List.of(TypesTest.class, ConversationsTest.class),
+            "Maelstrom", List.of(ConversationsTest.class));
     private static final Path LIB = Shell.home().resolve("lib");
 
     private final String classes;
     private final Path store;
-    private String classpath; // null until PIT needs it
+    private Path extracted; // null until PIT needs it
 
     /** A mutant, and the test that convicted it, if any did. */
-    private record Result(Mutant mutant, Optional<String> verdict) {
+    private record Result(Mutant mutant, Optional<String> verdict, Element mutation) {
 
         private static Result of(Element mutation) {
             Mutant mutant = Mutant.of(text(mutation, "mutatedClass"), text(mutation, "mutatedMethod"),
                     text(mutation, "sourceFile"), Integer.parseInt(text(mutation, "lineNumber")),
                     text(mutation, "description"));
             boolean isDetected = Boolean.parseBoolean(mutation.getAttribute("detected"));
-            return new Result(mutant, Optional.of(mutation.getAttribute("status")).filter(_ -> isDetected));
+            return new Result(mutant, Optional.of(mutation.getAttribute("status")).filter(_ -> isDetected),
+                    mutation);
+        }
+
+        private MutationIdentifier id() {
+            Location method = Location.location(ClassName.fromString(mutant.type()), text(mutation, "mutatedMethod"),
+                    text(mutation, "methodDescription"));
+            NodeList indexes = mutation.getElementsByTagName("index");
+            return new MutationIdentifier(method, IntStream.range(0, indexes.getLength())
+                    .mapToObj(i -> Integer.valueOf(indexes.item(i).getTextContent())).toList(),
+                    text(mutation, "mutator"));
         }
 
         private static String text(Element mutation, String name) {
@@ -71,10 +93,23 @@ final class CheckerMutation {
         Tally tally = new Tally(classes);
         known.unused(this::isOurs, keys).forEach(tally::noteUnused);
         for (int i = 0; i < results.size(); i++) {
-            tally.count(results.get(i).mutant(), known.reason(keys.get(i)), Optional.empty(),
-                    results.get(i).verdict());
+            Result result = results.get(i);
+            Optional<String> verdict = result.verdict().isPresent() ? result.verdict() : tryInNewJvm(result, mutators);
+            tally.count(result.mutant(), known.reason(keys.get(i)), Optional.empty(), verdict);
         }
         return tally;
+    }
+
+    private Optional<String> tryInNewJvm(Result survivor, String mutators) throws IOException, InterruptedException {
+        List<Class<?>> tests = TESTS_IN_NEW_JVM.get(survivor.mutant().type());
+        if (tests == null) {
+            return Optional.empty();
+        }
+        Path folder = Files.createTempDirectory("mutant");
+        byte[] code = new PitEngine(extracted(), mutators).codeOf(survivor.id());
+        new MutatedClass(survivor.mutant(), code).putInto(folder);
+        return new Verdicts(store.resolve(classes + ".tests.txt"), TestTrial::convict)
+                .first(tests.stream().map(Class::getName).toList(), folder);
     }
 
     private boolean isOurs(String key) {
@@ -105,7 +140,8 @@ final class CheckerMutation {
 
     private void pit(String type, String mutators, Path report) throws IOException, InterruptedException {
         Path work = Files.createTempDirectory("pit");
-        ProcessBuilder process = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp", classpath(),
+        String classpath = extracted() + File.pathSeparator + System.getProperty("java.class.path");
+        ProcessBuilder process = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-cp", classpath,
                 "org.pitest.mutationtest.commandline.MutationCoverageReport",
                 "--sourceDirs", LIB.toString(), "--reportDir", work.toString(),
                 "--targetClasses", type + "," + type + "$*", "--targetTests",
@@ -126,16 +162,16 @@ final class CheckerMutation {
     }
 
     /** PIT takes a jar for a library. So the first two, which have the tests and the bench, become a folder. */
-    private String classpath() throws IOException {
-        if (classpath != null) {
-            return classpath;
+    private Path extracted() throws IOException {
+        if (extracted != null) {
+            return extracted;
         }
         Path folder = Files.createTempDirectory("classes");
         String jars = System.getProperty("java.class.path");
         Stream.of(jars.split(File.pathSeparator)).limit(2).forEach(jar -> ToolProvider.findFirst("jar").orElseThrow()
                 .run(System.out, System.err, "--extract", "--file", jar, "--dir", folder.toString()));
-        classpath = folder + File.pathSeparator + jars;
-        return classpath;
+        extracted = folder;
+        return folder;
     }
 
     private static List<Result> results(Path report) throws IOException {

@@ -16,6 +16,7 @@ import org.pitest.mutationtest.config.ReportOptions;
 import org.pitest.mutationtest.config.SettingsFactory;
 import org.pitest.mutationtest.engine.Mutater;
 import org.pitest.mutationtest.engine.MutationDetails;
+import org.pitest.mutationtest.engine.MutationIdentifier;
 
 /**
  * PIT's mutators and filters, without PIT's way to run tests: PIT changes classes that are loaded already, and the
@@ -60,6 +61,11 @@ final class PitEngine {
                 .map(this::mutated).toList();
     }
 
+    /** The class file of a mutant that a report of PIT describes. */
+    byte[] codeOf(MutationIdentifier id) {
+        return mutater.getMutation(id).getBytes();
+    }
+
     /** Leaves out changes to code that the compiler adds, for one. */
     private Stream<MutationDetails> withoutJunk(ClassName name, Collection<MutationDetails> found) {
         filters.begin(ClassTree.fromBytes(source.fetchClassBytes(name).orElseThrow()));
@@ -71,7 +77,7 @@ final class PitEngine {
     private MutatedClass mutated(MutationDetails details) {
         Mutant mutant = Mutant.of(details.getClassName().asJavaName(), details.getMethod(), details.getFilename(),
                 details.getLineNumber(), details.getDescription());
-        return new MutatedClass(mutant, mutater.getMutation(details.getId()).getBytes());
+        return new MutatedClass(mutant, codeOf(details.getId()));
     }
 
     /** The mutated classes use the JDK and libraries; to compute stack frames, PIT reads those too. */
