@@ -102,6 +102,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.node.TreeBuildingGenerator;
 import tools.jackson.databind.node.ValueNode;
+import tools.jackson.databind.util.RawValue;
 
 /**
  * Runs a script as a node of Maelstrom. The script says what it does with each type of message:
@@ -371,6 +372,14 @@ public final class Maelstrom {
 
         /** Sends a record that gets no reply: see {@link #hear}. The network may lose, delay, double or reorder it. */
         public void send(String to, Object message) { sendBody(to, misuse.checkedBody(message)); }
+
+        /** Like {@link #send} for each of these nodes, but faster: the record is turned into JSON only once. */
+        public void sendAll(List<String> to, Object message) {
+            RawValue body = new RawValue(JSON.writeValueAsString(misuse.checkedBody(message)));
+            for (String each : to) {
+                host.send(JSON.writeValueAsString(envelope(each).putRawValue("body", body)));
+            }
+        }
 
         /** {@link #rpc(String, Object, Class, long)} with a time-out of 2 s. */
         public <R> R rpc(String to, Object record, Class<R> type) { return rpc(to, record, type, RPC_TIMEOUT_MILLIS); }
@@ -695,10 +704,12 @@ public final class Maelstrom {
             return chosen;
         }
 
-        private void sendBody(String to, ObjectNode body) {
+        private void sendBody(String to, ObjectNode body) { host.send(host.format(envelope(to).set("body", body))); }
+
+        /** A message of this node that still lacks its body. */
+        private ObjectNode envelope(String to) {
             events.checkThread();
-            ObjectNode message = JSON.createObjectNode().put("src", id).put("dest", Objects.requireNonNull(to));
-            host.send(host.format(message.set("body", body)));
+            return JSON.createObjectNode().put("src", id).put("dest", Objects.requireNonNull(to));
         }
 
         /** Logs where in the script something failed, and why. The bench reads the [code] in front of the line. */
@@ -1428,6 +1439,7 @@ public final class Maelstrom {
             List<Object> usual = Arrays.asList(0, new ArrayList<>(), new LinkedHashSet<>(), Map.of("", 0));
             JSON.treeToValue(body(new Parts(List.of(new Part("", 0, usual)))), Parts.class);
             JSON.treeToValue(body(new Sample(new HashMap<>())), Sample.class);
+            JSON.writeValueAsString(JSON.createObjectNode().putRawValue("", new RawValue("0"))); // as in sendAll
             for (Class<?> member : script.getNestMembers()) {
                 if (member.isRecord()) {
                     JSON.writerFor(member);

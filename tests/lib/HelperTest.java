@@ -121,6 +121,7 @@ class HelperTest {
         AtomicReference<Maelstrom.Node> self = new AtomicReference<>();
         HandHeldNode node = HandHeldNode.started(self::set);
         assertThrows(IllegalStateException.class, () -> self.get().send("n1", new Echo(1)));
+        assertThrows(IllegalStateException.class, () -> self.get().sendAll(List.of("n1"), new Echo(1)));
         assertThrows(IllegalStateException.class, () -> self.get().after(1, () -> { }));
         assertThrows(IllegalStateException.class, () -> self.get().rpc("n1", new Echo(1), Echo.class));
         assertThrows(IllegalStateException.class, () -> self.get().sleep(1));
@@ -129,6 +130,19 @@ class HelperTest {
         assertEquals(List.of(), node.sent());
         String logged = node.takeLog().getFirst(); // because an executor would keep the exception to itself
         assertTrue(logged.matches("\\[misuse] HelperTest.java:\\d+: mistake: only handlers and timers .*"), logged);
+    }
+
+    @Test
+    void sendAllWritesTheSameLinesAsSendToEach() {
+        List<String> receivers = List.of("n1", "n2", "ż\"");
+        Echo message = new Echo(Arrays.asList("żółw \"\n", 1.5, null, Map.of("k", List.of())));
+        HandHeldNode toEach = HandHeldNode.started(n -> n.after(1, () -> receivers.forEach(to -> n.send(to, message))));
+        HandHeldNode toAll = HandHeldNode.started(n -> n.after(1, () -> n.sendAll(receivers, message)));
+        toEach.pass(1);
+        toAll.pass(1);
+        List<String> lines = toAll.sentLines();
+        assertEquals(toEach.sentLines(), lines);
+        assertEquals(receivers.size(), lines.size());
     }
 
     @Test
