@@ -9,6 +9,9 @@ import module java.base;
  *     3 passes the search
  * </pre>
  *
+ * <p>A line that is indented once more gives the reason for the miss above it. Somebody writes it by hand, and it stays
+ * for as long as that miss does.
+ *
  * <p>Each subject is compared and rewritten by itself, so a tool may measure any of them. Neither text may hold a line
  * number or a time.
  */
@@ -20,6 +23,8 @@ final class Baseline {
     private final boolean isRewriting;
     private final List<String> stepsBack = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    /** By subject and miss. */
+    private final Map<List<String>, String> reasons = new HashMap<>();
     private int subjects;
     private boolean hasUncomparedMisses;
 
@@ -90,10 +95,14 @@ final class Baseline {
 
     private SortedMap<String, Map<String, Long>> read() throws IOException {
         SequencedMap<String, Map<String, Long>> recorded = new LinkedHashMap<>();
+        String lastMiss = "";
         for (String line : isRewriting && !Files.exists(file) ? List.<String>of() : Files.readAllLines(file)) {
-            if (line.startsWith(INDENT)) {
+            if (line.startsWith(INDENT + INDENT)) {
+                reasons.put(List.of(recorded.lastEntry().getKey(), lastMiss), line.strip());
+            } else if (line.startsWith(INDENT)) {
                 String[] countAndMiss = line.strip().split(" ", 2);
-                recorded.lastEntry().getValue().put(countAndMiss[1], Long.valueOf(countAndMiss[0]));
+                lastMiss = countAndMiss[1];
+                recorded.lastEntry().getValue().put(lastMiss, Long.valueOf(countAndMiss[0]));
             } else {
                 recorded.put(line, new TreeMap<>());
             }
@@ -105,7 +114,12 @@ final class Baseline {
         StringBuilder text = new StringBuilder();
         recorded.forEach((subject, misses) -> {
             text.append(subject + "\n");
-            misses.forEach((miss, count) -> text.append(INDENT + count + " " + miss + "\n"));
+            misses.forEach((miss, count) -> {
+                text.append(INDENT + count + " " + miss + "\n");
+                if (reasons.containsKey(List.of(subject, miss))) {
+                    text.append(INDENT + INDENT + reasons.get(List.of(subject, miss)) + "\n");
+                }
+            });
         });
         Files.writeString(file, text);
     }

@@ -88,6 +88,33 @@ class BaselineTest {
     }
 
     @Test
+    void aReasonStaysAsLongAsItsMiss() throws IOException {
+        Files.writeString(file, """
+                hard
+                    1 a
+                        Why a.
+                    1 b
+                        Why b.
+                """);
+        baseline.add("hard", List.of("a", "b"));
+        assertReport(0);
+        new Baseline(file, true).add("hard", List.of("b", "b", "c"));
+        assertEquals("""
+                hard
+                    2 b
+                        Why b.
+                    1 c
+                """, Files.readString(file));
+    }
+
+    @Test
+    void eachSurvivingMutantHasAReason() throws IOException {
+        String recorded = Files.readString(Shell.home().resolve("tests/baselines/mutants.txt"));
+        Pattern missWithoutReason = Pattern.compile("(?m)^ {4}\\d.*$(?!\n {8})");
+        assertEquals(List.of(), missWithoutReason.matcher(recorded).results().map(MatchResult::group).toList());
+    }
+
+    @Test
     void onlyRewritingWorksWithoutTheFile() throws IOException {
         Files.delete(file);
         assertThrows(NoSuchFileException.class, () -> baseline.add("easy", List.of()));

@@ -160,7 +160,8 @@ class HelperProcessTest {
     /** A conversation with a running node, which is killed at the end of the test. */
     private final class Talk implements AutoCloseable {
 
-        private final Process process = program().redirectError(ProcessBuilder.Redirect.DISCARD).start();
+        private final Path stderr = folder.resolve("stderr");
+        private final Process process = program().redirectError(stderr.toFile()).start();
         private final BufferedReader stdout = process.inputReader(StandardCharsets.UTF_8);
 
         private Talk() throws IOException {
@@ -301,6 +302,7 @@ class HelperProcessTest {
                 + message("{'type': 'echo', 'msg_id': 4, 'echo': 1}")).getBytes(StandardCharsets.UTF_8));
         assertEquals(0, run.status());
         assertEquals(4, run.stdout().size());
+        assertFalse(run.stderr().contains("Not a message"), run.stderr());
     }
 
     @Test
@@ -343,6 +345,7 @@ class HelperProcessTest {
             assertTrue(node.hear().contains("'type':'nap_ok','in_reply_to':3"));
             node.say(message("{'type': 'echo', 'msg_id': 4, 'echo': 1}"));
             assertTrue(node.hear().contains("'in_reply_to':4"));
+            assertFalse(Files.readString(node.stderr).contains("Not a message"), "a timer is no line of input");
         }
     }
 

@@ -22,8 +22,7 @@
 // The exit status is 1 if a mutant survives that tests/baselines/mutants.txt does not list, or if an equivalent one
 // fails. It is 2 if one survives in a target that the file lacks, so record such a target before you change it.
 // REWRITE=1 with 1 seed records the targets that were run. Do that also after you rename a method, because the file has
-// the names of methods. Some of the helper's survivors are in the code that runs a node as a process or connects it to
-// the simulator, whose tests PIT does not run.
+// the names of methods. Give each new survivor a test, or else write its reason below its line there.
 //
 // Verdicts are kept in store/mutants, so the command goes on where it was interrupted, unless a source has changed.
 // One simulation runs at a time; to use more processors, run the targets side by side.
