@@ -43,8 +43,8 @@ final class CheckerMutation {
     private final Path store;
     private Path extracted; // null until PIT needs it
 
-    /** A mutant, and the test that convicted it, if any did. */
-    private record Result(Mutant mutant, Optional<String> verdict, Element mutation) {
+    /** A mutant, and how it was detected, if it was. */
+    private record Result(Mutant mutant, Optional<String> verdict, MutationIdentifier id) {
 
         private static Result of(Element mutation) {
             Mutant mutant = Mutant.of(text(mutation, "mutatedClass"), text(mutation, "mutatedMethod"),
@@ -52,12 +52,12 @@ final class CheckerMutation {
                     text(mutation, "description"));
             boolean isDetected = Boolean.parseBoolean(mutation.getAttribute("detected"));
             return new Result(mutant, Optional.of(mutation.getAttribute("status")).filter(_ -> isDetected),
-                    mutation);
+                    idOf(mutation));
         }
 
-        private MutationIdentifier id() {
-            Location method = Location.location(ClassName.fromString(mutant.type()), text(mutation, "mutatedMethod"),
-                    text(mutation, "methodDescription"));
+        private static MutationIdentifier idOf(Element mutation) {
+            Location method = Location.location(ClassName.fromString(text(mutation, "mutatedClass")),
+                    text(mutation, "mutatedMethod"), text(mutation, "methodDescription"));
             NodeList indexes = mutation.getElementsByTagName("index");
             return new MutationIdentifier(method, IntStream.range(0, indexes.getLength())
                     .mapToObj(i -> Integer.valueOf(indexes.item(i).getTextContent())).toList(),

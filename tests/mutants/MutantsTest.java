@@ -81,6 +81,7 @@ class MutantsTest {
         return """
                 <mutation detected='%b' status='%s'><sourceFile>Phrases.java</sourceFile>
                 <mutatedClass>bench.check.Phrases</mutatedClass><mutatedMethod>brief</mutatedMethod>
+                <methodDescription>()V</methodDescription><mutator>any</mutator>
                 <lineNumber>%d</lineNumber><description>%s</description></mutation>
                 """.formatted(isDetected, isDetected ? "KILLED" : "SURVIVED", line, change);
     }

@@ -38,7 +38,7 @@ public record Exchange(Request request, Op end) {
 
     /** Whether the reply is the error of a follower, or of a node that waits for an election. */
     public boolean isRefused() {
-        return hasError(OpError.TEMPORARILY_UNAVAILABLE);
+        return end.error() != null && end.error().isUnavailable();
     }
 
     private boolean hasError(long code) {
