@@ -54,21 +54,22 @@ final class Focus {
 
     /** Its message, and the reply if that is part of the step. A transaction is said once, with what it has read. */
     String textOf(Trace.Step step) {
-        if (step.text().startsWith("txn ") && step.reply().startsWith("ok ")) {
+        if (step.wording().text().startsWith("txn ") && step.wording().reply().startsWith("ok ")) {
             return String.join(", ", readsAndWritesOf(step)) + " ⇒ ok";
         }
-        return shorten(step.text() + (step.reply().isEmpty() ? "" : " ⇒ " + step.reply()));
+        String reply = step.wording().reply();
+        return shorten(step.wording().text() + (reply.isEmpty() ? "" : " ⇒ " + reply));
     }
 
     List<String> readsAndWritesOf(Trace.Step transaction) {
-        return READ_OR_WRITE.matcher(transaction.reply()).results().map(each ->
+        return READ_OR_WRITE.matcher(transaction.wording().reply()).results().map(each ->
                 (each.group(1).equals("r") ? "read " : "write ")
                         + (hidden.contains("key") ? "" : "key " + each.group(2) + " = ") + each.group(3)).toList();
     }
 
     /** Where the key is hidden, so is the index of a map, as in {@code n0.registers[1]}. */
     List<String> changesOf(Trace.Step step) {
-        return step.changes().stream()
+        return step.execution().changes().stream()
                 .filter(change -> Stream.of(change.split(": ")[0].split("\\.")).skip(1)
                         .noneMatch(field -> hidden.contains(field.replaceFirst("\\[.*", ""))))
                 .map(change -> hidden.contains("key") ? change.replaceFirst("^([\\w.]+)\\[[^]]*]", "$1") : change)

@@ -58,7 +58,7 @@ final class LogPanels {
             lines.addAll(linesOf(step));
             for (RaftTable.Row row : trace.raft().get(i).rows()) {
                 if (row.role().equals("leader") && step.role() != Trace.Role.FAILURE && terms.add(row.term())) {
-                    lines.add(new Line(Times.exact(step.nanos()), "", row.node() + " wins term " + row.term()));
+                    lines.add(new Line(Times.exact(step.place().nanos()), "", row.node() + " wins term " + row.term()));
                 }
             }
         }
@@ -87,15 +87,16 @@ final class LogPanels {
     private static List<Line> linesOf(Trace.Step step) {
         Flow flow = step.flow().orElseThrow();
         boolean fails = step.role() == Trace.Role.FAILURE;
-        String message = TELLING.matcher(step.text().replaceFirst("^\\w+: ", "").replaceFirst("entries=\\[.*]", ""))
+        String message = TELLING
+                .matcher(step.wording().text().replaceFirst("^\\w+: ", "").replaceFirst("entries=\\[.*]", ""))
                 .results().map(MatchResult::group).collect(Collectors.joining(" "));
-        long entries = Pattern.compile("\\{\"term\"").matcher(step.text()).results().count();
+        long entries = Pattern.compile("\\{\"term\"").matcher(step.wording().text()).results().count();
         message += entries == 0 ? "" : ", with " + entries + (entries == 1 ? " entry" : " entries");
         String text;
         if (step.kind() == Trace.Kind.FAULT) {
-            text = (step.actors() + " " + step.text()).strip();
+            text = (step.wording().actors() + " " + step.wording().text()).strip();
         } else if (fails || flow.fate() == Flow.Fate.LATE) {
-            text = (fails ? "✗ " : "late: ") + step.actors() + " " + message;
+            text = (fails ? "✗ " : "late: ") + step.wording().actors() + " " + message;
         } else if (step.kind() == Trace.Kind.MESSAGE && !flow.from().getFirst().startsWith("n")) {
             text = flow.to().getFirst() + " gets a " + message;
         } else {
@@ -103,7 +104,8 @@ final class LogPanels {
         }
         List<Line> lines = new ArrayList<>();
         for (String line : Svg.wrap(text, TEXT_COLUMNS)) {
-            lines.add(new Line(lines.isEmpty() ? Times.exact(step.nanos()) : "", fails ? "bad bold" : "", line));
+            lines.add(new Line(lines.isEmpty() ? Times.exact(step.place().nanos()) : "", fails ? "bad bold" : "",
+                    line));
         }
         return lines;
     }

@@ -39,7 +39,8 @@ final class SequenceDiagram {
         }
 
         int height() {
-            return Math.max(lines.size() * LINE_HEIGHT, step.reply().isEmpty() ? 0 : LINE_HEIGHT + REPLY_OFFSET)
+            return Math.max(lines.size() * LINE_HEIGHT,
+                    step.wording().reply().isEmpty() ? 0 : LINE_HEIGHT + REPLY_OFFSET)
                     + 2 * PADDING;
         }
 
@@ -116,7 +117,7 @@ final class SequenceDiagram {
             svg.box(fails ? "bad faint" : "accent faint", 0, row.top, Svg.WIDTH, row.height());
         }
         svg.text(fails ? "bad bold end" : "bold end", 26, row.y() + 4, Integer.toString(row.number));
-        svg.text("dim end", 84, row.y() + 4, Times.exact(row.step.nanos()));
+        svg.text("dim end", 84, row.y() + 4, Times.exact(row.step.place().nanos()));
         for (int i = 0; i < row.lines.size(); i++) {
             svg.text(row.lines.get(i).style, textX(), row.y() + 4 + i * LINE_HEIGHT, row.lines.get(i).text);
         }
@@ -140,7 +141,7 @@ final class SequenceDiagram {
 
     /** A partition is a wall between the lanes that it separates. Any other fault covers the lanes that it hits. */
     private void shade(Row row, Event.Fault fault) {
-        int end = IntStream.range((int) row.step.position() + 1, journal.size())
+        int end = IntStream.range((int) row.step.place().position() + 1, journal.size())
                 .filter(position -> ends(fault, journal.get(position))).mapToObj(this::yOf).findFirst().orElse(bottom);
         String previous = null;
         for (String node : lanes.stream().filter(fault.target().nodes()::contains).toList()) {
@@ -168,15 +169,15 @@ final class SequenceDiagram {
             case IN_FLIGHT -> svg.arrow("", fromX, row.y(), shortX, row.y());
             default -> svg.arrow("", fromX, sentY(row), toX, row.y());
         }
-        if (!row.step.reply().isEmpty()) {
+        if (!row.step.wording().reply().isEmpty()) {
             svg.arrow("dashed", toX, row.y() + REPLY_OFFSET, fromX, row.y() + REPLY_OFFSET);
         }
     }
 
     /** A message between servers begins at the arrival that caused it, so two that cross are drawn crossing. */
     private int sentY(Row row) {
-        for (int position = 0; position < row.step.position(); position++) {
-            if (journal.get(position) instanceof Event.Send send && send.id() == row.step.messages().getFirst()
+        for (int position = 0; position < row.step.place().position(); position++) {
+            if (journal.get(position) instanceof Event.Send send && send.id() == row.step.place().messages().getFirst()
                     && !send.src().startsWith("c") && !send.dest().startsWith("c")) {
                 return causeY(send, position).orElse(Math.min(yOf(position), row.y()));
             }
@@ -188,8 +189,8 @@ final class SequenceDiagram {
     private Optional<Integer> causeY(Event.Send send, int position) {
         if (send.attribution().cause() instanceof Cause.Arrival(long cause)) {
             for (Row row : rows.reversed()) {
-                if (row.step.position() < position && row.step.messages().contains(cause)) {
-                    boolean isReply = !row.step.reply().isEmpty() && row.flow().from().contains(send.src());
+                if (row.step.place().position() < position && row.step.place().messages().contains(cause)) {
+                    boolean isReply = !row.step.wording().reply().isEmpty() && row.flow().from().contains(send.src());
                     return Optional.of(row.y() + (isReply ? REPLY_OFFSET : 0));
                 }
             }
@@ -199,12 +200,12 @@ final class SequenceDiagram {
 
     /** An event without a row of its own is on the border between two rows. */
     private int yOf(int position) {
-        return rows.stream().filter(row -> row.step.position() >= position).findFirst()
-                .map(row -> row.step.position() == position ? row.y() : row.top).orElse(bottom);
+        return rows.stream().filter(row -> row.step.place().position() >= position).findFirst()
+                .map(row -> row.step.place().position() == position ? row.y() : row.top).orElse(bottom);
     }
 
     private Event eventOf(Row row) {
-        return journal.get((int) row.step.position());
+        return journal.get((int) row.step.place().position());
     }
 
     private int xOf(String lane) {

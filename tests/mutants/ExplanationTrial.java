@@ -13,7 +13,6 @@ import bench.finding.Frame;
 import bench.node.jvm.AbandonedThreads;
 import bench.node.jvm.NodeConsole;
 import bench.program.java.Build;
-import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
 import bench.run.Plan;
 import bench.run.result.RunResult;
@@ -103,7 +102,7 @@ final class ExplanationTrial {
                 .map(number -> result.findings().trace().steps().get(number - 1)).toList();
         UnmutatedRun unmutated = UnmutatedRun.of(run.test(), original.player);
         return Optional.of(new Screen(output() + "\nThe unmutated script: " + unmutated.result().reason() + "\n",
-                steps.size(), original.numbersOf(steps.stream().flatMap(ExplanationTrial::linesOf)),
+                steps.size(), original.numbersOf(steps.stream().flatMap(Trace.Step::allLines)),
                 original.numbersOf(unmutated.linesOfStepsLike(steps, run)), original.numbersOf(unmutated.lines()),
                 numbers(LISTED_LINE, screen), operations(run, observer.shrunk), observer.shrunk.isPresent(),
                 !unmutated.result().ending().isFailure(), millis,
@@ -144,11 +143,6 @@ final class ExplanationTrial {
 
     private static Set<Integer> numbers(Pattern pattern, String screen) {
         return pattern.matcher(screen).results().map(row -> Integer.valueOf(row.group(1))).collect(Collectors.toSet());
-    }
-
-    private static Stream<Frame> linesOf(Trace.Step step) {
-        return Stream.of(step.lines().stream(), step.changedAt().values().stream(),
-                step.source().stream().map(SourceExcerpt::frame)).flatMap(lines -> lines);
     }
 
     /** The tries of a quiet run's last request count once. */

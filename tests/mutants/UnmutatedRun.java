@@ -55,9 +55,9 @@ record UnmutatedRun(RunResult result, List<Turn> turns, Map<Long, String> kinds)
      */
     Stream<Frame> linesOfStepsLike(List<Trace.Step> steps, RunResult ofMutant) {
         Map<Long, String> theirs = kinds(ofMutant.store().orElseThrow().recording()::replay);
-        Set<String> shown = steps.stream().flatMap(step -> step.messages().stream()).map(theirs::get)
+        Set<String> shown = steps.stream().flatMap(step -> step.place().messages().stream()).map(theirs::get)
                 .collect(Collectors.toSet());
-        boolean showsTimer = steps.stream().anyMatch(step -> !step.node().isEmpty());
+        boolean showsTimer = steps.stream().anyMatch(step -> !step.place().node().isEmpty());
         return turns.stream().filter(turn -> switch (turn.cause()) {
             case Cause.Plain.START -> shown.contains("init of a client");
             case Cause.Arrival(long message) -> shown.contains(kinds.get(message));

@@ -44,7 +44,7 @@ final class TraceOracle {
 
     /** Such as {@code n1,n2} or {@code 3 nodes}. */
     private static String receivers(Trace.Step step) {
-        return step.actors().replaceFirst(".* → ", "");
+        return step.wording().actors().replaceFirst(".* → ", "");
     }
 
     private static int receiverCount(Trace.Step step) {
@@ -54,7 +54,7 @@ final class TraceOracle {
 
     /** For how many events a step stands. */
     private static int total(Trace.Step step) {
-        return find(REPEATS, step.outcome())
+        return find(REPEATS, step.wording().outcome())
                 .map(count -> Integer.parseInt(count.group(1)) * (count.group(2).equals("×") ? receiverCount(step) : 1))
                 .orElse(receiverCount(step));
     }
@@ -99,33 +99,35 @@ final class TraceOracle {
             this.trace = trace;
             this.index = index;
             step = trace.steps().get(index);
-            position = (int) step.position();
-            labels = step.outcome().isEmpty() ? List.of() : List.of(step.outcome().split("; "));
-            until = find(UNTIL, step.outcome()).map(match -> match.group(1));
-            prefix = find(CLIENT_PREFIX, step.text()).map(match -> match.group(1));
+            position = (int) step.place().position();
+            labels = step.wording().outcome().isEmpty() ? List.of() : List.of(step.wording().outcome().split("; "));
+            until = find(UNTIL, step.wording().outcome()).map(match -> match.group(1));
+            prefix = find(CLIENT_PREFIX, step.wording().text()).map(match -> match.group(1));
         }
 
         private void require(boolean holds, String otherwise) {
             if (!holds) {
                 errors.add("%s, in step %d: %s %s %s ⇒ %s (%s)".formatted(otherwise, index + 1,
-                        Times.exact(step.nanos()), step.actors(), step.text(), step.reply(), step.outcome()));
+                        Times.exact(step.place().nanos()), step.wording().actors(), step.wording().text(),
+                        step.wording().reply(), step.wording().outcome()));
             }
         }
 
         List<String> run() {
             if (index > 0) {
                 Trace.Step above = trace.steps().get(index - 1);
-                require(above.nanos() <= step.nanos()
-                        && position >= above.position() + (above.node().isEmpty() ? 1 : 0), "order: it came earlier");
+                require(above.place().nanos() <= step.place().nanos()
+                        && position >= above.place().position() + (above.place().node().isEmpty() ? 1 : 0),
+                        "order: it came earlier");
             }
             if (step.kind() == Trace.Kind.PERIODIC) {
                 checkPeriodic();
                 return errors;
-            } else if (!step.node().isEmpty()) {
+            } else if (!step.place().node().isEmpty()) {
                 checkReplayed();
                 return errors;
             }
-            require(step.nanos() == journal.nanos(position), "time: it was " + time(position));
+            require(step.place().nanos() == journal.nanos(position), "time: it was " + time(position));
             if (step.kind() == Trace.Kind.SERIES) {
                 checkSeries();
             } else {
@@ -139,22 +141,24 @@ final class TraceOracle {
             Map<String, Long> counts = through(position, until.orElseThrow()).boxed()
                     .flatMap(at -> journal.messageAt(at).stream())
                     .collect(Collectors.groupingBy(JournalFacts.Sent::type, Collectors.counting()));
-            SERIES_PART.matcher(step.text()).results().filter(part -> !part.group(2).equals("a")).forEach(part ->
+            SERIES_PART.matcher(step.wording().text()).results().filter(part -> !part.group(2).equals("a"))
+                    .forEach(part ->
                     require(Long.parseLong(part.group(1)) <= counts.getOrDefault(part.group(2), 0L),
                             "count: there were only " + counts));
         }
 
         private void checkReplayed() {
-            require(journal.nanos(position - 1) <= step.nanos()
-                    && (position == journal.size() || step.nanos() <= journal.nanos(position)),
+            require(journal.nanos(position - 1) <= step.place().nanos()
+                    && (position == journal.size() || step.place().nanos() <= journal.nanos(position)),
                     "time: it is not between the events around it");
-            require(isReceiver(step.node()) && !journal.isKilled(step.node(), position), "actor: it did not run");
+            require(isReceiver(step.place().node())
+                    && !journal.isKilled(step.place().node(), position), "actor: it did not run");
             until.ifPresent(end -> require(through(position - 1, end).findAny().isPresent(), "time: it ends earlier"));
             prefix.ifPresent(client -> require(journal.before(position, Event.Operation.class)
                     .anyMatch(event -> client.equals(trace.clients().get(event.op().index()))),
                     "client: it had not begun"));
-            find(HANDLES, step.text()).ifPresent(claim -> require(journal.messages().anyMatch(message ->
-                    message.send.dest().equals(step.node()) && message.type().equals(claim.group(1))
+            find(HANDLES, step.wording().text()).ifPresent(claim -> require(journal.messages().anyMatch(message ->
+                    message.send.dest().equals(step.place().node()) && message.type().equals(claim.group(1))
                             && message.arrivals.stream()
                                     .anyMatch(at -> at < position && time(at).equals(claim.group(2)))),
                     "time: no such message had come"));
@@ -163,25 +167,27 @@ final class TraceOracle {
         private void checkOtherEvent() {
             switch (journal.event(position)) {
                 case Event.Log log -> {
-                    require(step.actors().equals(log.node()), "actor: it was " + log.node());
+                    require(step.wording().actors().equals(log.node()), "actor: it was " + log.node());
                     until.ifPresent(end -> require(total(step) <= through(position, end).filter(at ->
                             journal.event(at) instanceof Event.Log other && other.node().equals(log.node())
                                     && other.line().equals(log.line())).count(), "count: there were fewer"));
                 }
                 case Event.Fault fault -> {
-                    require(fault.begins() && step.text().startsWith(fault.name()), "event: it is " + fault);
+                    require(fault.begins() && step.wording().text().startsWith(fault.name()), "event: it is " + fault);
                     Optional<String> end = IntStream.range(position + 1, journal.size())
                             .filter(at -> ends(journal.event(at), fault)).mapToObj(at -> time(at)).findFirst();
-                    require(find(UNTIL, step.text()).map(it -> it.group(1)).equals(end), "time: its end is " + end);
+                    require(find(UNTIL, step.wording().text()).map(it -> it.group(1)).equals(end),
+                            "time: its end is " + end);
                 }
-                case Event.NodeChange change -> require(step.actors().equals(change.node())
-                        && step.text().equals("restarts") == (change.state() == Event.State.STARTED),
+                case Event.NodeChange change -> require(step.wording().actors().equals(change.node())
+                        && step.wording().text().equals("restarts") == (change.state() == Event.State.STARTED),
                         "event: it is " + change);
                 case Event.Operation(Op op, String node, String client) -> {
-                    require(step.actors().equals(name(client, op.isInvoke() ? Optional.of(op)
+                    require(step.wording().actors().equals(name(client, op.isInvoke() ? Optional.of(op)
                             : journal.operationOf(client, position))), "client: it is another one");
-                    require(step.text().startsWith(op.type().label() + " on " + node) || !op.isOk() && !op.isInvoke()
-                            && step.text().equals("gives up: no reply from " + node), "event: it is " + op);
+                    require(step.wording().text().startsWith(op.type().label() + " on " + node)
+                            || !op.isOk() && !op.isInvoke()
+                            && step.wording().text().equals("gives up: no reply from " + node), "event: it is " + op);
                 }
                 default -> require(false, "order: nothing took effect there");
             }
@@ -205,10 +211,11 @@ final class TraceOracle {
         }
 
         private void checkSeries() {
-            List<JournalFacts.Sent> requests = step.messages().stream().distinct().map(journal::message).toList();
+            List<JournalFacts.Sent> requests = step.place().messages().stream().distinct()
+                    .map(journal::message).toList();
             Map<String, Long> counts = requests.stream()
                     .collect(Collectors.groupingBy(JournalFacts.Sent::type, Collectors.counting()));
-            require(counts.equals(SERIES_PART.matcher(step.text()).results().collect(
+            require(counts.equals(SERIES_PART.matcher(step.wording().text()).results().collect(
                     Collectors.toMap(it -> it.group(2), it -> Long.valueOf(it.group(1))))), "count: it has " + counts);
             Set<String> nodes = requests.stream().map(it -> it.send.dest()).collect(Collectors.toSet());
             require(nodes.size() == receiverCount(step) && nodes.stream().allMatch(this::isReceiver),
@@ -224,23 +231,25 @@ final class TraceOracle {
         }
 
         private void checkMessage(JournalFacts.Sent message) {
-            require(step.messages().indexOf(message.send.id()) == 0
-                    && CLIENT_PREFIX.matcher(step.text()).replaceFirst("").startsWith(message.type()),
+            require(step.place().messages().indexOf(message.send.id()) == 0
+                    && CLIENT_PREFIX.matcher(step.wording().text()).replaceFirst("").startsWith(message.type()),
                     "event: it is " + message.send);
             Optional<Op> operation = message.operation();
             String src = name(message.send.src(), operation);
             String dest = name(message.send.dest(), operation);
-            require(step.actors().startsWith(src + " → ") && isReceiver(dest), "client: it is " + src + " → " + dest);
+            require(step.wording().actors().startsWith(src + " → ")
+                    && isReceiver(dest), "client: it is " + src + " → " + dest);
             require(isOfNamedClient(message), "client: it serves " + operation);
             require(fate(message, position).isEmpty() || labels.contains(fate(message, position)),
                     "label: it lacks \"" + fate(message, position) + "\"");
             labels.forEach(label -> require(holds(label, message, position), "label: \"" + label + "\" is false"));
-            Stream.of(step.text(), step.reply()).flatMap(text -> find(SHARED_ID, text).stream()).forEach(id ->
+            Stream.of(step.wording().text(), step.wording().reply()).flatMap(text -> find(SHARED_ID, text).stream())
+                    .forEach(id ->
                     require(sharesId(message.request().orElse(message), id.group(1)), "label: that id is not shared"));
-            if (!step.reply().isEmpty()) {
-                JournalFacts.Sent reply = journal.message(step.messages().getLast());
+            if (!step.wording().reply().isEmpty()) {
+                JournalFacts.Sent reply = journal.message(step.place().messages().getLast());
                 require(message.replies.contains(reply) && !reply.arrivals.isEmpty()
-                        && step.reply().startsWith(reply.type().replace(message.type() + "_ok", "ok")),
+                        && step.wording().reply().startsWith(reply.type().replace(message.type() + "_ok", "ok")),
                         "reply: its sender did not get that");
                 require(isIdleUntilReply(message, position), "reply: its receiver did something before it");
             }
@@ -266,7 +275,8 @@ final class TraceOracle {
             String node = request.send.src();
             int end = request.answeredAt();
             return at < end && end < journal.size() && trace.steps().stream().noneMatch(other ->
-                    other.node().equals(node) && at < other.position() && other.position() <= end)
+                    other.place().node().equals(node) && at < other.place().position()
+                    && other.place().position() <= end)
                     && journal.between(at, end).noneMatch(event -> switch (event) {
                         case Event.Send send -> send.src().equals(node);
                         case Event.Recv recv -> recv.dest().equals(node) && (recv.src().equals(request.send.dest())
@@ -296,7 +306,8 @@ final class TraceOracle {
                 return message.type().equals("write") && newest(label, message, at).isPresent();
             } else if (label.contains("sent before step ")) { // of repetitions, only the first was
                 int other = Integer.parseInt(label.replaceAll("\\D", "")) - 1;
-                return at != position || other < index && message.position < trace.steps().get(other).position();
+                return at != position
+                        || other < index && message.position < trace.steps().get(other).place().position();
             } else if (label.startsWith("the last of ")) {
                 return label.equals("the last of " + tries(message) + " tries");
             } else if (label.startsWith("try ")) { // the bench repeats each request with a client of its own
@@ -308,7 +319,7 @@ final class TraceOracle {
                 case "held back" -> message.isHeldBack;
                 case "overtaken" -> message.isOvertaken();
                 case "never answered" -> message.body().has("msg_id") && message.replies.isEmpty();
-                case "changes nothing" -> step.changes().isEmpty() && message.arrivals.contains(at);
+                case "changes nothing" -> step.execution().changes().isEmpty() && message.arrivals.contains(at);
                 default -> UNTIL.matcher(label).find();
             };
         }
@@ -342,31 +353,33 @@ final class TraceOracle {
             return (other.send.dest().equals(first.send.dest()) || isReceiver(other.send.dest()))
                     && isOfNamedClient(other) && fate(other, at).equals(fate(first, position))
                     && labels.stream().allMatch(label -> holds(label, other, at))
-                    && (step.reply().isEmpty() || isIdleUntilReply(other, at)
-                            && saysTheSame(other.replies.getFirst(), journal.message(step.messages().getLast())));
+                    && (step.wording().reply().isEmpty() || isIdleUntilReply(other, at)
+                            && saysTheSame(other.replies.getFirst(),
+                                    journal.message(step.place().messages().getLast())));
         }
 
         /** Without an end, the step stands for messages that were sent at one moment, or for inits that came so. */
         private void checkCount(JournalFacts.Sent first) {
             IntStream period = until.isPresent() ? through(position, until.get())
-                    : step.text().equals("init") ? through(position, time(position)) : journal.messages()
+                    : step.wording().text().equals("init") ? through(position, time(position)) : journal.messages()
                     .filter(it -> time(it.position).equals(time(first.position)))
                     .flatMap(it -> it.places().stream()).mapToInt(at -> at).filter(at -> at >= position);
             List<Integer> equal = period.filter(at -> repeats(first, at) && describes(first, at)).boxed().toList();
             Map<String, Long> counts = equal.stream().collect(Collectors.groupingBy(
                     at -> journal.messageAt(at).orElseThrow().send.dest(), Collectors.counting()));
-            int each = step.outcome().contains(" in all") ? 1 : total(step) / receiverCount(step);
+            int each = step.wording().outcome().contains(" in all") ? 1 : total(step) / receiverCount(step);
             require(equal.size() >= total(step) && counts.values().stream().filter(count -> count >= each).count()
                     >= receiverCount(step), "count: there were only " + counts);
             until.ifPresent(end -> require(equal.stream().anyMatch(at -> time(at).equals(end)), "time: none was then"));
 
             // Equal messages may be spread over several steps, of which only a whole trace has all.
             boolean isSummedUp = trace.steps().stream().anyMatch(other -> other.kind() == Trace.Kind.PERIODIC
-                    && other.text().contains("× " + first.type()));
+                    && other.wording().text().contains("× " + first.type()));
             if (trace.extent() == Trace.Extent.WHOLE && !equal.isEmpty() && !isSummedUp) {
-                int shown = trace.steps().stream().filter(other -> other.messages().stream().map(journal::message)
+                int shown = trace.steps().stream().filter(other -> other.place().messages().stream()
+                        .map(journal::message)
                         .anyMatch(it -> repeats(first, it.places().getFirst()))).mapToInt(TraceOracle::total).sum();
-                long due = equal.stream().filter(at -> at <= trace.steps().getLast().position()
+                long due = equal.stream().filter(at -> at <= trace.steps().getLast().place().position()
                         && journal.messageAt(at).orElseThrow().operation().equals(first.operation())).count();
                 require(shown >= due, "count: there were " + counts);
             }

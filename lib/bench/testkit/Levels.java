@@ -6,8 +6,8 @@ import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.engine.Engines;
 import bench.node.jvm.NodeConsole;
-import bench.report.explain.LastScreen;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.trace.print.LastScreen;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -36,7 +36,8 @@ public final class Levels {
         Context context = Context.ofProcess();
         TestResult result = run(context, Catalogue.require(level), program, seed, List.of(invariants));
         if (!result.isValid()) {
-            List<String> ofSteps = result.findings().trace().steps().stream().flatMap(step -> step.source().stream())
+            List<String> ofSteps = result.findings().trace().steps().stream()
+                    .flatMap(step -> step.execution().source().stream())
                     .map(SourceExcerpt::text).toList(); // the trace names these lines at their steps
             String story = result.story().stream().filter(line -> !ofSteps.contains(line))
                     .collect(Collectors.joining("\n"));

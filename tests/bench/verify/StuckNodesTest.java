@@ -47,8 +47,8 @@ class StuckNodesTest {
 
         run(1, "test --scenario small --bin stuck.java");
         List<Trace.Step> steps = ExplanationFile.read(folder.resolve("store/latest")).trace().steps();
-        assertEquals(1, steps.stream().filter(step -> step.text().startsWith("add")
-                && step.actors().startsWith("bench")).count(), steps::toString);
+        assertEquals(1, steps.stream().filter(step -> step.wording().text().startsWith("add")
+                && step.wording().actors().startsWith("bench")).count(), steps::toString);
         assertEquals(Trace.Role.FAILURE, steps.getLast().role());
         assertTrue(steps.size() < 15, steps::toString);
     }

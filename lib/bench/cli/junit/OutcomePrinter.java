@@ -1,7 +1,7 @@
 package bench.cli.junit;
 
 import module java.base;
-import bench.report.explain.LastScreen;
+import bench.report.explain.trace.print.LastScreen;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;

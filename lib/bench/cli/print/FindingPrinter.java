@@ -11,11 +11,11 @@ import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
-import bench.report.explain.LastScreen;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Trace;
-import bench.report.explain.trace.TraceTable;
+import bench.report.explain.trace.print.LastScreen;
+import bench.report.explain.trace.print.TraceTable;
 
 /**
  * Prints errors and warnings: the first with its trace, and a line for each further one. The methods that return a

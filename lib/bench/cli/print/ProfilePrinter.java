@@ -15,8 +15,8 @@ import bench.report.cost.Profile.SourceLine;
 import bench.report.cost.Route;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
-import bench.report.explain.trace.CodeExcerpts;
 import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.print.CodeExcerpts;
 import bench.run.result.Figures;
 
 /** Prints where the messages and the time of a run went. The report has all of it. */

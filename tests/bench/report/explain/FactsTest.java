@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.history.Journal;
 import bench.report.explain.Explanation;
-import bench.report.explain.trace.TraceTable;
+import bench.report.explain.trace.print.TraceTable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,7 +1,7 @@
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import module java.base;
-import bench.report.explain.LastScreen;
+import bench.report.explain.trace.print.LastScreen;
 import org.junit.jupiter.api.Test;
 
 /** The order of made-up failures. Each step takes two rows. */

@@ -1,7 +1,7 @@
 import module java.base;
 import bench.check.SetFull;
 import bench.history.History;
-import bench.report.explain.trace.TraceTable;
+import bench.report.explain.trace.print.TraceTable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -379,11 +379,12 @@ class ReportBrowserTest {
         SourceExcerpt main = new SourceExcerpt("n0 was at a.py:11.", "a.py", 11, 11, List.of("seen.add(7)"), List.of(),
                 List.of());
         Frame other = new Frame("b.py", 3);
-        Trace.Step broadcast = new Trace.Step(6, 201_000_000, Trace.Kind.MESSAGE, Role.PROOF, 0, "",
-                "A → n0", "broadcast", "ok", "",
-                List.of(0L, 1L), Optional.of(main), List.of("n0.seen: +7", "n0.<img>: 0 → 1", "n0.sum: 0 → 7"),
+        Trace.Execution execution = new Trace.Execution(Optional.of(main),
+                List.of("n0.seen: +7", "n0.<img>: 0 → 1", "n0.sum: 0 → 7"),
                 Map.of("n0.seen: +7", main.frame(), "n0.<img>: 0 → 1", other),
-                List.of(new Frame("a.py", 10), main.frame(), other, new Frame("a.py", 20)), Map.of(), Optional.empty());
+                List.of(new Frame("a.py", 10), main.frame(), other, new Frame("a.py", 20)), Map.of());
+        Trace.Step broadcast = new Trace.Step(new Trace.Place(6, 201_000_000, "", List.of(0L, 1L)), Trace.Kind.MESSAGE,
+                Role.PROOF, 0, new Trace.Wording("A → n0", "broadcast", "ok", ""), execution, Optional.empty());
         List<Trace.Code> code = Stream.of("a.py", "b.py").flatMap(file -> IntStream.rangeClosed(1, 30)
                 .mapToObj(line -> new Trace.Code(file, line, "<img src=" + line + ">"))).toList();
         return new Trace(List.of(step(3, 100, Role.CAUSE, "", "partition"), broadcast,
@@ -394,16 +395,17 @@ class ReportBrowserTest {
     }
 
     private static Trace.Step step(long position, long millis, Role role, String node, String text, Long... messages) {
-        return new Trace.Step(position, millis * 1_000_000, Trace.Kind.MESSAGE, role, 0, node, node, text, "", "",
-                List.of(messages),
-                Optional.empty(), List.of(), Map.of(), List.of(), Map.of(), Optional.empty());
+        return new Trace.Step(new Trace.Place(position, millis * 1_000_000, node, List.of(messages)),
+                Trace.Kind.MESSAGE, role, 0, new Trace.Wording(node, text, "", ""),
+                new Trace.Execution(Optional.empty(), List.of(), Map.of(), List.of(), Map.of()), Optional.empty());
     }
 
     /** A step that has this text wherever a node's text can be. */
     private static Trace.Step stepWithText(Trace.Kind kind, String actors, String text) {
-        return new Trace.Step(4, 150_000_000, kind, Role.CONTEXT, 0, "", actors, text, text, text, List.of(),
-                Optional.empty(), List.of(text), Map.of(), List.of(), Map.of("n0", Map.of(text, text)),
-                Optional.empty());
+        Trace.Execution execution = new Trace.Execution(Optional.empty(), List.of(text), Map.of(), List.of(),
+                Map.of("n0", Map.of(text, text)));
+        return new Trace.Step(new Trace.Place(4, 150_000_000, "", List.of()), kind, Role.CONTEXT, 0,
+                new Trace.Wording(actors, text, text, text), execution, Optional.empty());
     }
 
     /** The bench sees only at 1 s that n1 has ended. */

@@ -10,7 +10,7 @@ import bench.history.Event;
 import bench.node.jvm.NodeConsole;
 import bench.node.threads.stall.ExactStall;
 import bench.report.explain.Explanation;
-import bench.report.explain.trace.TraceTable;
+import bench.report.explain.trace.print.TraceTable;
 import bench.run.TestOptions;
 import bench.search.swarm.SwarmResult;
 import bench.verify.TestListener;

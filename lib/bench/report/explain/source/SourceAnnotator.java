@@ -61,7 +61,7 @@ public final class SourceAnnotator {
         }
         Stream.concat(explanation.finding().messages().stream().flatMap(id -> messages.message(id).stream())
                                 .flatMap(message -> sender(message, List.of(message.id())).stream()),
-                        trace.byRank().stream().flatMap(step -> step.source().stream()))
+                        trace.byRank().stream().flatMap(step -> step.execution().source().stream()))
                 .filter(line -> !line.messages().isEmpty() && excerpts.size() < MAX_EXCERPTS
                         && excerpts.stream().noneMatch(line::showsLineOf))
                 .forEach(excerpts::add);

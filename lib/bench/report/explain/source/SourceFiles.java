@@ -15,8 +15,8 @@ import bench.program.java.HelperClasses;
 import bench.program.java.JavaCommand;
 import bench.program.java.Sources;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.trace.CodeExcerpts;
 import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.print.CodeExcerpts;
 
 /** The source files of the program under test. It tells them from those of libraries, and quotes from them. */
 public final class SourceFiles {

@@ -63,9 +63,9 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
     private static List<Explanation> withDeadlock(SourceAnnotator annotator, Explanation leading) {
         Explanation annotated = annotator.annotate(leading);
         for (Trace.Step step : annotated.trace().steps()) {
-            if (step.kind() == Trace.Kind.DEADLOCK && step.role().isProof() && step.source().isPresent()) {
-                Explanation cycle = FindingText.of(Finding.of(Code.DEADLOCK).with("cycle", step.source().get().text())
-                        .with(leading.finding().severity()));
+            if (step.kind() == Trace.Kind.DEADLOCK && step.role().isProof() && step.execution().source().isPresent()) {
+                Explanation cycle = FindingText.of(Finding.of(Code.DEADLOCK)
+                        .with("cycle", step.execution().source().get().text()).with(leading.finding().severity()));
                 return List.of(cycle.with(annotated.trace()), leading.with(Trace.NONE));
             }
         }
@@ -179,7 +179,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         ReplayPlan plan = new ReplayPlan(events, trace.messages(), scope, culprit, costs);
         trace.trail().ifPresent(trail -> plan.followWriteFrom(trail.beginNanos()));
         if (trace.steps().stream().anyMatch(step -> step.role() == Trace.Role.FAILURE)) {
-            plan.endTraceAt(trace.steps().getLast().nanos());
+            plan.endTraceAt(trace.steps().getLast().place().nanos());
         }
         if (!request.options().hasPlan() || scope == Scope.TRAIL) { // in a small run, any change may matter
             plan.limitStateReading();
@@ -189,7 +189,7 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
 
     private static boolean hasLines(List<Explanation> annotated) {
         return annotated.stream().anyMatch(each -> !each.source().isEmpty())
-                || annotated.getFirst().trace().steps().stream()
+                || annotated.getFirst().trace().steps().stream().map(Trace.Step::execution)
                         .anyMatch(step -> !step.fields().isEmpty() || step.source().isPresent());
     }
 

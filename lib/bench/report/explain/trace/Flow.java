@@ -22,7 +22,7 @@ public record Flow(List<String> from, List<String> to, Fate fate, int sentBefore
     public record Remark(String text, boolean isFault) { }
 
     /** Such as {@code n0 → n1,n2} or {@code bench → 5 nodes}. */
-    String describeParties(int nodeCount) {
+    public String describeParties(int nodeCount) {
         return describe(from, nodeCount) + (to.isEmpty() ? "" : " → " + describe(to, nodeCount));
     }
 
@@ -31,7 +31,7 @@ public record Flow(List<String> from, List<String> to, Fate fate, int sentBefore
                 : String.join(",", names);
     }
 
-    String describeOutcome() {
+    public String describeOutcome() {
         return remarks.stream().map(Remark::text).collect(Collectors.joining("; "));
     }
 }

@@ -6,6 +6,7 @@ import bench.finding.Frame;
 import bench.node.go.LineOutline;
 import bench.report.explain.SourceExcerpt;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
 /**
  * The steps of a run up to a finding, or of a scenario that passes, in the order of the journal.
@@ -22,6 +23,8 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
                     Map<Integer, String> clients, Coverage coverage, Optional<Trail> trail,
                     @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RaftTable> raft) {
     public static final Trace NONE = new Trace(List.of(), 0, Extent.SELECTION, List.of(), Map.of(), Coverage.SENDS);
+    /** The most steps of a {@link Extent#WHOLE} trace. Enough for a few operations of a quorum protocol. */
+    public static final int MAX_WHOLE_STEPS = 80;
 
     public Trace {
         extent = Objects.requireNonNullElse(extent, Extent.SELECTION);
@@ -121,41 +124,89 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
         }
     }
 
+    /** The scale of a step's importance. Steps with a higher rank are left out first if there is no room for all. */
+    public static final class Rank {
+        /** The first step of its shape in the context ranks like a cause that has this many equals before it. */
+        public static final int PER_ROLE = 4;
+        /** That of a step which the sentences of a {@link Trail} name. */
+        public static final int TRAIL = of(Role.PROOF) - 1;
+        /** A trace needs its steps up to this rank, which is that of the nearest fault. */
+        public static final int ESSENTIAL = of(Role.PROOF) + 1;
+
+        private Rank() {
+        }
+
+        /** That of an ordinary step with this role. */
+        public static int of(Role role) {
+            return role.ordinal() * PER_ROLE;
+        }
+    }
+
     /**
      * One event, with its reply and its repetitions if these are folded into it. A message stands where it arrived, or
-     * where it was lost.
+     * where it was lost. In a stored trace, the fields of its parts are those of the step.
      *
-     * @param position  the number of the event in the journal, from 0. A timer or a stall has that of the next event
-     * @param rank      steps with a higher one are left out first if there is not room for all
-     * @param node      the node at which a timer or a stall happened; empty for events of the journal
-     * @param actors    the parties of its flow, such as {@code n0 → lin-kv}; empty for the nemesis
-     * @param reply     empty unless it is folded into this step
-     * @param outcome   the remarks of its flow, such as {@code dropped by the partition}; may be empty
-     * @param messages  the number of its message, and that of a folded reply
-     * @param source    its most telling line
-     * @param changes   of the fields and files of nodes, such as {@code n1.seen: +7}
-     * @param changedAt the line that made each change, as far as that was recorded
-     * @param lines     all lines that it executed, as far as they were recorded
-     * @param fields    by node and name, all fields of the nodes that took part, after the step
-     * @param flow      empty in the traces of releases up to 11, which have only the actors and the outcome
+     * @param rank see {@link Rank}
+     * @param flow empty in the traces of releases up to 11, which have only the actors and the outcome
      */
-    public record Step(long position, long nanos, Kind kind, Role role, int rank, String node, String actors,
-                       String text, String reply, String outcome, List<Long> messages, Optional<SourceExcerpt> source,
-                       List<String> changes, Map<String, Frame> changedAt, List<Frame> lines,
-                       Map<String, Map<String, String>> fields, Optional<Flow> flow) {
+    public record Step(@JsonUnwrapped Place place, Kind kind, Role role, int rank, @JsonUnwrapped Wording wording,
+                       @JsonUnwrapped Execution execution, Optional<Flow> flow) {
 
         public Step {
             kind = Objects.requireNonNullElse(kind, Kind.MESSAGE);
-            node = Objects.requireNonNullElse(node, "");
-            changedAt = Objects.requireNonNullElse(changedAt, Map.of());
-            lines = Objects.requireNonNullElse(lines, List.of());
             flow = Objects.requireNonNullElse(flow, Optional.empty());
         }
 
         /** The lines that a table names beside it. */
-        Stream<Frame> namedLines() {
-            return Stream.concat(changes.stream().map(changedAt::get).filter(Objects::nonNull),
-                    source.stream().map(SourceExcerpt::frame));
+        public Stream<Frame> namedLines() {
+            return Stream.concat(execution.changes.stream().map(execution.changedAt::get).filter(Objects::nonNull),
+                    execution.source.stream().map(SourceExcerpt::frame));
+        }
+
+        /** The lines that it names or has executed. */
+        public Stream<Frame> allLines() {
+            return Stream.concat(namedLines(), execution.lines.stream());
+        }
+    }
+
+    /**
+     * Where a step is in the journal.
+     *
+     * @param position the number of the event, from 0. A timer or a stall has that of the next event
+     * @param node     the node at which a timer or a stall happened; empty for events of the journal
+     * @param messages the number of its message, and that of a folded reply
+     */
+    public record Place(long position, long nanos, String node, List<Long> messages) {
+
+        public Place {
+            node = Objects.requireNonNullElse(node, "");
+        }
+    }
+
+    /**
+     * What a step says.
+     *
+     * @param actors  the parties of its flow, such as {@code n0 → lin-kv}; empty for the nemesis
+     * @param reply   empty unless it is folded into this step
+     * @param outcome the remarks of its flow, such as {@code dropped by the partition}; may be empty
+     */
+    public record Wording(String actors, String text, String reply, String outcome) { }
+
+    /**
+     * What the program did in a step, as far as a replay has recorded it.
+     *
+     * @param source    its most telling line
+     * @param changes   of the fields and files of nodes, such as {@code n1.seen: +7}
+     * @param changedAt the line that made each change
+     * @param lines     all lines that it executed
+     * @param fields    by node and name, all fields of the nodes that took part, after the step
+     */
+    public record Execution(Optional<SourceExcerpt> source, List<String> changes, Map<String, Frame> changedAt,
+                            List<Frame> lines, Map<String, Map<String, String>> fields) {
+
+        public Execution {
+            changedAt = Objects.requireNonNullElse(changedAt, Map.of());
+            lines = Objects.requireNonNullElse(lines, List.of());
         }
     }
 
@@ -172,6 +223,6 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
     /** The numbers of its messages, the most important first, and those of a series last. */
     public List<Long> messages() {
         return byRank().stream().sorted(Comparator.comparing(step -> step.kind == Kind.SERIES))
-                .flatMap(step -> step.messages.stream()).toList();
+                .flatMap(step -> step.place.messages.stream()).toList();
     }
 }

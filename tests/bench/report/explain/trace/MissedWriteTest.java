@@ -85,10 +85,10 @@ class MissedWriteTest {
     }
 
     private static void assertChanges(Trace.Step step, long millis, String start, int line) {
-        String change = step.changes().getFirst();
-        assertEquals(millis, TimeUnit.NANOSECONDS.toMillis(step.nanos()));
+        String change = step.execution().changes().getFirst();
+        assertEquals(millis, TimeUnit.NANOSECONDS.toMillis(step.place().nanos()));
         assertTrue(change.startsWith(start) && change.contains("{key:5,value:77}"), change);
-        assertEquals(line, step.changedAt().get(change).line());
+        assertEquals(line, step.execution().changedAt().get(change).line());
     }
 
     /** The next copy repairs what the first late one has done. */
@@ -106,10 +106,11 @@ class MissedWriteTest {
     @Test
     void theReplayHasTheMessagesThatWaitedForTheStartOfANode() throws IOException {
         String screen = screen("2v5", 0, "10.02 s  kill n1\n10.03 s  restart\n");
-        Trace.Step first = trace().steps().stream().filter(step -> step.text().startsWith("copy")).findFirst()
+        Trace.Step first = trace().steps().stream().filter(step -> step.wording().text().startsWith("copy")).findFirst()
                 .orElseThrow();
-        assertTrue(first.text().matches(".*sent_at=\\d{3}") && first.nanos() > 1_000_000_000, first::toString);
-        assertEquals(Set.of("n1"), first.fields().keySet(), screen);
+        assertTrue(first.wording().text().matches(".*sent_at=\\d{3}")
+                && first.place().nanos() > 1_000_000_000, first::toString);
+        assertEquals(Set.of("n1"), first.execution().fields().keySet(), screen);
     }
 
     @Test
@@ -122,7 +123,7 @@ class MissedWriteTest {
     @ValueSource(ints = {0, 200})
     void aRestartLosesIt(int otherOperations) throws IOException {
         String screen = screen(otherOperations, "10.02 s  kill n1\n10.03 s  restart\n");
-        assertEquals("restarts", stepNamed("It disappears from n1.log", screen).text());
+        assertEquals("restarts", stepNamed("It disappears from n1.log", screen).wording().text());
         assertTrue(screen.contains("kill n1, until 10.030"), screen);
     }
 

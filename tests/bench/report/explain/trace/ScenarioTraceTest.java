@@ -49,7 +49,7 @@ class ScenarioTraceTest {
     }
 
     private static List<Step> steps(Trace trace, String text) {
-        return trace.steps().stream().filter(step -> step.text().contains(text)).toList();
+        return trace.steps().stream().filter(step -> step.wording().text().contains(text)).toList();
     }
 
     private static Flow flow(Step step) {
@@ -66,7 +66,8 @@ class ScenarioTraceTest {
                 """);
         List<Step> gossip = steps(trace, "gossip");
         assertEquals(Flow.Fate.LOST, flow(gossip.getFirst()).fate(), printed);
-        assertTrue(gossip.get(1).changes().contains("n0.values: +7") && gossip.get(1).source().isPresent(), printed);
+        assertTrue(gossip.get(1).execution().changes().contains("n0.values: +7")
+                && gossip.get(1).execution().source().isPresent(), printed);
         assertTrue(trace.messageCount() > 200 && trace.steps().size() < 20, printed);
         assertTrue(printed.matches("(?s).*dropped by the partition.*Everything looks good.*"), printed);
     }
@@ -89,7 +90,7 @@ class ScenarioTraceTest {
                 8.05 s  n0 echo "c"
                 """);
         assertEquals(List.of("state phase=0", "state phase=1", "state phase=0", "state phase=0"),
-                steps(trace, "phase").stream().limit(4).map(Step::text).toList(), printed);
+                steps(trace, "phase").stream().limit(4).map(each -> each.wording().text()).toList(), printed);
     }
 
     @Test
@@ -126,7 +127,7 @@ class ScenarioTraceTest {
                 if (node.id().equals("n0")) node.every(100, () -> node.send("n1", new Tick()));
                 """, "");
         Trace trace = trace(0, node, "-w echo --nodes n0,n1", "4.05 s  n0 echo \"a\"\n");
-        assertTrue(steps(trace, "tick").stream().flatMap(step -> step.changes().stream())
+        assertTrue(steps(trace, "tick").stream().flatMap(step -> step.execution().changes().stream())
                 .anyMatch(change -> change.contains("+20")), printed);
     }
 
@@ -194,7 +195,7 @@ class ScenarioTraceTest {
                 System.err.println("wire {type: echo_ok, echo: a}");
                 """), "-w echo --nodes n0", "2 s  n0 echo \"a\"\n");
         assertEquals(List.of("logs: state { size: 3 } ¶ suspicious {type: echo}"),
-                steps(trace, "logs:").stream().map(Step::text).toList());
+                steps(trace, "logs:").stream().map(each -> each.wording().text()).toList());
     }
 
     /** A process does not tell for which request it goes on after a sleep. */

@@ -7,7 +7,7 @@ import bench.check.Violation;
 import bench.history.History;
 import bench.history.Op;
 import bench.report.explain.trace.Trace;
-import bench.report.explain.trace.TraceTable;
+import bench.report.explain.trace.print.TraceTable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 

@@ -97,9 +97,10 @@ class TraceOracleTest {
         List<Long> messages = Stream.of(cells[6].split(",")).filter(id -> !id.isEmpty()).map(Long::valueOf).toList();
         Trace.Kind kind = messages.isEmpty() ? Trace.Kind.TASK
                 : cells[2].startsWith("…") ? Trace.Kind.SERIES : Trace.Kind.MESSAGE;
-        return new Trace.Step(Long.parseLong(cells[0]), nanos(cells[1]), kind, Trace.Role.CAUSE, 0,
-                messages.isEmpty() ? cells[2] : "", cells[2], cells[3], cells[5], cells[4], messages, Optional.empty(),
-                List.of(), Map.of(), List.of(), Map.of(), Optional.empty());
+        String node = messages.isEmpty() ? cells[2] : "";
+        return new Trace.Step(new Trace.Place(Long.parseLong(cells[0]), nanos(cells[1]), node, messages),
+                kind, Trace.Role.CAUSE, 0, new Trace.Wording(cells[2], cells[3], cells[5], cells[4]),
+                new Trace.Execution(Optional.empty(), List.of(), Map.of(), List.of(), Map.of()), Optional.empty());
     }
 
     private static List<String> falseSteps(String rows) {

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.finding.Frame;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.trace.CodeExcerpts;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Trace.Coverage;
 import bench.report.explain.trace.Trace.Kind;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.Trace.Step;
-import bench.report.explain.trace.TraceTable;
+import bench.report.explain.trace.print.CodeExcerpts;
+import bench.report.explain.trace.print.TraceTable;
 import org.junit.jupiter.api.Test;
 
 /** The layout of made-up traces. Line n of their program is {@code vn = f(v1)}. */
@@ -20,9 +20,10 @@ class TraceTableTest {
     private final List<Step> steps = new ArrayList<>();
 
     private void add(Kind kind, Role role, String text, int... lines) {
-        steps.add(new Step(steps.size(), 0, kind, role, role.ordinal(), "", "n0", text, "ok", "", List.of(1L),
-                Optional.empty(), List.of(), Map.of(),
-                IntStream.of(lines).mapToObj(line -> new Frame("a.py", line)).toList(), Map.of(), Optional.empty()));
+        List<Frame> executed = IntStream.of(lines).mapToObj(line -> new Frame("a.py", line)).toList();
+        steps.add(new Step(new Trace.Place(steps.size(), 0, "", List.of(1L)), kind, role, Trace.Rank.of(role),
+                new Trace.Wording("n0", text, "ok", ""),
+                new Trace.Execution(Optional.empty(), List.of(), Map.of(), executed, Map.of()), Optional.empty()));
     }
 
     private TraceTable table(Coverage coverage, SourceExcerpt... ofFinding) {

@@ -14,7 +14,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Trace;
-import bench.report.explain.trace.TraceTable;
+import bench.report.explain.trace.print.TraceTable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

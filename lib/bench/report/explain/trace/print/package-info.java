@@ -1,0 +1,2 @@
+/** Lays a stored trace out as text. */
+package bench.report.explain.trace.print;
