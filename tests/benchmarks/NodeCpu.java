@@ -21,6 +21,10 @@ enum Phase { START, FIRST_MESSAGES, STEADY_STATE }
 record Pair(Map<Phase, Double> theirs, Map<Phase, Double> ours) {}
 
 void main(String... args) throws Exception {
+    if (args.length == 0) {
+        System.err.println("Usage: lib/bin/jbang tests/benchmarks/NodeCpu.java OTHER-CHECKOUT [PAIRS]");
+        System.exit(2);
+    }
     int count = args.length > 1 ? Integer.parseInt(args[1]) : 5;
     Path folder = Files.createTempDirectory("node-cpu");
     Path theirs = build(Path.of(args[0]).toAbsolutePath(), folder.resolve("theirs"));
