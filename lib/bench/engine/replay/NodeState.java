@@ -4,7 +4,6 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.engine.replay.Snapshot.Change;
-import bench.engine.replay.Snapshot.Parts;
 import bench.node.SimulatedNode;
 
 /**
@@ -15,7 +14,7 @@ import bench.node.SimulatedNode;
  * @param tasks     see {@link SnapshotReader#tasksOf}
  * @param files     those on its disk, by name; empty if they are not known
  */
-record NodeState(String node, Optional<Parts> fields, boolean isWhole, Set<Object> tasks,
+record NodeState(String node, Optional<Fields> fields, boolean isWhole, Set<Object> tasks,
                  Optional<Map<String, FileState>> files) {
     private static final int MAX_FILES = 100;
     /** A state is read after each line, so of a larger file only the size counts. Such a file is mostly a log. */
@@ -27,7 +26,7 @@ record NodeState(String node, Optional<Parts> fields, boolean isWhole, Set<Objec
     /** @param disk empty if the node has not used it */
     static NodeState of(String id, SimulatedNode node, Optional<Path> disk, StateBudget budget) {
         AtomicBoolean isWhole = new AtomicBoolean(node.state().isPresent());
-        Optional<Parts> fields = node.state()
+        Optional<Fields> fields = node.state()
                 .map(main -> SnapshotReader.fieldsOf(main, node.handlers(), () -> isWhole.set(false), budget::spend));
         Set<Object> tasks = SnapshotReader.tasksOf(node.handlers());
         Optional<Map<String, FileState>> files = disk.isEmpty() ? Optional.of(Map.of()) : filesOn(disk.get());
@@ -57,7 +56,7 @@ record NodeState(String node, Optional<Parts> fields, boolean isWhole, Set<Objec
     Turn.Change changeSince(NodeState before) {
         if (files.isPresent() && before.files.isPresent() && !files.equals(before.files)) {
             return Turn.Change.FILE;
-        } else if (!fields.equals(before.fields)) {
+        } else if (!fields.map(Fields::values).equals(before.fields.map(Fields::values))) {
             return Turn.Change.SOME;
         }
         return isWhole && before.isWhole && tasks.equals(before.tasks) ? Turn.Change.NONE : Turn.Change.UNKNOWN;
@@ -85,7 +84,7 @@ record NodeState(String node, Optional<Parts> fields, boolean isWhole, Set<Objec
     Optional<Map<String, String>> fieldTexts() {
         return fields.map(all -> {
             Map<String, String> texts = new LinkedHashMap<>();
-            all.parts().forEach((name, value) ->
+            all.values().parts().forEach((name, value) ->
                     texts.put(name, Printable.shortened(value.text(), Snapshot.MAX_FIELD_LENGTH)));
             return texts;
         });

@@ -69,14 +69,19 @@ public sealed interface Snapshot {
 
     String text();
 
+    /** Decides whether the changes between two different values are listed under this path. */
+    interface Filter {
+        boolean admits(Snapshot before, Snapshot now, String path);
+    }
+
     /** How this differs from an earlier value at the same path, such as {@code seen: +7} or {@code term: 1 → 2}. */
-    default Stream<Change> changesSince(Snapshot before, String path) {
-        if (equals(before)) {
+    default Stream<Change> changesSince(Snapshot before, String path, Filter filter) {
+        if (equals(before) || !filter.admits(before, this, path)) {
             return Stream.empty();
         } else if (this instanceof Parts now && before instanceof Parts old) {
             return Stream.concat(old.parts.keySet().stream(), now.parts.keySet().stream()).distinct()
                     .flatMap(name -> now.parts.getOrDefault(name, NONE).changesSince(old.parts.getOrDefault(name, NONE),
-                            now.isMap ? path + "[" + brief(name) + "]" : path + "." + name));
+                            now.isMap ? path + "[" + brief(name) + "]" : path + "." + name, filter));
         } else if (this instanceof Items now && before instanceof Items old) {
             List<String> removed = surplus(old.items, now.items);
             List<String> added = surplus(now.items, old.items);

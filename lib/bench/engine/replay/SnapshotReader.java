@@ -45,6 +45,9 @@ public final class SnapshotReader {
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     /** The script's objects that are copied as a root or as the value of a field. Several fields may refer to one. */
     private final Set<Object> components = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** For each component, the fewest fields that lead to it from a root. */
+    private final Map<Object, Integer> depths = new IdentityHashMap<>();
+    private final Map<Snapshot, Object> origins = new IdentityHashMap<>();
     private final Set<Field> seenStatics = new HashSet<>();
     private final Map<String, Snapshot> named = new LinkedHashMap<>();
     /** The objects on the way from the field to the current value. */
@@ -66,7 +69,7 @@ public final class SnapshotReader {
      * @param onOmission is called for each value that could change without a change of the copy
      * @param onCopied   gets the number of values that were read
      */
-    public static Parts fieldsOf(Object main, Collection<?> handlers, Runnable onOmission, IntConsumer onCopied) {
+    public static Fields fieldsOf(Object main, Collection<?> handlers, Runnable onOmission, IntConsumer onCopied) {
         SnapshotReader reader = new SnapshotReader(classOf(main).getClassLoader(), onOmission);
         reader.addRoot(main);
         handlers.stream().flatMap(SnapshotReader::captured)
@@ -75,7 +78,7 @@ public final class SnapshotReader {
             reader.addStatics(loader);
         }
         onCopied.accept(reader.valuesRead);
-        return new Parts(reader.named, false);
+        return new Fields(new Parts(reader.named, false), reader.origins);
     }
 
     private void addRoot(Object root) {
@@ -91,6 +94,7 @@ public final class SnapshotReader {
             return;
         }
         omitIf(extendsLibrary(classOf(root)));
+        measureDepths(root);
         for (Field field : FIELDS.get(classOf(root))) {
             boolean isConstant = Modifier.isFinal(field.getModifiers()) && field.getType().isPrimitive();
             boolean isNew = isStatic(field) ? !isConstant && seenStatics.add(field) : !(root instanceof Class<?>);
@@ -98,6 +102,29 @@ public final class SnapshotReader {
                 add(field.getName(), valueOf(field, root));
             }
         }
+    }
+
+    /** Searches breadth first, so that a component is copied under its shortest name. */
+    private void measureDepths(Object root) {
+        List<Object> level = List.of(root);
+        for (int depth = 1; depth <= MAX_DEPTH && !level.isEmpty() && level.size() <= MAX_VALUES; depth++) {
+            List<Object> next = new ArrayList<>();
+            for (Object part : level.stream().flatMap(SnapshotReader::partsOf).toList()) {
+                if (isComponent(part) && !inheritsContent(part) && depths.putIfAbsent(part, depth) == null) {
+                    next.add(part);
+                }
+            }
+            level = next;
+        }
+    }
+
+    private static Stream<Object> partsOf(Object owner) {
+        return FIELDS.get(owner.getClass()).stream().filter(field -> !isStatic(field) && isCopied(field))
+                .map(field -> valueOf(field, owner)).filter(Objects::nonNull);
+    }
+
+    private boolean isComponent(Object value) {
+        return isOfScript(value.getClass()) && !(value instanceof Record) && !(value instanceof Enum<?>);
     }
 
     private void addStatics(StaticStateLoader loader) {
@@ -120,9 +147,14 @@ public final class SnapshotReader {
         valuesRead += MAX_VALUES - valuesLeft;
     }
 
-    /** Whether to copy a field. One that the compiler has added, or that has a type of the helper, is omitted. */
+    /** A field that the compiler has added, or that has a type of the helper, is omitted. */
+    private static boolean isCopied(Field field) {
+        return !field.isSynthetic() && !HelperClasses.contains(field.getType().getName());
+    }
+
+    /** Whether to copy a field. If not, it reports the omission. */
     private boolean admit(Field field, Object owner) {
-        if (!field.isSynthetic() && !HelperClasses.contains(field.getType().getName())) {
+        if (isCopied(field)) {
             return true;
         }
         Object value = valueOf(field, owner);
@@ -194,18 +226,26 @@ public final class SnapshotReader {
             return new Scalar("…");
         }
         try {
-            if (isOfScript(value.getClass())) {
-                if (!(value instanceof Enum<?>) && !inheritsContent(value)) {
-                    return object(value);
-                }
-                omitIf(hasVariables(value));
+            Snapshot copy = copy(value);
+            if (!(value instanceof Constable)) {
+                origins.put(copy, value);
             }
-            return libraryValue(value);
+            return copy;
         } catch (RuntimeException | LinkageError e) {
             return omitted("(unreadable)"); // such as a sublist whose list has changed
         } finally {
             path.remove(value);
         }
+    }
+
+    private Snapshot copy(Object value) {
+        if (isOfScript(value.getClass())) {
+            if (!(value instanceof Enum<?>) && !inheritsContent(value)) {
+                return object(value);
+            }
+            omitIf(hasVariables(value));
+        }
+        return libraryValue(value);
     }
 
     private boolean isOfScript(Class<?> type) {
@@ -221,8 +261,8 @@ public final class SnapshotReader {
     }
 
     private Snapshot object(Object value) {
-        boolean isComponent = path.stream().allMatch(each -> isOfScript(each.getClass()) && !(each instanceof Record));
-        if (isComponent && !components.add(value)) {
+        boolean hasShorterName = path.size() > depths.getOrDefault(value, MAX_DEPTH);
+        if (path.stream().allMatch(this::isComponent) && (hasShorterName || !components.add(value))) {
             return omitted("(" + nameOf(value.getClass()) + ")");
         }
         Map<String, Snapshot> fields = new LinkedHashMap<>();

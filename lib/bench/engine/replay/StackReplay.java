@@ -98,7 +98,7 @@ public final class StackReplay {
         }
     }
 
-    /** Nodes start in their original order, because their random numbers depend on it. */
+    /** Nodes restart in their original order, because their random numbers depend on it. */
     private void apply(Event event) {
         switch (event) {
             case Event.NodeChange(String id, _, _) when plan.covers(id, launcher.loop.now()) -> nodes.get(id).advance();

@@ -2,6 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.engine.replay.Fields;
 import bench.engine.replay.Snapshot;
 import bench.engine.replay.SnapshotReader;
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,23 @@ class SnapshotTest {
 
     private static final class State {
         private Object value;
+
+        State() {
+        }
+
+        State(Object value) {
+            this.value = value;
+        }
+    }
+
+    private static final class Pair {
+        private Object left;
+        private Object right;
+
+        Pair(Object left, Object right) {
+            this.left = left;
+            this.right = right;
+        }
     }
 
     private static final class Touchy extends AbstractList<Object> {
@@ -32,11 +50,47 @@ class SnapshotTest {
     private static Snapshot of(Object value) {
         State state = new State();
         state.value = value;
-        return SnapshotReader.fieldsOf(state, List.of(), () -> { }, _ -> { }).parts().get("value");
+        return SnapshotReader.fieldsOf(state, List.of(), () -> { }, _ -> { }).values().parts().get("value");
     }
 
     private static String change(Object before, Object after) {
-        return of(after).changesSince(of(before), "x").map(Object::toString).collect(Collectors.joining("; "));
+        return of(after).changesSince(of(before), "x", (_, _, _) -> true).map(Object::toString)
+                .collect(Collectors.joining("; "));
+    }
+
+    private static List<String> changesOf(Object root, Runnable change) {
+        Fields before = SnapshotReader.fieldsOf(root, List.of(), () -> { }, _ -> { });
+        change.run();
+        return SnapshotReader.fieldsOf(root, List.of(), () -> { }, _ -> { }).changesSince(before, "n0")
+                .map(Object::toString).toList();
+    }
+
+    @Test
+    void aChangeToASharedObjectIsListedOnceUnderItsShortestName() {
+        Set<Integer> seen = new TreeSet<>();
+        State shared = new State(0);
+        Pair root = new Pair(Map.of("read", new Pair(shared, seen), "write", new Pair(seen, shared)),
+                new Pair(shared, seen));
+        assertEquals(List.of("n0.right.left.value: 0 → 1", "n0.right.right: +7"), changesOf(root, () -> {
+            shared.value = 1;
+            seen.add(7);
+        }));
+    }
+
+    @Test
+    void aLongerNameDoesNotWinByComingFirst() {
+        State shared = new State(0);
+        Pair root = new Pair(new State(new State(shared)), new State(shared));
+        assertEquals(List.of("n0.right.value.value: 0 → 1"), changesOf(root, () -> shared.value = 1));
+    }
+
+    @Test
+    void twoFieldsThatGetTheSameValueAreTwoChanges() {
+        Pair root = new Pair(List.of(), List.of());
+        assertEquals(List.of("n0.left: +7", "n0.right: +7"), changesOf(root, () -> {
+            root.left = List.of(7);
+            root.right = root.left;
+        }));
     }
 
     @Test
@@ -96,7 +150,7 @@ class SnapshotTest {
         root.value = part;
         part.value = root;
         assertEquals("{value:{value:(State)}}",
-                SnapshotReader.fieldsOf(root, List.of(part), () -> { }, _ -> { }).text());
+                SnapshotReader.fieldsOf(root, List.of(part), () -> { }, _ -> { }).values().text());
     }
 
     @Test
@@ -106,6 +160,6 @@ class SnapshotTest {
         Runnable clear = seen::clear;
         List<Runnable> handlers = List.of(clear::run, () -> seen.add(vote.term()));
         assertEquals("{value:null,TreeSet:[7],term:2,node:\"n0\"}",
-                SnapshotReader.fieldsOf(new State(), handlers, () -> { }, _ -> { }).text());
+                SnapshotReader.fieldsOf(new State(), handlers, () -> { }, _ -> { }).values().text());
     }
 }
