@@ -26,7 +26,7 @@ record Shell(Path folder, Map<String, String> environment) {
     record Result(int status, String out, String err) {
 
         /** Says what a slow command is doing. Whether it appears depends on the load of the machine. */
-        static final String PROGRESS_LINE = "(?m)^ *\\d+ s  [\\w ,;]+(?:\\.java:\\d+)?\n";
+        static final String PROGRESS_LINE = "(?m)^ *\\d+ s  [\\w ,;()'-]+(?:\\.java:\\d+)?\n";
 
         Result {
             err = err.replaceAll(PROGRESS_LINE, "");

@@ -40,7 +40,7 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
         }
         runs.listener.on(new TestEvent.ShrinkingBegan(run.result()));
         Counterexample small = Counterexample.of(runs.test.spec(), run.result(), CounterexampleSearch.withWork(run,
-                runs.player(run.test()), runs.shrinkListener(),
+                runs.player(run.test()), runs.shrinkListener(run.result()),
                 CostModel.of(runs.engines.sim(), runs.test.request().withOptions(run.test()))));
         runs.listener.on(new TestEvent.Idle());
         return small;

@@ -50,7 +50,8 @@ public final class Investigation {
      * @param isStored whether its run will be stored. A seed promises that history, so its keys and values stay
      */
     public ShrinkResult shrink(RecordedRun large, boolean isStored) {
-        CounterexampleSearch search = CounterexampleSearch.until(large, player(), runs.shrinkListener(),
+        CounterexampleSearch search = CounterexampleSearch.until(large, player(),
+                runs.shrinkListener(large.result()),
                 Deadline.in(runs.test.spec().shrinkTime().orElse(DEFAULT_SHRINK_TIME)));
         Optional<ShrinkResult> result = isStored ? search.shrink() : search.shrink().map(search::withSmallNumbers);
         runs.listener.on(new TestEvent.Idle());

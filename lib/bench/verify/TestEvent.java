@@ -77,7 +77,7 @@ public sealed interface TestEvent {
 
     record Searching(long runs) implements Progress { }
 
-    record Shrinking(long operations, int runs) implements Progress { }
+    record Shrinking(RunResult original, long operations, int runs) implements Progress { }
 
     /** The step that was under way has ended. */
     record Idle() implements Progress { }

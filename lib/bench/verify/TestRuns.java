@@ -33,6 +33,8 @@ final class TestRuns {
 
     /** On two nodes, half of all partitions separate nothing. This many such runs in a row are one in a million. */
     private static final int MAX_INCONCLUSIVE_RUNS = 20;
+    /** A scenario with more requests is not read step by step, and its replay would take longer than its run. */
+    private static final int MAX_REPLAYED_REQUESTS = 50;
 
     final Engines engines;
     final Context context;
@@ -234,6 +236,12 @@ final class TestRuns {
 
     private RunReport withStepsOfPass(RunReport report) {
         RunResult run = report.run();
+        if (run.history().invocations().count() > MAX_REPLAYED_REQUESTS) {
+            RunReport plain = report.withStepsOfPass(UnaryOperator.identity());
+            Finding why = Finding.of(Code.NO_SOURCE_LINES).with("reason",
+                    "this scenario passes, and has more than " + MAX_REPLAYED_REQUESTS + " requests");
+            return plain.pass().isEmpty() ? plain : plain.with(plain.findings().and(Explanations.of(List.of(why))));
+        }
         return report.withStepsOfPass(steps -> {
             try (var _ = context.activities().begin("replaying the run for its source lines")) {
                 return new SourceLocator(engines.sim(), test.request().withOptions(run.test()), report.explainer())
@@ -262,11 +270,11 @@ final class TestRuns {
     }
 
     /** Passes the progress of shrinking on to the listener. */
-    CounterexampleSearch.Listener shrinkListener() {
+    CounterexampleSearch.Listener shrinkListener(RunResult original) {
         return new CounterexampleSearch.Listener() {
             @Override
             public void trying(long operations, int run) {
-                listener.on(new TestEvent.Shrinking(operations, run));
+                listener.on(new TestEvent.Shrinking(original, operations, run));
             }
 
             @Override

@@ -6,6 +6,7 @@ import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.term.WaitNotice;
 import bench.base.text.Nouns;
+import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
 
@@ -43,8 +44,8 @@ public final class ProgressPrinter implements TestListener {
             case TestEvent.Running running -> running(running);
             case TestEvent.Profiling _ -> show(standing.and("profiling the run"), standing.and("profiling the run"));
             case TestEvent.Searching(long runs) -> searching(Nouns.count(runs, "randomized run"));
-            case TestEvent.Shrinking(long operations, int runs) ->
-                    shrinking(Nouns.count(operations, "operation"), runs);
+            case TestEvent.Shrinking(RunResult original, long operations, int runs) ->
+                    shrinking(Standing.describe(original), Nouns.count(operations, "operation"), runs);
             case TestEvent.Idle _ -> clear();
             default -> { }
         }
@@ -55,9 +56,9 @@ public final class ProgressPrinter implements TestListener {
         show(standing.and("searching: " + runs + " done"), standing.and("the search has completed " + runs));
     }
 
-    private void shrinking(String operations, int runs) {
-        show("Shrinking: %s, %s".formatted(operations, Nouns.count(runs, "run")),
-                "shrinking is at run %d, with %s".formatted(runs, operations));
+    private void shrinking(String failure, String operations, int runs) {
+        show("Failed: %s. Shrinking: %s, %s".formatted(failure, operations, Nouns.count(runs, "run")),
+                "a run has failed (%s); shrinking is at run %d, with %s".formatted(failure, runs, operations));
     }
 
     private void show(String status, String activity) {

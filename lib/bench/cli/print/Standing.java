@@ -1,7 +1,10 @@
 package bench.cli.print;
 
 import module java.base;
+import bench.base.text.Printable;
+import bench.check.Anomaly;
 import bench.check.Status;
+import bench.node.NodeFailure;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 
@@ -35,6 +38,22 @@ public enum Standing {
         }
         boolean passes = run.ending() == Status.VALID && !run.test().isQuietRun();
         return passes && this == BEFORE_OFFICIAL_RUN ? PASSED_OFFICIAL_RUN : this;
+    }
+
+    /** What is wrong with a run, in a few words such as {@code a value lost}. */
+    public static String describe(RunResult failed) {
+        List<String> anomalies = failed.cause().anomalies();
+        return Printable.text(failed.failure().map(Standing::describe).orElseGet(() ->
+                anomalies.isEmpty() ? failed.cause().toString() : Anomaly.named(anomalies.getFirst()).noun()));
+    }
+
+    private static String describe(NodeFailure failure) {
+        return failure.node() + switch (failure.kind()) {
+            case CRASH -> " has crashed";
+            case LOOP, STUCK -> " hangs";
+            case STORM, TIMER_LEAK, MESSAGE_GROWTH, OVERLOAD -> " exceeds the work budget";
+            case PROTOCOL, NOT_SIMULATABLE -> " has aborted the test";
+        };
     }
 
     /** Such as {@code the official test passes; searching}. */

@@ -163,7 +163,7 @@ record CoursePrinter(TerminalStream out) {
         }
         result.store().filter(_ -> Judge.exceedsOnlyLimits(result.results())).flatMap(ProfileFile::read)
                 .ifPresentOrElse(profile -> new ProfilePrinter(out, profile).printFailure(result.findings()),
-                        () -> new FindingPrinter(out, true).printAllSteps(result.findings()));
+                        () -> new FindingPrinter(out, FindingPrinter.Medium.PAGER).printWhole(result.findings()));
     }
 
     void levels(Exercise current, Progress progress) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.Context;
 import bench.cli.print.ProgressPrinter;
+import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 import org.junit.jupiter.api.Test;
 
@@ -11,17 +12,29 @@ class ProgressPrinterTest {
 
     @Test
     void aPipeIsToldHowFarTheSearchIs() throws InterruptedException {
+        assertEquals("the search has completed 1,200 randomized runs", lineFor(new TestEvent.Searching(1_200)));
+    }
+
+    @Test
+    void shrinkingSaysWhatHasFailed() throws InterruptedException {
+        RunResult lost = Specimen.of(Shell.home().resolve("tests/broken/broadcast_sent_once.java")).conviction().run()
+                .outcome();
+        assertEquals("a run has failed (a value lost); shrinking is at run 7, with 30 operations",
+                lineFor(new TestEvent.Shrinking(lost, 30, 7)));
+    }
+
+    private static String lineFor(TestEvent event) throws InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         ProgressPrinter printer = new ProgressPrinter(Contexts.of(Shell.in(Shell.home()),
                 OutputStream.nullOutputStream(), err, 1, Context.NodeLimits.DEFAULT));
-        printer.on(new TestEvent.Searching(1_200));
+        printer.on(event);
         while (!err.toString().contains("\n")) {
             Thread.sleep(20);
         }
         printer.on(new TestEvent.Idle());
 
         String line = err.toString().lines().findFirst().orElseThrow();
-        assertEquals("the search has completed 1,200 randomized runs", line.replaceFirst(" +\\d+ s  ", ""));
         assertTrue((line + "\n").matches(Shell.Result.PROGRESS_LINE), "tests that compare output must skip it");
+        return line.replaceFirst(" +\\d+ s  ", "");
     }
 }
