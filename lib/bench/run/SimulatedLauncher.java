@@ -35,6 +35,8 @@ public final class SimulatedLauncher implements Node.Launcher {
     private final Journal logs;
     private final Map<String, Integer> starts = new HashMap<>();
     private final List<Dice> dice = new ArrayList<>();
+    /** They depend on each other, so they are drawn in the order of the nodes, whichever node starts first. */
+    private final Map<String, Dice> firstDice = new HashMap<>();
     private final Map<String, Prepared> prepared = new HashMap<>();
     private Optional<Node.KillSwitch> killSwitch = Optional.empty();
 
@@ -61,6 +63,7 @@ public final class SimulatedLauncher implements Node.Launcher {
         this.logs = Journal.all(List.of(logs, handlers.journal()));
         this.patience = patience;
         this.budget = new RunBudget(loop, options.settings().nodes().size(), options.follows(Rule.NULL_IS_NO_REPLY));
+        options.settings().nodes().forEach(id -> firstDice.put(id, drawDice(id)));
         if (options.hasPlan() && options.plan().fork() != null) {
             long newSeed = options.plan().fork().seed();
             loop.at(options.plan().fork().nanos(), () ->
@@ -132,6 +135,10 @@ public final class SimulatedLauncher implements Node.Launcher {
 
     /** A node that starts again draws other numbers than before. */
     private Dice nextDice(String id) {
+        return firstDice.containsKey(id) ? firstDice.remove(id) : drawDice(id);
+    }
+
+    private Dice drawDice(String id) {
         Dice own = Dice.of(~options.seed(), id + " " + starts.merge(id, 1, Integer::sum));
         own.avoid(dice);
         dice.add(own);

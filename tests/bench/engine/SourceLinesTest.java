@@ -102,6 +102,29 @@ class SourceLinesTest {
         assertTrue(Files.readString(run.resolve("report.html")).contains("node.hear(News.class"));
     }
 
+    /** With this seed, n0 starts last. */
+    @Tag("slow")
+    @Test
+    void aReplayDrawsTheSameRandomNumbersWhicheverNodeStartsFirst() throws IOException {
+        Python.assumeSimulated();
+        Files.writeString(folder.resolve("node.py"),
+                PYTHON_ECHO.replace("BODY", "reply(request, type='echo_ok', echo=os.urandom(8).hex())"));
+        String scenario = "test -w echo --nodes n0,n1,n2 --seed 1v5\n----\n1.1 s  n0 echo \"a\"\n";
+        String out = run(scenario, "python3 node.py");
+        assertFalse(out.contains("differed"), out);
+        assertNames(out, "A → n0", folder.resolve("node.py"), "os.urandom");
+    }
+
+    @Tag("slow")
+    @Test
+    void aLongScenarioThatPassesIsNotReplayed() throws IOException {
+        String requests = IntStream.range(2, 51).mapToObj("%d s  n0 echo \"a\"\n"::formatted)
+                .collect(Collectors.joining());
+        String out = run(TWO_ECHOES + requests, Shell.home().resolve("echo.java").toString());
+        assertNoSourceLines("more than 50 requests");
+        assertTrue(out.contains("A → n0") && !out.contains("echo.java:"), out);
+    }
+
     @Tag("slow")
     @Test
     void aJarWithoutItsSourcesShowsFieldsAndSaysWhyItHasNoLines() throws IOException {
