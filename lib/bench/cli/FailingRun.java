@@ -5,9 +5,11 @@ import bench.base.Context;
 import bench.check.Status;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.FindingPrinter;
+import bench.cli.print.FooterPrinter;
 import bench.cli.print.InvestigationPrinter;
 import bench.cli.print.WhyPrinter;
 import bench.report.RunReport;
+import bench.report.explain.trace.print.TraceFile;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.run.storage.OwnedRun;
@@ -55,9 +57,7 @@ public final class FailingRun {
         Scenario scenario = showScenario(report, cause);
         investigation.race(report).ifPresent(printer::race);
         keep(scenario, folder.resolve(SHRUNK));
-        if (findings.print(report.findings())) {
-            printCommandAgain(folder.resolve(SHRUNK));
-        }
+        printFooter(findings.print(report.findings()), TraceFile.ofShrunkRunIn(folder), folder.resolve(SHRUNK));
         return !report.findings().errors().isEmpty();
     }
 
@@ -71,9 +71,7 @@ public final class FailingRun {
     public void store(Reason reason) throws IOException, InterruptedException {
         RunReport report = investigation.replay(spec.options());
         store(report, showScenario(report, reason), FAILING);
-        if (findings.print(report.findings())) {
-            printCommandAgain(report.folder().resolve(FAILING));
-        }
+        printFooter(findings.print(report.findings()), TraceFile.in(report.folder()), report.folder().resolve(FAILING));
     }
 
     /** Finds the step at which the run went wrong, and stores the run as small as it can be. */
@@ -85,7 +83,7 @@ public final class FailingRun {
         if (cause.isOnlyLimits()) {
             findings.printProfile(investigation.explain(spec.options()));
         } else if (!cause.isValid() && spec.options().isQuietRun()) { // no schedule is to blame
-            findings.printAllSteps(investigation.explain(spec.options()).findings());
+            findings.printWhole(investigation.explain(spec.options()).findings()); // no folder could keep a rest
         } else if (!cause.isValid()) {
             boolean isScenario = spec.options().hasPlan();
             TestOptions small = isScenario ? run.scenario() : smallest(run, true);
@@ -95,17 +93,16 @@ public final class FailingRun {
             WhyPrinter.print(context.out(), step.answer(), step.steps());
             WhyText.write(report.folder(), step.answer(), step.steps());
             store(report, scenario, SHRUNK);
-            if (findings.printAllSteps(report.findings())) {
-                printCommandAgain(report.folder().resolve(SHRUNK));
-            }
+            printFooter(findings.printAllSteps(report.findings()), TraceFile.in(report.folder()),
+                    report.folder().resolve(SHRUNK));
             shown = Optional.of(report);
         }
         return investigation.result(cause.ending(), shown);
     }
 
-    private void printCommandAgain(Path scenario) {
-        context.out().println();
-        printer.replayCommand(scenario, spec.bin());
+    private void printFooter(FindingPrinter.Printed failure, TraceFile file, Path scenario) {
+        new FooterPrinter(context, () -> file)
+                .printAfter(failure, Optional.of(printer.replayLine(scenario, spec.bin())));
     }
 
     private TestOptions smallest(RecordedRun run, boolean isStored) {

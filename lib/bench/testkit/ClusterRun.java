@@ -25,7 +25,6 @@ import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.source.SourceLocator;
-import bench.report.explain.trace.print.LastScreen;
 import bench.run.SteppedRun;
 import bench.run.result.RunResult;
 import bench.run.storage.RunLogs;
@@ -100,7 +99,7 @@ final class ClusterRun {
                 .filter(text -> !failure.contains(text)).map(text -> text + "\n").collect(Collectors.joining());
         String heading = steps.brokenInvariant().isPresent() ? "Up to that step:" : "Up to the last request:";
         return (failed.trace().steps().isEmpty() ? head
-                : LastScreen.forMessage(failure, head + heading, failed.trace()) + "\n")
+                : TraceMessage.of(failure, head + heading, failed, store.folder(), context) + "\n")
                 + "Report: " + context.shown(store.folder().resolve("report.html"));
     }
 

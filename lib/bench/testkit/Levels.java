@@ -7,7 +7,6 @@ import bench.engine.EngineKind;
 import bench.engine.Engines;
 import bench.node.jvm.NodeConsole;
 import bench.report.explain.SourceExcerpt;
-import bench.report.explain.trace.print.LastScreen;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
 import bench.verify.TestService;
@@ -41,8 +40,9 @@ public final class Levels {
                     .map(SourceExcerpt::text).toList(); // the trace names these lines at their steps
             String story = result.story().stream().filter(line -> !ofSteps.contains(line))
                     .collect(Collectors.joining("\n"));
-            throw new AssertionError("%s does not pass level %s.\n%s%s".formatted(program, level,
-                    LastScreen.forMessage(story, story, result.findings().trace()),
+            String text = result.findings().traced().map(traced -> TraceMessage.of(story, story, traced,
+                    result.store().orElseThrow(), context)).orElse(story);
+            throw new AssertionError("%s does not pass level %s.\n%s%s".formatted(program, level, text,
                     result.report().map(report -> "\nReport: " + context.shown(report)).orElse("")));
         }
     }

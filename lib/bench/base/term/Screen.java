@@ -12,6 +12,9 @@ import org.jline.utils.AttributedString;
  */
 public final class Screen implements AutoCloseable {
 
+    /** The rows that the page does not get. */
+    public static final int BARS = 2;
+
     // Both also hide or show the cursor.
     private static final String ENTER = "\033[?1049h\033[?25l";
     private static final String LEAVE = "\033[?25h\033[?1049l";
@@ -99,6 +102,11 @@ public final class Screen implements AutoCloseable {
         return distance != 0;
     }
 
+    /** Scrolls to the row that a function chooses, given the plain text of all rows and how many of them are shown. */
+    public synchronized void scrollTo(ToIntBiFunction<List<String>, Integer> choice) {
+        scrollTo(choice.applyAsInt(rows.stream().map(row -> AttributedString.stripAnsi(row.text)).toList(), height()));
+    }
+
     public synchronized boolean isAtTop() {
         return offset == 0;
     }
@@ -108,7 +116,7 @@ public final class Screen implements AutoCloseable {
     }
 
     private int height() {
-        return Math.max(1, size.rows() - 2);
+        return Math.max(1, size.rows() - BARS);
     }
 
     private synchronized void resize() {

@@ -107,12 +107,12 @@ public final class CounterexamplePrinter {
 
     public void stored(Path scenario, String bin) {
         out.println("Scenario    " + context.shown(scenario));
-        replayCommand(scenario, bin);
+        out.println(replayLine(scenario, bin));
     }
 
-    public void replayCommand(Path scenario, String bin) {
+    public String replayLine(Path scenario, String bin) {
         String shown = context.shown(scenario).toString();
-        out.println("Replay      maelstrom test --scenario " + ShellWords.join(List.of(shown, "--bin", bin)));
+        return "Replay      maelstrom test --scenario " + ShellWords.join(List.of(shown, "--bin", bin));
     }
 
     /** Says whether a run ended as its scenario expects. */

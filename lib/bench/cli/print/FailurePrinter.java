@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
+import bench.cli.print.FindingPrinter.Printed;
 import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.finding.Code;
@@ -12,6 +13,7 @@ import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
+import bench.report.explain.trace.print.TraceFile;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -71,8 +73,12 @@ public final class FailurePrinter {
         }
     }
 
-    public void printCommand() throws IOException {
-        out.println("Repeat      maelstrom " + ShellWords.join(command()));
+    public String repeatLine() throws IOException {
+        return "Repeat      maelstrom " + ShellWords.join(command());
+    }
+
+    public FooterPrinter footer() {
+        return new FooterPrinter(context, () -> TraceFile.in(result.store().orElseThrow()));
     }
 
     /** Whether the findings are the whole explanation, without a profile or a data race. */
@@ -82,18 +88,18 @@ public final class FailurePrinter {
     }
 
     /** @param findings prints to the same stream as this printer */
-    public void printExplanation(FindingPrinter findings) {
+    public Printed printExplanation(FindingPrinter findings) {
         if (hasFound(Code.MAP_RACE)) {
             out.println("\n" + out.bad(out.fitted("✗ Go's race detector found " + foundBySearch() + ".", 4)));
             new RacePrinter(context).printFatal(runs.finder().orElseThrow().races().orElseThrow());
-        } else {
-            if (hasFound(Code.HARMFUL_RACE)) {
-                new RacePrinter(context).printHarmful(runs.finder().orElseThrow().races().orElseThrow());
-            }
-            runs.deciding().filter(it -> it.run().ending().isFailure() || runs.shrunk().isPresent()).ifPresentOrElse(
-                    report -> findings.print(report.with(result.findings())),
-                    () -> findings.print(result.findings()));
+            return Printed.NOTHING;
         }
+        if (hasFound(Code.HARMFUL_RACE)) {
+            new RacePrinter(context).printHarmful(runs.finder().orElseThrow().races().orElseThrow());
+        }
+        return runs.deciding().filter(it -> it.run().ending().isFailure() || runs.shrunk().isPresent())
+                .map(report -> findings.print(report.with(result.findings())))
+                .orElseGet(() -> findings.print(result.findings()));
     }
 
     /** Such as {@code ✗ Invalid: lost (the official run; shrunk from 206 operations to 2)}. */

@@ -1,6 +1,7 @@
 package bench.cli.print;
 
 import module java.base;
+import bench.base.term.Screen;
 import bench.base.term.TerminalStream;
 import bench.base.text.Printable;
 import bench.finding.Code;
@@ -11,19 +12,16 @@ import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
-import bench.report.explain.SourceExcerpt;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.print.ExplanationLayout;
 import bench.report.explain.trace.print.LastScreen;
-import bench.report.explain.trace.print.TraceTable;
 
 /**
- * Prints errors and warnings: the first with its trace, and a line for each further one. The methods that return a
- * boolean say whether an error has filled the {@link LastScreen}, so that the command above it has scrolled away.
- *
- * @param isPaged whether the reader sees the beginning first, as on the screen of {@code watch}
+ * Prints errors and warnings: the first with its trace, and a line for each further one. A trace may leave something
+ * out, so a {@link FooterPrinter} must follow.
  */
-public record FindingPrinter(TerminalStream out, boolean isPaged) {
+public record FindingPrinter(TerminalStream out, Medium medium) {
 
     private static final int MAX_TITLES = 3;
     /** A wider table is hard to follow from a step to its source line. */
@@ -31,45 +29,70 @@ public record FindingPrinter(TerminalStream out, boolean isPaged) {
     /** Further in than the lines of a note, which begin below its first word. */
     private static final int NOTE_INDENT = 8;
 
-    public FindingPrinter(TerminalStream out) {
-        this(out, false);
+    /** Where the text is read, which decides what the reader sees first. */
+    public enum Medium {
+        /** The end. */
+        CONSOLE,
+        /** The beginning. */
+        PAGER,
+        /** The failing step, on the screen of {@code watch}. */
+        SCREEN
     }
 
-    public boolean print(Explanations findings) {
-        return print(findings.shownProblems(), TraceTable::bounded);
+    /**
+     * @param layout empty if no trace was printed
+     * @param isLong whether an error has filled the {@link LastScreen}, so that the command above it has scrolled away
+     */
+    public record Printed(Optional<ExplanationLayout> layout, boolean isLong) {
+        static final Printed NOTHING = new Printed(Optional.empty(), false);
+    }
+
+    public FindingPrinter(TerminalStream out) {
+        this(out, Medium.CONSOLE);
+    }
+
+    public Printed print(Explanations findings) {
+        return print(findings.shownProblems(), ExplanationLayout::ofFailure);
     }
 
     /** Prints the errors of a run with their trace, or with its profile if it has failed by its cost. */
-    public boolean print(RunReport report) {
+    public Printed print(RunReport report) {
         return report.failsByCost() ? printProfile(report) : print(report.findings());
     }
 
     /** Prints the errors of a run with its profile. */
-    public boolean printProfile(RunReport report) {
+    public Printed printProfile(RunReport report) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         new ProfilePrinter(out.redirectedTo(text), report.profile().get()).printFailure(report.findings());
         out.writeBytes(text.toByteArray());
-        boolean isLong = !isPaged && text.toString(StandardCharsets.UTF_8).lines().count() > LastScreen.ROWS;
+        boolean isLong = medium == Medium.CONSOLE
+                && text.toString(StandardCharsets.UTF_8).lines().count() > LastScreen.ROWS;
         if (isLong) {
             printTitle(report.findings().problems().getFirst());
         }
-        return isLong;
+        return new Printed(Optional.empty(), isLong);
     }
 
     /** Prints the first finding with all of its steps, however large its run is. */
-    public boolean printAllSteps(Explanations findings) {
-        return print(findings.shownProblems().stream().limit(1).toList(), TraceTable::all);
+    public Printed printAllSteps(Explanations findings) {
+        return print(findings.shownProblems().stream().limit(1).toList(), ExplanationLayout::withAllSteps);
     }
 
-    private boolean print(List<Explanation> problems, Function<TraceTable, List<String>> layout) {
+    /** Leaves nothing out, so it needs no file. */
+    public void printWhole(Explanations findings) {
+        print(findings.shownProblems(), ExplanationLayout::whole);
+    }
+
+    private Printed print(List<Explanation> problems, Function<Explanation, ExplanationLayout> layOut) {
         if (problems.isEmpty()) {
-            return false;
+            return Printed.NOTHING;
         }
         Explanation first = problems.getFirst();
+        ExplanationLayout layout = layOut.apply(first);
         List<String> headline = title(first).lines().toList();
-        List<String> table = layout.apply(table(first));
+        List<String> table = table(layout);
         List<String> head = new ArrayList<>(headline);
-        details(first).forEach(line -> fitted(line).lines().forEach(head::add));
+        layout.details().forEach(line -> fitted(line).lines().forEach(head::add));
         List<String> foot = new ArrayList<>();
         titles(problems.subList(1, problems.size())).forEach(title -> title.lines().forEach(foot::add));
         if (!table.isEmpty()) {
@@ -79,14 +102,20 @@ public record FindingPrinter(TerminalStream out, boolean isPaged) {
             foot.addFirst("");
         }
         LastScreen screen = new LastScreen(headline, head, table, foot);
-        boolean endsOutput = !isPaged && first.finding().severity() == Severity.ERROR;
-        printRows(endsOutput ? screen.rows() : screen.rowsFromTop());
-        return endsOutput && screen.isLong();
+        boolean endsOutput = medium == Medium.CONSOLE && first.finding().severity() == Severity.ERROR;
+        if (medium == Medium.SCREEN) {
+            printRows(screen.rowsInWindow(out.rows() - Screen.BARS));
+        } else {
+            printRows(endsOutput ? screen.rows() : screen.rowsFromTop());
+        }
+        return new Printed(Optional.of(layout), endsOutput && screen.isLong());
     }
 
-    /** Prints only the trace. */
-    void printSteps(Explanation explanation) {
-        printRows(table(explanation).bounded());
+    /** Prints only the steps of a scenario that has passed. */
+    Printed printSteps(Explanation pass) {
+        ExplanationLayout layout = ExplanationLayout.ofPass(pass);
+        printRows(table(layout));
+        return new Printed(Optional.of(layout), false);
     }
 
     /** Prints the findings without a trace. */
@@ -95,8 +124,8 @@ public record FindingPrinter(TerminalStream out, boolean isPaged) {
         Explanation first = problems.getFirst();
         printTitle(first);
         boolean isLimit = first.finding().detail() instanceof ViolationDetail; // its profile has the lines
-        details(isLimit ? first.withSource(List.of()).withHint(List.of()) : first.with(Trace.NONE))
-                .forEach(line -> out.println(fitted(line)));
+        Explanation brief = isLimit ? first.withSource(List.of()).withHint(List.of()) : first;
+        ExplanationLayout.whole(brief.with(Trace.NONE)).details().forEach(line -> out.println(fitted(line)));
         titles(problems.subList(1, problems.size())).forEach(out::println);
     }
 
@@ -127,27 +156,8 @@ public record FindingPrinter(TerminalStream out, boolean isPaged) {
         return isError ? out.bad(fitted(title)) : out.doubtful(fitted(title));
     }
 
-    /** Beside a trace, the rule that a violation breaks is left to the report. */
-    private static List<String> details(Explanation explanation) {
-        List<String> lines = new ArrayList<>(explanation.lines());
-        if (explanation.trace().steps().isEmpty() || explanation.finding().operations().isEmpty()) {
-            lines.addAll(explanation.hint());
-        }
-        for (SourceExcerpt excerpt : explanation.sourceBesideTrace()) {
-            if (!excerpt.text().equals(explanation.title())) {
-                lines.add(excerpt.text());
-            }
-            if (explanation.trace().steps().isEmpty()) { // otherwise the listing of the trace marks the line
-                excerpt.listing().forEach(line -> lines.add("  " + line));
-            }
-        }
-        explanation.log().forEach(line -> lines.add("  | " + Printable.brief(line)));
-        return lines.stream().flatMap(String::lines).map(line -> "  " + Printable.text(line)).toList();
-    }
-
-    private TraceTable table(Explanation explanation) {
-        return new TraceTable(explanation.trace(), explanation.sourceBesideTrace(),
-                Math.min(out.columns(), MAX_COLUMNS));
+    private List<String> table(ExplanationLayout layout) {
+        return layout.table(Math.min(out.columns(), MAX_COLUMNS));
     }
 
     private void printRows(List<String> lines) {

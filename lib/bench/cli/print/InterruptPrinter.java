@@ -65,7 +65,7 @@ final class InterruptPrinter implements TestListener {
         RunResult run = known.smallest.map(TestEvent.FoundSmaller::run).orElse(known.run);
         run.failure().ifPresentOrElse(
                 broken -> out.println(out.bad("\n✗ Node " + broken.node() + " " + Printable.lines(broken.reason()))),
-                () -> new FindingPrinter(out).print(RunReport.violations(run)));
+                () -> new FindingPrinter(out).printWhole(RunReport.violations(run)));
         if (!known.test.hasPlan()) {
             out.println("\nRepeat      " + new SearchPrinter(context, spec).command(known.test));
         }

@@ -69,10 +69,15 @@ public final class Summary {
 
     /** Prints a shrunk run. Its metrics would say nothing about the node, and its trace has its faults. */
     void printCounterexample(RunReport report) {
-        if (report.findings().errors().isEmpty()) {
-            new FindingPrinter(out).print(report.findings());
-        }
+        warnings(report);
         notesAndFiles(report);
+    }
+
+    private void warnings(RunReport report) {
+        if (report.findings().errors().isEmpty()) {
+            FooterPrinter.of(report, context)
+                    .printAfter(new FindingPrinter(out).print(report.findings()), Optional.empty());
+        }
     }
 
     /** Prints what the bench adds to upstream Maelstrom's output. */
@@ -93,7 +98,7 @@ public final class Summary {
             cost(report, commandBegan);
             notesAndFiles(report);
         } else if (upstream.ending() == Status.BROKEN) {
-            broken(report.findings(), report.folder());
+            broken(report);
         } else {
             report.findings().otherNotes().forEach(note -> note(note.title()));
         }
@@ -101,14 +106,12 @@ public final class Summary {
     }
 
     /** Prints why upstream Maelstrom has given up: it buries that under a stack trace. */
-    private void broken(Explanations findings, Path folder) {
+    private void broken(RunReport report) {
         out.println("\n" + verdict(Reason.broken()));
-        if (findings.errors().isEmpty()) {
-            new FindingPrinter(out).print(findings);
-        }
+        warnings(report);
         out.println();
-        file("Results", folder);
-        file("Logs", folder.resolve("node-logs"));
+        file("Results", report.folder());
+        file("Logs", report.folder().resolve("node-logs"));
     }
 
     /** Prints all warnings of a test in one line, where scripts find them, too. */
@@ -125,9 +128,7 @@ public final class Summary {
     }
 
     private void findings(RunReport report) {
-        if (report.findings().errors().isEmpty()) {
-            new FindingPrinter(out).print(report.findings());
-        }
+        warnings(report);
         out.println();
         List<String> faults = report.explainer().faults();
         int room = report.run().ending() == Status.VALID ? 1 : MAX_FAULTS;

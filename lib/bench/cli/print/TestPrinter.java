@@ -161,12 +161,10 @@ public final class TestPrinter implements TestListener {
     public void printExplanation(TestResult result, Arguments why) throws IOException {
         FailurePrinter failure = new FailurePrinter(context.printingTo(console), test.spec(), result);
         if (showsOnlyFailure && isWatched) { // the session ends with its keys
-            failure.printCommand();
-            failure.printExplanation(new FindingPrinter(console));
+            console.println(failure.repeatLine());
+            failure.footer().printAfter(failure.printExplanation(new FindingPrinter(console)), Optional.empty());
         } else if (showsOnlyFailure) {
-            failure.printExplanation(new FindingPrinter(console));
-            console.println();
-            failure.printCommand();
+            failure.footer().print(failure.printExplanation(new FindingPrinter(console)), failure.repeatLine());
         } else {
             printCommands(result, why);
             printFailure();
@@ -214,12 +212,14 @@ public final class TestPrinter implements TestListener {
 
     /** Prints the errors of the last run with their trace or its profile, if it has any. */
     public void printFailure() {
-        boolean hasErrors = pending.isPresent() && !pending.get().findings().errors().isEmpty();
-        if (hasErrors && new FindingPrinter(out).print(pending.get())) {
-            repeatLine.ifPresent(line -> out.println("\n" + line));
-        }
+        pending.filter(report -> !report.findings().errors().isEmpty()).ifPresent(report ->
+                footer(report).printAfter(new FindingPrinter(out).print(report), repeatLine));
         pending = Optional.empty();
         repeatLine = Optional.empty();
+    }
+
+    private FooterPrinter footer(RunReport report) {
+        return FooterPrinter.of(report, context);
     }
 
     /** Nothing is printed after this: the nodes are dying, too, and the test would blame them for it. */
@@ -253,13 +253,14 @@ public final class TestPrinter implements TestListener {
                     held.hold();
                 }
                 new Summary(context).print(report, began, getsShrunk);
-                report.pass().ifPresent(new FindingPrinter(out)::printSteps);
+                report.pass().map(new FindingPrinter(out)::printSteps)
+                        .ifPresent(steps -> footer(report).printAfter(steps, Optional.empty()));
                 isVerdictPrinted = getsShrunk;
                 pending = Optional.of(report);
             }
             case TestEvent.ModelMatched(long requests) ->
                     out.println("Quiet run: the replies to " + Nouns.count(requests, "request") + " match the model");
-            case TestEvent.Warned(Explanations warnings) -> new FindingPrinter(out).print(warnings);
+            case TestEvent.Warned(Explanations warnings) -> new FindingPrinter(out).printWhole(warnings);
             case TestEvent.Searched(SearchResult result) -> {
                 if (result.showsBug()) {
                     printFailure(); // an exceeded limit, which this failure is about to replace

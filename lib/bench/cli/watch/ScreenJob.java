@@ -8,6 +8,8 @@ import bench.base.term.Tty;
 import bench.base.text.Nouns;
 import bench.cli.print.FailurePrinter;
 import bench.cli.print.FindingPrinter;
+import bench.cli.print.FindingPrinter.Medium;
+import bench.cli.print.FindingPrinter.Printed;
 import bench.cli.print.Standing;
 import bench.cli.print.TestPrinter;
 import bench.finding.Finding;
@@ -70,12 +72,14 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
     /** Returns the findings that it has left to the screen. */
     private static Explanations printFailure(Context context, TestSpec tested, TestResult result) throws IOException {
         FailurePrinter failure = new FailurePrinter(context, tested, result);
-        if (!failure.needsOnlyFindings()) {
-            failure.printExplanation(new FindingPrinter(context.out(), true));
-        }
+        // The screen shows the same steps at any width, so these can be discarded.
+        TerminalStream out = failure.needsOnlyFindings() ? context.out().redirectedTo(OutputStream.nullOutputStream())
+                : context.out();
+        Printed explanation = failure.printExplanation(new FindingPrinter(out, Medium.SCREEN));
         context.out().println();
         failure.printVerdict();
-        failure.printCommand();
+        failure.footer().traceLine(explanation).ifPresent(context.out()::println);
+        context.out().println(failure.repeatLine());
         result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(context.out())::printAlone);
         return failure.needsOnlyFindings() ? result.findings() : Explanations.NONE;
     }
@@ -107,7 +111,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
                         tell(began.request().options().isQuietRun() ? "quiet run" : "official run");
                 case TestEvent.Profiling _ -> tell("profiling the run");
                 case TestEvent.Searching(long runs) -> tell("searching (" + Nouns.count(runs, "run") + ")");
-                case TestEvent.ShrinkingBegan _ -> tell("shrinking");
+                case TestEvent.ShrinkingBegan(RunResult original) -> tell(Standing.describe(original) + "; shrinking");
                 case TestEvent.Explaining(RunResult run) -> run.describeExceededLimit().ifPresentOrElse(limit -> {
                     tell("counting the messages");
                     updates.accept(new OverLimit("✗ " + limit));
@@ -120,7 +124,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
 
         private void sendProfile(RunReport report) {
             ByteArrayOutputStream profile = new ByteArrayOutputStream();
-            new FindingPrinter(wrapping(profile), true).print(report);
+            new FindingPrinter(wrapping(profile), Medium.SCREEN).print(report);
             updates.accept(new OverLimit(profile.toString(StandardCharsets.UTF_8)));
         }
 

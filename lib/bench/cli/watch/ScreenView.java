@@ -18,7 +18,7 @@ import bench.course.Lesson;
 import bench.course.Progress;
 import bench.course.Solution;
 import bench.finding.Finding;
-import bench.report.explain.trace.Trace;
+import bench.report.explain.trace.print.LastScreen;
 import bench.search.pool.WorkerMessage;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
@@ -46,6 +46,8 @@ final class ScreenView implements CourseView {
     private Optional<Screen.Page> chosen = Optional.empty();
     private Screen.Page lastResult = _ -> { };
     private boolean showsAllSteps;
+    /** Whether the screen has yet to go to the failing step. */
+    private boolean isFailureNew;
     private boolean hasAnsweredKey;
 
     private enum State {
@@ -100,10 +102,11 @@ final class ScreenView implements CourseView {
 
     private Screen.Page pageOf(Account shown) {
         return out -> {
-            if (showsAllSteps && shown.findings().trace().extent() != Trace.Extent.WHOLE) {
-                new FindingPrinter(out, true).printAllSteps(shown.findings());
+            FindingPrinter printer = new FindingPrinter(out, FindingPrinter.Medium.SCREEN);
+            if (showsAllSteps) {
+                printer.printWhole(shown.findings());
             } else {
-                new FindingPrinter(out, true).print(shown.findings());
+                printer.print(shown.findings());
             }
             printLines(shown.text(), out);
         };
@@ -116,6 +119,7 @@ final class ScreenView implements CourseView {
     @Override
     public void end(TestResult result, Optional<TestResult> before) {
         Screen.Page whole = pageOf(account);
+        isFailureNew = !result.isValid();
         if (!result.isValid()) {
             conclude(result.ending().isFailure() ? State.FAILS : State.NO_VERDICT,
                     whole.then(out -> before.ifPresent(earlier -> ChangePrinter.printMetrics(out, earlier, result))));
@@ -166,6 +170,7 @@ final class ScreenView implements CourseView {
     @Override
     public void showAllSteps() {
         showsAllSteps = true;
+        isFailureNew = true;
         chosen = Optional.empty();
     }
 
@@ -204,6 +209,10 @@ final class ScreenView implements CourseView {
         String answer = answers.toString(StandardCharsets.UTF_8).strip();
         Screen.Page above = out -> out.println(answer + "\n");
         screen.show(above.then(chosen.orElse(ofSave)));
+        if (isFailureNew && chosen.isEmpty()) {
+            screen.scrollTo(LastScreen::openingRow);
+            isFailureNew = false;
+        }
         screen.setBars(topLine(), keys() + "  q quit  ? keys");
         String ending = "Level %s: %s".formatted(exercise.level(), state != State.TESTING ? describeState()
                 : "the last save has no verdict yet (" + activity + ")");

@@ -61,8 +61,12 @@ public record Explanations(List<Explanation> ranked) {
 
     /** The steps that led to the first problem that has any. */
     public Trace trace() {
-        return ranked.stream().map(Explanation::trace).filter(trace -> !trace.steps().isEmpty()).findFirst()
-                .orElse(Trace.NONE);
+        return traced().map(Explanation::trace).orElse(Trace.NONE);
+    }
+
+    /** The first problem that has steps. */
+    public Optional<Explanation> traced() {
+        return ranked.stream().filter(each -> !each.trace().steps().isEmpty()).findFirst();
     }
 
     /** The problems, for a test that counts as valid all the same. */

@@ -22,8 +22,8 @@ public final class OwnedRun {
     /** What the bench and upstream Maelstrom write during a test. */
     private static final PathMatcher WRITTEN = glob("history.edn", "history.txt", "jepsen.log", "journal.jsonl",
             "maelstrom.log", "results.edn", "results.json", "stories.edn", "test.edn", "warning.txt", "why.json",
-            "profile.json", "trace.edn", "test.scenario", "failing.scenario", "shrunk.scenario",
-            "node-logs/*.log", "disks/**",
+            "profile.json", "trace.edn", "trace.txt", "shrunk-trace.txt", "test.scenario", "failing.scenario",
+            "shrunk.scenario", "node-logs/*.log", "disks/**",
             "test.jepsen", "net-journal/*.fressian", "messages.svg", "timeline.html", "rate.png", "latency-raw.png",
             "latency-quantiles.png", "elle/**", "independent/**", "orders/*.svg", "unseen.png", "*realtime-lag**.png",
             "consume-counts.edn");

@@ -177,6 +177,27 @@ class WatchCommandTest {
 
     @Tag("slow")
     @Test
+    void aLongFailureOpensAtItsFailingStepAndWShowsTheListing() throws IOException {
+        String manyChanges = "counts.put(counts.size(), 1);\n".repeat(110);
+        String wrong = Files.readString(Shell.home().resolve("echo.java"))
+                .replace("void main()", "final Map<Integer, Integer> counts = new TreeMap<>();\nvoid main()")
+                .replace("new EchoOk(request.echo())",
+                        "{\n" + manyChanges + "return new EchoOk(counts.size() < 200 ? request.echo() : 0); }");
+        try (Terminal terminal = watch("echo.java", "./maelstrom watch 1")) {
+            terminal.await("edit it and save");
+            Files.writeString(folder.resolve("echo.java"), wrong);
+            assertTrue(terminal.await("⇒ ok 0").lines().anyMatch(row -> row.matches("✗ +\\d+ .* echo .*")));
+            int below = linesBelow(terminal);
+            terminal.press("End");
+            assertShows(terminal, "Repeat", "trace.txt");
+            terminal.press("w");
+            terminal.await("⇒ ok 0");
+            assertTrue(linesBelow(terminal) > below + 100);
+        }
+    }
+
+    @Tag("slow")
+    @Test
     void aLimitShowsDuringTheSearchAndASaveEndsThat() throws IOException {
         try (Terminal terminal = watch("broadcast.java", "./maelstrom watch 3e")) {
             terminal.await("edit it and save");

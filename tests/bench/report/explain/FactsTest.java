@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.history.Journal;
 import bench.report.explain.Explanation;
-import bench.report.explain.trace.print.TraceTable;
+import bench.report.explain.trace.print.ExplanationLayout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,7 +98,7 @@ class FactsTest {
     }
 
     private static String text(Explanation explanation) {
-        return explanation.text() + String.join("\n", new TraceTable(explanation.trace(), 300).all());
+        return explanation.text() + String.join("\n", ExplanationLayout.whole(explanation).table(300));
     }
 
     private List<Explanation> tell(String script, String... options) throws IOException {

@@ -50,4 +50,26 @@ class LastScreenTest {
         assertEquals(joined(List.of(listing(3), GAP, HEAD, steps(1, 40, 9), GAP, HEADLINE, GAP, steps(7, 9, 9))),
                 rows(steps(1, 40, 9), listing(3)));
     }
+
+    @Test
+    void aWindowOpensAtTheTopIfTheFailingStepIsInSight() {
+        assertEquals(joined(List.of(HEAD, steps(1, 6, 6), GAP, listing(6))), window(steps(1, 6, 6)));
+    }
+
+    @Test
+    void otherwiseItEndsWithTheFailingStepAndTheHeadline() {
+        assertEquals(joined(List.of(steps(31, 40, 38), GAP, HEADLINE)), window(steps(1, 40, 38)));
+    }
+
+    @Test
+    void laterStepsDoNotPushTheFailingOneOutOfAWindow() {
+        assertEquals(steps(20, 30, 20), window(steps(1, 40, 20)));
+    }
+
+    private static List<String> window(List<String> steps) {
+        int height = 22;
+        List<String> page = new LastScreen(HEADLINE, HEAD, joined(List.of(steps, GAP, listing(50))), List.of())
+                .rowsInWindow(height);
+        return page.stream().skip(LastScreen.openingRow(page, height)).limit(height).toList();
+    }
 }

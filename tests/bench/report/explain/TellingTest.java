@@ -1,7 +1,7 @@
 import module java.base;
 import bench.check.SetFull;
 import bench.history.History;
-import bench.report.explain.trace.print.TraceTable;
+import bench.report.explain.trace.print.ExplanationLayout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -49,7 +49,7 @@ class TellingTest {
         }
         return stories.tell(Map.of("workload", new SetFull("broadcast").check(history))).stream()
                 .flatMap(story -> (switch (question.group(1)) {
-                    case "trace" -> new TraceTable(stories.stories().trace(story).trace(), 100).all();
+                    case "trace" -> ExplanationLayout.whole(stories.stories().trace(story)).table(100);
                     case "clues" -> List.of("value %s, messages %s".formatted(story.value(),
                             story.finding().messages()));
                     default -> story.text();

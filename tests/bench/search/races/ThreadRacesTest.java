@@ -10,7 +10,7 @@ import bench.history.Event;
 import bench.node.jvm.NodeConsole;
 import bench.node.threads.stall.ExactStall;
 import bench.report.explain.Explanation;
-import bench.report.explain.trace.print.TraceTable;
+import bench.report.explain.trace.print.ExplanationLayout;
 import bench.run.TestOptions;
 import bench.search.swarm.SwarmResult;
 import bench.verify.TestListener;
@@ -62,7 +62,7 @@ class ThreadRacesTest {
         assertFalse(result.isValid());
         Explanation leading = result.findings().errors().getFirst();
         String screen = leading.title() + leading.lines() + leading.source()
-                + String.join("\n", new TraceTable(leading.trace(), 120).bounded());
+                + String.join("\n", ExplanationLayout.ofFailure(leading).table(120));
         assertTrue(screen.contains(text), screen);
         assertTrue(screen.contains("// fix:"), screen);
         TraceOracle oracle = new TraceOracle(result.run().orElseThrow().store().orElseThrow().recording()::replay);

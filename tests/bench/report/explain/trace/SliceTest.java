@@ -6,8 +6,9 @@ import bench.check.Verdict;
 import bench.check.Violation;
 import bench.history.History;
 import bench.history.Op;
+import bench.report.explain.Explanation;
 import bench.report.explain.trace.Trace;
-import bench.report.explain.trace.print.TraceTable;
+import bench.report.explain.trace.print.ExplanationLayout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -47,8 +48,8 @@ class SliceTest {
             default -> Verdict.of(Map.of(), List.of(named.at(
                     new Violation.NodeTurn(finding[1], (long) (Double.parseDouble(finding[2]) * 1e9)))));
         };
-        Trace trace = new Explainer(history, run::replay).leading(Map.of("workload", verdict)).trace();
-        assertEquals(1, trace.steps().stream().filter(step -> step.role() == Trace.Role.FAILURE).count());
-        return new TraceTable(trace, 110).all();
+        Explanation leading = new Explainer(history, run::replay).leading(Map.of("workload", verdict));
+        assertEquals(1, leading.trace().steps().stream().filter(step -> step.role() == Trace.Role.FAILURE).count());
+        return ExplanationLayout.whole(leading).table(110);
     }
 }

@@ -3,7 +3,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.finding.Frame;
+import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Trace.Coverage;
@@ -11,8 +14,10 @@ import bench.report.explain.trace.Trace.Kind;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.Trace.Step;
 import bench.report.explain.trace.print.CodeExcerpts;
-import bench.report.explain.trace.print.TraceTable;
+import bench.report.explain.trace.print.ExplanationLayout;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The layout of made-up traces. Line n of their program is {@code vn = f(v1)}. */
 class TraceTableTest {
@@ -26,11 +31,15 @@ class TraceTableTest {
                 new Trace.Execution(Optional.empty(), List.of(), Map.of(), executed, Map.of()), Optional.empty()));
     }
 
-    private TraceTable table(Coverage coverage, SourceExcerpt... ofFinding) {
-        List<Trace.Code> code = IntStream.rangeClosed(1, 99)
+    private Explanation explanation(Coverage coverage, SourceExcerpt... ofFinding) {
+        List<Trace.Code> code = IntStream.rangeClosed(1, 200)
                 .mapToObj(line -> new Trace.Code("a.py", line, "  v" + line + " = f(v1)")).toList();
-        return new TraceTable(new Trace(steps, 9, Trace.Extent.WHOLE, code, Map.of(), coverage), List.of(ofFinding),
-                80);
+        return new Explanation(Finding.of(Code.FAILED_TEST), "", List.of("It fails."), List.of())
+                .withSource(List.of(ofFinding)).with(new Trace(steps, 9, Trace.Extent.WHOLE, code, Map.of(), coverage));
+    }
+
+    private List<String> failure(Coverage coverage, SourceExcerpt... ofFinding) {
+        return ExplanationLayout.ofFailure(explanation(coverage, ofFinding)).table(80);
     }
 
     private static String text(List<String> rows) {
@@ -55,29 +64,29 @@ class TraceTableTest {
                   2,3  20 | v20 = f(v1)
                        21 | v21 = f(v1)
                   > 2  22 | v22 = f(v1)
-                       23 | v23 = f(v1)""", text(table(Coverage.EXECUTED, thrown).bounded()));
+                       23 | v23 = f(v1)""", text(failure(Coverage.EXECUTED, thrown)));
     }
 
     @Test
     void aMessageWithoutAHandlerShowsTheSetup() {
         add(Kind.SETUP, Role.CONTEXT, "init", 5);
         add(Kind.MESSAGE, Role.FAILURE, "read");
-        assertTrue(text(table(Coverage.EXECUTED).bounded()).contains("v5 = "));
+        assertTrue(text(failure(Coverage.EXECUTED)).contains("v5 = "));
     }
 
     @Test
     void aSendHasThreeLinesOnEitherSide() {
         add(Kind.MESSAGE, Role.FAILURE, "read", 20);
-        List<String> rows = table(Coverage.SENDS).bounded();
+        List<String> rows = failure(Coverage.SENDS);
         assertEquals(List.of("     17 | v17 = f(v1)", "     23 | v23 = f(v1)"), List.of(rows.get(3), rows.getLast()));
     }
 
     @Test
-    void aSmallRunHasEveryStepAndEveryLineAndItsTextIsWrapped() {
+    void aWholeTraceHasEveryStepAndEveryLineAndItsTextIsWrapped() {
         add(Kind.SETUP, Role.CONTEXT, "init", 1, 2);
         IntStream.range(1, 79).forEach(line -> add(Kind.LOG, Role.CONTEXT, "logs", line));
         add(Kind.MESSAGE, Role.FAILURE, "does not exist ".repeat(40), 99);
-        List<String> rows = table(Coverage.WITH_READ_LOOP).bounded();
+        List<String> rows = ExplanationLayout.whole(explanation(Coverage.WITH_READ_LOOP)).table(80);
         assertTrue(rows.stream().allMatch(row -> row.length() <= 80), text(rows));
         assertEquals(80, rows.stream().filter(row -> row.contains(" 0.000 ")).count());
         assertTrue(IntStream.range(1, 79).allMatch(line -> text(rows).contains("v" + line + " = ")), text(rows));
@@ -89,10 +98,75 @@ class TraceTableTest {
     void aLargeTraceKeepsItsFailingStepAndSaysWhereTheRestIs() {
         add(Kind.MESSAGE, Role.FAILURE, "read");
         IntStream.range(0, 100).forEach(_ -> add(Kind.MESSAGE, Role.PROOF, "write"));
-        List<String> rows = table(Coverage.EXECUTED).bounded();
+        List<String> rows = failure(Coverage.EXECUTED);
         assertTrue(rows.getFirst().startsWith("✗"), text(rows));
         assertEquals("  (80 steps of a run with 9 messages; the report has the rest)", rows.getLast());
-        assertEquals(101, table(Coverage.EXECUTED).all().size());
+        assertEquals(101, ExplanationLayout.withAllSteps(explanation(Coverage.EXECUTED)).table(80).size());
+    }
+
+    @Test
+    void aLongFailureHasItsProofItsFaultsAndTheLastTenStepsWithTheirCode() {
+        add(Kind.MESSAGE, Role.CONTEXT, "early", IntStream.rangeClosed(100, 199).toArray());
+        add(Kind.MESSAGE, Role.PROOF, "write", 20);
+        add(Kind.MESSAGE, Role.CAUSE, "vote");
+        add(Kind.MESSAGE, Role.CAUSE, "vote");
+        add(Kind.FAULT, Role.CONTEXT, "kill");
+        add(Kind.LOG, Role.CONTEXT, "logs");
+        IntStream.range(0, 8).forEach(_ -> add(Kind.MESSAGE, Role.CONTEXT, "append"));
+        add(Kind.LOG, Role.CONTEXT, "logs");
+        add(Kind.PERIODIC, Role.CONTEXT, "beats");
+        add(Kind.TASK, Role.CONTEXT, "timer");
+        add(Kind.MESSAGE, Role.FAILURE, "read");
+        add(Kind.MESSAGE, Role.CONTEXT, "late");
+        assertEquals("""
+                   ⋮  1 step left out
+                   2  0.000  n0  write ⇒ ok
+                   ⋮  2 steps left out
+                   5  0.000  n0  kill ⇒ ok
+                   ⋮  1 step left out
+                   7  0.000  n0  append ⇒ ok
+                   8  0.000  n0  append ⇒ ok
+                   9  0.000  n0  append ⇒ ok
+                  10  0.000  n0  append ⇒ ok
+                  11  0.000  n0  append ⇒ ok
+                  12  0.000  n0  append ⇒ ok
+                  13  0.000  n0  append ⇒ ok
+                  14  0.000  n0  append ⇒ ok
+                  15  0.000  n0  logs ⇒ ok
+                  16  0.000  n0  beats ⇒ ok
+                  17  0.000  n0  timer ⇒ ok
+                ✗ 18  0.000  n0  read ⇒ ok
+                   ⋮  1 step left out
+
+                  a.py (steps on the left)
+                     19 | v19 = f(v1)
+                  2  20 | v20 = f(v1)
+                     21 | v21 = f(v1)""", text(failure(Coverage.EXECUTED)));
+    }
+
+    /** The listing has its heading, these lines, and the one below them. */
+    @ParameterizedTest
+    @CsvSource({"98, false", "99, true"})
+    void aListingOfMoreThanAHundredLinesIsLeftOutButTheFindingKeepsItsLine(int lines, boolean isLeftOut) {
+        add(Kind.MESSAGE, Role.FAILURE, "read", IntStream.rangeClosed(1, lines).toArray());
+        Explanation failure = explanation(Coverage.EXECUTED,
+                new SourceExcerpt("It throws.", "a.py", 22, 22, List.of("v22 = f(v1)"), List.of(), List.of()));
+        for (ExplanationLayout layout : List.of(ExplanationLayout.ofFailure(failure),
+                ExplanationLayout.withAllSteps(failure), ExplanationLayout.ofPass(failure))) {
+            assertEquals(isLeftOut, layout.isAbridged());
+            assertEquals(isLeftOut ? 1 : 102, layout.table(80).size());
+            assertEquals(isLeftOut, layout.details().contains("    > 22 | v22 = f(v1)"));
+        }
+    }
+
+    /** The failure has its title, an empty line, the steps, an empty line, and 51 lines of listing. */
+    @ParameterizedTest
+    @CsvSource({"46, false", "47, true"})
+    void onlyAFailureOfMoreThanAHundredLinesLosesSteps(int count, boolean isAbridged) {
+        IntStream.range(1, count).forEach(_ -> add(Kind.MESSAGE, Role.CONTEXT, "gossip"));
+        add(Kind.MESSAGE, Role.FAILURE, "read", IntStream.rangeClosed(1, 49).toArray());
+        assertEquals(isAbridged, ExplanationLayout.ofFailure(explanation(Coverage.EXECUTED)).isAbridged());
+        assertFalse(ExplanationLayout.ofPass(explanation(Coverage.EXECUTED)).isAbridged());
     }
 
     @Test

@@ -14,7 +14,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.trace.Trace;
-import bench.report.explain.trace.print.TraceTable;
+import bench.report.explain.trace.print.ExplanationLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -82,7 +82,7 @@ class TraceTest {
 
     private static void assertFits(Explanation explanation) {
         for (int columns : List.of(80, COLUMNS)) {
-            List<String> table = new TraceTable(explanation.trace(), columns).bounded();
+            List<String> table = ExplanationLayout.ofFailure(explanation).table(columns);
             assertTrue(table.stream().allMatch(row -> row.length() <= columns), table::toString);
         }
     }
@@ -101,7 +101,7 @@ class TraceTest {
             txn_last_to_arrive              | T1: writes
             """)
     void theScreenHasTheDecisiveStep(String script, String step) {
-        String screen = String.join("\n", new TraceTable(explain(script).trace(), 200).bounded());
+        String screen = String.join("\n", ExplanationLayout.ofFailure(explain(script)).table(200));
         assertTrue(screen.contains(step), screen);
     }
 

@@ -7,55 +7,83 @@ import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Trace.Code;
 import bench.report.explain.trace.Trace.Coverage;
+import bench.report.explain.trace.Trace.Kind;
 import bench.report.explain.trace.Trace.Step;
 
-/** Lists the source lines below a trace, and labels each with the steps that have executed it. */
+/**
+ * Lists the source lines of the printed steps, and labels each with the steps that have executed it. Any of these lines
+ * may be the faulty one, so a listing is never shortened. It has:
+ *
+ * <ol>
+ * <li>The lines that the finding points to, and all that a printed step has executed, with their neighbours.
+ * <li>Of the set-up, the lines that assign a variable which those use. If a handler may be missing, all of the set-up.
+ * <li>In Go, whose parser gives an outline of each line: the rest of each statement, and the constants that it uses.
+ * </ol>
+ */
 final class CodeListing {
-    /** If the steps have executed no more lines, a handler or a timer may be missing from the set-up. */
+    /** If the steps have executed at most this many lines, the program may never have set up the handler they need. */
     private static final int FEW_LINES = 4;
     /** More numbers would push the code to the right. */
     private static final int MAX_STEPS_IN_MARGIN = 3;
     private static final Pattern NAME = Pattern.compile("\\w+");
-    /** But not in {@code this.node = node}, which only hands a value on. */
+    /** The variable of an assignment. {@code this.node = node} does not count, because it only hands a value on. */
     private static final Pattern ASSIGNED_NAME = Pattern.compile("\\b(\\w+)(?= *:?=(?![=>]| *\\1;?$))");
 
     private final Trace trace;
     private final List<Step> shown;
     private final List<Frame> marked;
+    private final boolean hasOnlySends;
     private final Map<Frame, Code> code = new HashMap<>();
     private final CodeExcerpts excerpts;
-    /** Those of the finding, and all that the steps have executed after the set-up. */
-    private final List<Frame> wanted;
+    /** The lines of rule 1, without their neighbours. */
+    private final List<Frame> executed;
 
     /** @param ofFinding the lines that the finding itself points to */
     CodeListing(Trace trace, Set<Step> shown, List<SourceExcerpt> ofFinding, int columns) {
         this.trace = trace;
         this.shown = List.copyOf(shown);
         this.marked = ofFinding.stream().map(SourceExcerpt::frame).toList();
+        this.hasOnlySends = trace.coverage() == Coverage.SENDS;
         trace.listing().forEach(line -> code.put(new Frame(line.file(), line.line()), line));
         ofFinding.forEach(this::addCode);
-        trace.steps().forEach(step -> step.execution().source().ifPresent(this::addCode)); // earlier versions have no listing
+        for (Step step : trace.steps()) { // the traces of earlier versions have no listing
+            step.execution().source().ifPresent(this::addCode);
+        }
         this.excerpts = new CodeExcerpts(code.values(), labels(), columns);
-        boolean lacksHandler = trace.coverage() == Coverage.EXECUTED && marked.isEmpty()
-                && shown.stream().anyMatch(CodeListing::failsWithoutALine);
-        List<Step> work = Stream.concat(this.shown.stream().filter(CodeListing::isWork),
-                lacksHandler ? setupSteps() : Stream.empty()).toList();
-        this.wanted = Stream.concat(marked.stream(),
-                work.stream().flatMap(Step::allLines).filter(excerpts::hasStatement)).distinct().toList();
+        Stream<Step> work = Stream.concat(this.shown.stream().filter(CodeListing::isWork),
+                failsWithoutHandler() ? setupSteps() : Stream.empty());
+        this.executed = Stream.concat(marked.stream(), work.flatMap(Step::allLines).filter(excerpts::hasStatement))
+                .distinct().toList();
     }
 
-    private static boolean failsWithoutALine(Step step) {
-        return step.role() == Trace.Role.FAILURE && !step.place().messages().isEmpty() && step.allLines().findAny().isEmpty();
+    List<String> rows() {
+        List<Frame> setup = decidingSetup();
+        List<Frame> lines = new ArrayList<>(
+                excerpts.around(executed, hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : 1));
+        lines.addAll(setup);
+        lines.addAll(outlined(setup));
+        return excerpts.rows(lines, 0, "steps on the left" + (hasOnlySends ? "; other lines may have run, too" : ""));
     }
 
-    /** Of the set-up, only a handler counts that has changed something. Init names no line of a handler. */
+    /** Whether the failing message has executed no line at all. */
+    private boolean failsWithoutHandler() {
+        return trace.coverage() == Coverage.EXECUTED && marked.isEmpty() && shown.stream().anyMatch(step ->
+                step.role() == Trace.Role.FAILURE && !step.place().messages().isEmpty()
+                        && step.allLines().findAny().isEmpty());
+    }
+
+    /** A step of the set-up counts like any other if it is a part of the proof, or its handler has changed a field. */
     private static boolean isWork(Step step) {
-        return step.kind() != Trace.Kind.SETUP || step.role().isProof()
-                || !step.execution().changes().isEmpty() && step.execution().source().isPresent();
+        boolean hasChangedAField = !step.execution().changes().isEmpty() && step.execution().source().isPresent();
+        return step.kind() != Kind.SETUP || step.role().isProof() || hasChangedAField;
     }
 
     private Stream<Step> setupSteps() {
-        return trace.steps().stream().filter(step -> step.kind() == Trace.Kind.SETUP);
+        return trace.steps().stream().filter(step -> step.kind() == Kind.SETUP);
+    }
+
+    private boolean shows(Kind kind) {
+        return shown.stream().anyMatch(step -> step.kind() == kind);
     }
 
     /** An excerpt has lost its indentation. A line that is known already tells how much that was. */
@@ -69,42 +97,53 @@ final class CodeListing {
                 code.putIfAbsent(line, new Code(line.file(), line.line(), " ".repeat(indent) + text)));
     }
 
-    List<String> rows() {
-        boolean hasOnlySends = trace.coverage() == Coverage.SENDS;
-        List<Frame> lines = excerpts.around(wanted, hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : 1);
-        List<Frame> setup = decidingSetup().toList();
-        return excerpts.rows(Stream.of(lines, setup, goContext(setup)).flatMap(List::stream).toList(), 0,
-                "steps on the left" + (hasOnlySends ? "; other lines may have run, too" : ""));
+    /** The lines of rule 2. A deadlock needs none, because its waits are its whole cause. */
+    private List<Frame> decidingSetup() {
+        if (shows(Kind.DEADLOCK)) {
+            return List.of();
+        }
+        List<Frame> setup = setupSteps().flatMap(Step::allLines).filter(excerpts::hasStatement).toList();
+        boolean knowsAllHandlers = trace.coverage() == Coverage.EXECUTED
+                || trace.coverage() == Coverage.WITH_READ_LOOP && !shows(Kind.TASK);
+        if (knowsAllHandlers && marked.isEmpty() && executed.size() <= FEW_LINES) {
+            return setup;
+        }
+        Set<String> used = namesIn(executed);
+        return setup.stream().filter(line -> find(ASSIGNED_NAME, line).anyMatch(used::contains)).toList();
     }
 
-    /**
-     * Go reports only the first line of a statement, and no constants. Its fields are unknown, so any handler of the
-     * set-up may matter. If only stacks were recorded, any line of their functions may.
-     */
-    private List<Frame> goContext(List<Frame> decidingSetup) {
-        List<Frame> named = shown.stream().flatMap(Step::namedLines).toList();
-        boolean hasOnlySends = trace.coverage() == Coverage.SENDS;
-        List<Frame> lines = new ArrayList<>(wanted);
+    /** The lines of rule 3. A replay cannot read Go's fields, so each handler of the set-up may have set one. */
+    private List<Frame> outlined(List<Frame> decidingSetup) {
+        List<Frame> lines = new ArrayList<>(executed);
         if (!hasOnlySends) {
+            List<Frame> ofHandlers = setupSteps().flatMap(Step::allLines)
+                    .filter(line -> outlineOf(line).filter(outline -> !outline.inMain()).isPresent()).toList();
             lines.addAll(decidingSetup);
-            lines.addAll(excerpts.around(setupSteps().flatMap(Step::allLines)
-                    .filter(line -> outlineOf(line).filter(outline -> !outline.inMain()).isPresent()).toList(), 1));
+            lines.addAll(excerpts.around(ofHandlers, 1));
         }
+        Set<Frame> named = shown.stream().flatMap(Step::namedLines).collect(Collectors.toSet());
         for (Frame line : List.copyOf(lines)) {
-            if (outlineOf(line).orElse(null) instanceof LineOutline outline) {
-                boolean needsFunction = hasOnlySends && (named.contains(line) || !outline.inMain());
-                for (LineOutline.Span span : needsFunction ? List.of(outline.function()) : outline.statement()) {
-                    CodeExcerpts.range(line.file(), span.first(), span.last()).forEach(lines::add);
-                }
+            for (LineOutline.Span span : spansOf(line, named.contains(line))) {
+                CodeExcerpts.range(line.file(), span.first(), span.last()).forEach(lines::add);
             }
         }
         Set<String> used = namesIn(lines);
-        for (Frame line : code.keySet()) {
-            if (outlineOf(line).filter(outline -> !Collections.disjoint(used, outline.defines())).isPresent()) {
-                lines.add(line);
-            }
-        }
+        code.keySet().stream().filter(line -> definesAny(line, used)).forEach(lines::add);
         return lines;
+    }
+
+    /** The statement of a line. If only stacks were recorded, any line of its function may have run. */
+    private List<LineOutline.Span> spansOf(Frame line, boolean isNamedByAStep) {
+        Optional<LineOutline> outline = outlineOf(line);
+        if (outline.isEmpty()) {
+            return List.of();
+        }
+        boolean needsFunction = hasOnlySends && (isNamedByAStep || !outline.get().inMain());
+        return needsFunction ? List.of(outline.get().function()) : outline.get().statement();
+    }
+
+    private boolean definesAny(Frame line, Set<String> names) {
+        return outlineOf(line).filter(outline -> !Collections.disjoint(names, outline.defines())).isPresent();
     }
 
     private Optional<LineOutline> outlineOf(Frame line) {
@@ -113,20 +152,6 @@ final class CodeListing {
 
     private Set<String> namesIn(List<Frame> lines) {
         return lines.stream().filter(code::containsKey).flatMap(line -> find(NAME, line)).collect(Collectors.toSet());
-    }
-
-    /** The set-up decides through the variables that later steps use, or through what it lacks. */
-    private Stream<Frame> decidingSetup() {
-        Stream<Frame> setup = setupSteps().flatMap(Step::allLines).filter(excerpts::hasStatement);
-        boolean mayLackHandler = trace.coverage() == Coverage.EXECUTED || trace.coverage() == Coverage.WITH_READ_LOOP
-                && shown.stream().noneMatch(step -> step.kind() == Trace.Kind.TASK);
-        if (shown.stream().anyMatch(step -> step.kind() == Trace.Kind.DEADLOCK)) {
-            return Stream.empty();
-        } else if (mayLackHandler && marked.isEmpty() && wanted.size() <= FEW_LINES) {
-            return setup;
-        }
-        Set<String> used = namesIn(wanted);
-        return setup.filter(line -> find(ASSIGNED_NAME, line).anyMatch(used::contains));
     }
 
     private Stream<String> find(Pattern pattern, Frame line) {

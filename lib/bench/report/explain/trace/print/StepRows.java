@@ -1,6 +1,7 @@
 package bench.report.explain.trace.print;
 
 import module java.base;
+import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.finding.Frame;
@@ -61,6 +62,12 @@ final class StepRows {
             rows.addAll(cell(" ".repeat(indent), CHANGE + changes.get(i), changedAt.get(i)));
         }
         return rows;
+    }
+
+    /** The row that stands for steps which are left out. Its mark is below the numbers. */
+    String ofGap(int steps) {
+        int numberColumns = Integer.toString(trace.steps().size()).length();
+        return " ".repeat(1 + numberColumns) + "⋮  " + Nouns.count(steps, "step") + " left out";
     }
 
     /** The columns for the first row of a text. */
