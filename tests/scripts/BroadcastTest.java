@@ -82,6 +82,15 @@ class BroadcastTest extends BroadcastPromise {
         }
     }
 
+    @Test
+    void aBatchTimeOfZeroCountsAsOneMillisecond() {
+        try (var cluster = cluster("broadcast", "0").nodes(3).latency(HOP).start()) {
+            cluster.request("n1", new Broadcast(1L));
+            cluster.advance(HOP.multipliedBy(2).plusMillis(1).plus(HANDLING));
+            assertAllHave(cluster, cluster.nodes(), 1);
+        }
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3})
