@@ -8,6 +8,7 @@ import bench.base.io.AtomicFile;
 import bench.base.text.Printable;
 import bench.check.Status;
 import bench.run.storage.Store;
+import bench.report.explain.trace.print.TraceFile;
 import bench.verify.TestResult;
 
 /**
@@ -81,7 +82,13 @@ public record JUnitFile(Path file) {
                     escape("warning: " + first)));
         }
         return "%s>\n<%s message=\"%s\">%s</%2$s>\n</testcase>\n".formatted(head,
-                kind(test), escape(first), escape(String.join("\n", test.story())));
+                kind(test), escape(first), escape(String.join("\n", test.story()) + traceLine(test)));
+    }
+
+    /** The sentences may name steps. The file exists if the console has left some of them out. */
+    private static String traceLine(TestResult test) {
+        return test.store().map(folder -> TraceFile.in(folder).file()).filter(Files::exists)
+                .map(trace -> "\nTrace: " + trace).orElse("");
     }
 
     private static String seconds(Duration time) {

@@ -86,6 +86,12 @@ class LongFailureTest {
     }
 
     @Test
+    void theJUnitFileNamesThatFile() throws IOException {
+        run(TOO_MANY_LINES, "challenge 3a node.java --junit out.xml");
+        assertTrue(Files.readString(folder.resolve("out.xml")).contains("trace.txt</failure>"));
+    }
+
+    @Test
     void aFailedAssertionNamesThatFile() throws IOException {
         writeNode(TOO_MANY_LINES);
         Files.writeString(folder.resolve("NodeTest.java"), """

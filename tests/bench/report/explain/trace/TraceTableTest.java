@@ -138,7 +138,7 @@ class TraceTableTest {
                 ✗ 18  0.000  n0  read ⇒ ok
                    ⋮  1 step left out
 
-                  a.py (steps on the left)
+                  a.py (steps on the left, also some left out)
                      19 | v19 = f(v1)
                   2  20 | v20 = f(v1)
                      21 | v21 = f(v1)""", text(failure(Coverage.EXECUTED)));

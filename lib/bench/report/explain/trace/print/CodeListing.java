@@ -62,7 +62,8 @@ final class CodeListing {
                 excerpts.around(executed, hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : 1));
         lines.addAll(setup);
         lines.addAll(outlined(setup));
-        return excerpts.rows(lines, 0, "steps on the left" + (hasOnlySends ? "; other lines may have run, too" : ""));
+        String heading = "steps on the left" + (shown.size() < trace.steps().size() ? ", also some left out" : "");
+        return excerpts.rows(lines, 0, heading + (hasOnlySends ? "; other lines may have run, too" : ""));
     }
 
     /** Whether the failing message has executed no line at all. */

@@ -63,7 +63,7 @@ record TraceTable(Trace trace, List<SourceExcerpt> ofFinding, StepSelection sele
             rows.addAll(step.role() != Role.FAILURE && brief.size() < full.size() ? brief : full);
         }
         rows.addAll(gapRow(withFiles, gap));
-        if (trace.extent() == Extent.SELECTION || !hasAllSteps() && !selection.marksGaps()) {
+        if (hasAllSteps() ? trace.extent() == Extent.SELECTION : !selection.marksGaps()) {
             String note = "  (%s of a run with %s; the report has the rest)".formatted(
                     Nouns.count(selection.steps().size(), "step"), Nouns.count(trace.messageCount(), "message"));
             rows.addAll(RowBreaker.rows(note, columns, columns));
