@@ -259,11 +259,11 @@ Object apply(Command command) {
     if (command.kind().equals("write")) {
         registers.put(command.key(), command.to());
         return new WriteOk();
-    } else if (value == null) {
+    } else if (!registers.containsKey(command.key())) {
         return new Maelstrom.RpcError(Maelstrom.Code.KEY_DOES_NOT_EXIST, "nobody has written " + command.key());
     } else if (command.kind().equals("read")) {
         return new ReadOk(value);
-    } else if (!value.equals(command.from())) {
+    } else if (!Objects.equals(value, command.from())) {
         return new Maelstrom.RpcError(Maelstrom.Code.PRECONDITION_FAILED, "the value is " + value);
     }
     registers.put(command.key(), command.to());
