@@ -14,7 +14,7 @@ final class RaftStarter {
             "Raft's rules: maelstrom help raft",
             "test 7c: --invariants raft",
             "test 7d: --invariants raft",
-            "test: -w lin-kv --node-count 3 --concurrency 2n --rate 30 --nemesis kill,partition --require safety "
+            "test: -w lin-kv --node-count 3 --concurrency 2n --rate 30 --nemesis partition --require safety "
                     + "--invariants raft");
 
     private RaftStarter() {

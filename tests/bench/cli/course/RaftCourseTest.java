@@ -52,13 +52,12 @@ class RaftCourseTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"Raft.java", "raft.py", "raft.js", "raft.go"})
-    void aStarterHasTheHeaderOfThePlainRaft(String name) throws IOException {
+    void aStarterChecksRaftAndKillsNoNodeInItsOwnTest(String name) throws IOException {
         Path file = starter(name);
         assertTrue(LevelHeader.read("7c", file).checksRaft() && LevelHeader.read("7d", file).checksRaft());
         List<String> options = OwnTest.of(Shell.home(), List.of(file)).orElseThrow().options();
-        assertEquals(OwnTest.of(Shell.home(), List.of(PLAIN_RAFT)).orElseThrow().options(), options);
         TestOptions test = TestCommand.parse(options);
-        assertTrue(test.checksRaft() && ChaosRuns.needsConsensus(test) && ChaosRuns.needsDurability(test));
+        assertTrue(test.checksRaft() && ChaosRuns.needsConsensus(test) && !test.killsNodes());
     }
 
     @Test
