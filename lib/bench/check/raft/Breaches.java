@@ -16,14 +16,23 @@ final class Breaches {
     private final Supplier<List<Op>> premises;
     private final SequencedMap<RaftRule, Violation> first = new LinkedHashMap<>();
     private final Map<RaftRule, String> suspended = new EnumMap<>(RaftRule.class);
-    long nanos;
+    private final LongSupplier clock;
     /** The latest request of a client. Shrinking begins with it. */
-    List<Op> lastOperation = List.of();
+    private List<Op> lastOperation = List.of();
 
     /** @param premises gives the operations that have shaped the logs, which shrinking tries to keep */
-    Breaches(MessageReader reader, Supplier<List<Op>> premises) {
+    Breaches(MessageReader reader, LongSupplier clock, Supplier<List<Op>> premises) {
         this.reader = reader;
+        this.clock = clock;
         this.premises = premises;
+    }
+
+    void noteOperation(Op invocation) {
+        lastOperation = List.of(invocation);
+    }
+
+    List<Op> lastOperation() {
+        return lastOperation;
     }
 
     /**
@@ -35,6 +44,7 @@ final class Breaches {
         if (first.containsKey(rule) || whySuspended(rule).isPresent()) {
             return;
         }
+        long nanos = clock.getAsLong();
         List<String> lines = new ArrayList<>(claim.lines().toList());
         lines.set(0, "Raft's rule \"%s\" (%s) is broken at %s: %s".formatted(rule.title, rule.source,
                 Times.seconds(nanos), lines.getFirst()));
@@ -60,11 +70,11 @@ final class Breaches {
 
     /** The first field that a rule needs, and that no message has had. */
     Optional<String> missingField(RaftRule rule) {
-        return rule.needs.stream().filter(field -> !reader.seen.contains(field)).findFirst().map(Field::toString);
+        return rule.needs.stream().filter(field -> !reader.hasRead(field)).findFirst().map(Field::toString);
     }
 
     Optional<String> whySuspended(RaftRule rule) {
-        return reader.unreadable.stream().filter(rule::dependsOn).findFirst()
+        return reader.unreadable().filter(rule::dependsOn).findFirst()
                 .map(field -> "a message had no readable " + field).or(() -> Optional.ofNullable(suspended.get(rule)));
     }
 }

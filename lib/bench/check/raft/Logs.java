@@ -9,6 +9,30 @@ import module java.base;
 final class Logs {
 
     private final Map<Long, Position> beginnings = new HashMap<>();
+    /** The highest index that a leader has named without a term. */
+    private OptionalLong dummyIndex = OptionalLong.empty();
+
+    void notePosition(Position named) {
+        if (named.term() <= 0) {
+            dummyIndex = OptionalLong.of(Math.max(named.index(), dummyIndex.orElse(Position.NONE.index())));
+        }
+    }
+
+    /** The index before the first real entry: usually 0, but -1 if that entry has index 0. */
+    long baseIndex() {
+        return dummyIndex.orElse(0);
+    }
+
+    boolean hasEntryAt(Position position) {
+        return position.term() > 0 && position.index() > Math.min(baseIndex(), 0);
+    }
+
+    /** By term, the position after which it begins, as term and index. */
+    Map<Long, List<Long>> beginnings() {
+        Map<Long, List<Long>> all = new TreeMap<>();
+        beginnings.forEach((term, after) -> all.put(term, List.of(after.term(), after.index())));
+        return all;
+    }
 
     void noteBeginning(long term, Position after) {
         if (after.term() < term) {

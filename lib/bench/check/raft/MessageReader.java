@@ -5,7 +5,6 @@ import bench.check.raft.RaftMessage.AppendEntries;
 import bench.check.raft.RaftMessage.InstallSnapshot;
 import bench.check.raft.RaftMessage.Reply;
 import bench.check.raft.RaftMessage.RequestVote;
-import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
@@ -20,8 +19,8 @@ final class MessageReader {
     /** Leaves room to add to an index. */
     private static final double MAX_NUMBER = 4e18;
 
-    final Set<Field> seen = EnumSet.noneOf(Field.class);
-    final Set<Field> unreadable = EnumSet.noneOf(Field.class);
+    private final Set<Field> seen = EnumSet.noneOf(Field.class);
+    private final Set<Field> unreadable = EnumSet.noneOf(Field.class);
     private final Map<String, Optional<Field>> fieldsByName = new HashMap<>();
 
     /** A JSON object, as far as it has Raft's fields. A null counts as missing. */
@@ -60,7 +59,7 @@ final class MessageReader {
             } else if (has(Field.PREV_LOG_INDEX) && has(Field.LEADER_COMMIT)) {
                 return Optional.of(appendEntries());
             }
-            return isPreVote || has(Field.LAST_LOG_INDEX) && has(Field.LAST_LOG_TERM)
+            return isPreVote || (has(Field.LAST_LOG_INDEX) && has(Field.LAST_LOG_TERM))
                     ? Optional.of(requestVote(isPreVote)) : Optional.empty();
         }
 
@@ -70,7 +69,7 @@ final class MessageReader {
 
         private InstallSnapshot installSnapshot() {
             Stream.of(Field.LAST_INCLUDED_TERM, Field.LAST_INCLUDED_INDEX).filter(field -> !isNumber(get(field)))
-                    .forEach(unreadable::add); // a snapshot has no zeros to leave out
+                    .forEach(field -> note(field, false)); // a snapshot has no zeros to leave out
             return new InstallSnapshot(term(), position(Field.LAST_INCLUDED_TERM, Field.LAST_INCLUDED_INDEX));
         }
 
@@ -80,9 +79,9 @@ final class MessageReader {
             for (JsonNode entry : read(Field.ENTRIES, JsonNode::isArray)) {
                 JsonNode term = new Body(entry).get(Field.TERM);
                 if (isNumber(term)) {
-                    seen.add(Field.ENTRY_TERM);
+                    note(Field.ENTRY_TERM, true);
                 } else if (!entry.isObject() || !term.isMissingNode()) {
-                    unreadable.add(Field.ENTRY_TERM);
+                    note(Field.ENTRY_TERM, false);
                 }
                 long index = previous.index() + positions.size() + 1;
                 positions.add(new Position(isNumber(term) ? term.asLong() : 0, index));
@@ -113,14 +112,26 @@ final class MessageReader {
         private JsonNode read(Field field, Predicate<JsonNode> isReadable) {
             boolean fits = isReadable.test(get(field));
             if (has(field)) {
-                (fits ? seen : unreadable).add(field);
+                note(field, fits);
             }
             return fits ? get(field) : MissingNode.getInstance();
         }
     }
 
-    Body read(String body) {
-        return new Body(Json.tree(body));
+    Body read(JsonNode body) {
+        return new Body(body);
+    }
+
+    boolean hasRead(Field field) {
+        return seen.contains(field);
+    }
+
+    Stream<Field> unreadable() {
+        return unreadable.stream();
+    }
+
+    private void note(Field field, boolean isReadable) {
+        (isReadable ? seen : unreadable).add(field);
     }
 
     private static boolean isNumber(JsonNode value) {

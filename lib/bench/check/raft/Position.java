@@ -6,7 +6,7 @@ record Position(long term, long index) implements Comparable<Position> {
     /** Below every entry, also in a log whose first index is 0. */
     static final Position NONE = new Position(-1, -1);
 
-    /** False for the dummy or the zeros with which a log begins. */
+    /** False for the dummy or the zeros with which a log begins. Index 0 may be either, so no verdict rests on it. */
     boolean isEntry() {
         return term > 0 && index > 0;
     }

@@ -10,6 +10,10 @@ sealed interface RaftMessage {
     /** A yes to a request is a promise about its end, the last position that it names. */
     sealed interface Request extends RaftMessage {
         Position end();
+
+        default boolean isPreVote() {
+            return false;
+        }
     }
 
     /** @param isPreVote whether it only asks how nodes would vote, which binds nobody */

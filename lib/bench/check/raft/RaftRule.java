@@ -57,7 +57,8 @@ enum RaftRule {
 
     /** Whether it could blame a correct node if a value of this field was not understood. */
     boolean dependsOn(Field field) {
-        return needs.contains(field) || readsLogs
-                && (field == Field.ENTRIES || field == Field.LAST_INCLUDED_INDEX || field == Field.LAST_INCLUDED_TERM);
+        boolean shapesLogs = field == Field.ENTRIES || field == Field.LAST_INCLUDED_INDEX
+                || field == Field.LAST_INCLUDED_TERM;
+        return needs.contains(field) || (readsLogs && shapesLogs);
     }
 }

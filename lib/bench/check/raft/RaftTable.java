@@ -20,27 +20,32 @@ public record RaftTable(List<String> indexes, List<Row> rows) {
     public record Row(String node, String role, long term, String vote, long commit, List<String> terms,
                       int committed) { }
 
-    /** @param base the last index before the first real entry */
-    static RaftTable of(Collection<Server> servers, Logs logs, long base) {
-        long longest = servers.stream().mapToLong(server -> server.last.index()).reduce(base, Math::max);
+    /** The page's {@code terms.js} chooses its columns in the same way. */
+    static RaftTable of(SequencedMap<String, ServerState> states, Logs logs) {
+        long base = logs.baseIndex();
+        long longest = states.values().stream().mapToLong(ServerState::lastIndex).reduce(base, Math::max);
         NavigableSet<Long> all = new TreeSet<>(Set.of(base));
         if (longest - base <= MAX_COLUMNS) {
             LongStream.rangeClosed(base, longest).forEach(all::add);
         }
-        for (Server server : servers) {
-            logs.endsOfTerms(server.last).forEach(end -> all.add(Math.clamp(end.index(), base, longest)));
-            all.add(Math.clamp(server.commitIndex, base, longest));
+        for (ServerState state : states.values()) {
+            logs.endsOfTerms(state.last()).forEach(end -> all.add(Math.clamp(end.index(), base, longest)));
+            all.add(Math.clamp(state.commit(), base, longest));
         }
         List<Long> ends = all.stream().skip(Math.max(1, all.size() - MAX_COLUMNS)).toList();
-        return new RaftTable(ends.stream().map(end -> (all.lower(end) + 1 < end ? all.lower(end) + 1 + "-" : "") + end)
-                .toList(), servers.stream().map(server -> row(server, logs, ends)).toList());
+        return new RaftTable(ends.stream().map(end -> heading(all.lower(end) + 1, end)).toList(),
+                states.keySet().stream().map(node -> row(node, states.get(node), logs, ends)).toList());
     }
 
-    private static Row row(Server server, Logs logs, List<Long> ends) {
-        List<Long> own = ends.stream().filter(end -> end <= server.last.index()).toList();
-        return new Row(server.id, server.role.name().toLowerCase(Locale.ROOT), server.term, server.votedFor(),
-                server.commitIndex, own.stream().map(end -> logs.at(server.last, end))
-                        .map(entry -> entry.equals(Position.NONE) ? "?" : Long.toString(entry.term())).toList(),
-                (int) own.stream().filter(end -> end <= server.commitIndex).count());
+    private static String heading(long first, long last) {
+        return first < last ? first + "-" + last : Long.toString(last);
+    }
+
+    private static Row row(String node, ServerState state, Logs logs, List<Long> ends) {
+        List<Long> own = ends.stream().filter(end -> end <= state.lastIndex()).toList();
+        List<String> terms = own.stream().map(end -> logs.at(state.last(), end))
+                .map(entry -> entry.equals(Position.NONE) ? "?" : Long.toString(entry.term())).toList();
+        return new Row(node, state.role(), state.term(), state.vote(), state.commit(), terms,
+                (int) own.stream().filter(end -> end <= state.commit()).count());
     }
 }

@@ -5,7 +5,6 @@ import bench.check.raft.RaftMessage.AppendEntries;
 import bench.check.raft.RaftMessage.InstallSnapshot;
 import bench.check.raft.RaftMessage.Reply;
 import bench.check.raft.Server.Delivery;
-import bench.check.raft.Server.Floor;
 import bench.history.Event.Send;
 import bench.history.Op;
 import tools.jackson.databind.JsonNode;
@@ -13,21 +12,14 @@ import tools.jackson.databind.JsonNode;
 /** Checks the rules of logs: what a leader may send and commit, and what a follower may accept and refuse. */
 final class Replication {
 
-    /** One language writes 1.0 where another has read 1. */
-    private static final Comparator<JsonNode> SAME_VALUE = (a, b) -> a.equals(b) || a.isNumber() && b.isNumber()
-            && a.isIntegralNumber() != b.isIntegralNumber() && a.doubleValue() == b.doubleValue() ? 0 : 1;
-
-    final Map<Long, Term> terms = new HashMap<>();
-    /** The last index before the first real entry. A log may begin with a dummy. */
-    long base;
-    boolean hasFaults;
-
     private final int clusterSize;
     private final Logs logs;
     private final Breaches breaches;
+    private final Map<Long, Term> terms = new HashMap<>();
     private final Map<Position, Entry> entries = new HashMap<>();
     /** By index, as a leader has announced it. */
     private final Map<Long, Commit> commits = new HashMap<>();
+    private final Counting counting;
     /** The highest index that any leader so far could commit. A later one may inherit it without hearing of it. */
     private long committable;
 
@@ -35,80 +27,145 @@ final class Replication {
 
     private record Commit(long entryTerm, long leaderTerm, Send send) { }
 
-    Replication(int clusterSize, Logs logs, Breaches breaches) {
+    Replication(int clusterSize, Logs logs, Counting counting, Breaches breaches) {
         this.clusterSize = clusterSize;
         this.logs = logs;
+        this.counting = counting;
         this.breaches = breaches;
     }
 
+    boolean hasSeenLeader() {
+        return !terms.isEmpty();
+    }
+
+    /** Empty until a node has sent an {@code append_entries} in it. */
+    Optional<Term> term(long number) {
+        return Optional.ofNullable(terms.get(number));
+    }
+
+    /** The requests of clients that the last entries of a log's last two terms have followed. */
+    Stream<Op> operationsBehind(Position last) {
+        return logs.endsOfTerms(last).stream().limit(2).map(entries::get).filter(Objects::nonNull)
+                .flatMap(entry -> entry.lastOperation.stream());
+    }
+
+    // ---- Leaders ----
+
     /** @param json the entries of the request */
-    void append(Term term, Send send, AppendEntries request, JsonNode json) {
+    void append(Send send, AppendEntries request, JsonNode json) {
+        Term term = terms.computeIfAbsent(request.term(), number -> new Term(number, send));
         Position before = request.previous();
-        notePosition(term, send, before);
+        checkCompleteness(term, send, before);
         for (int i = 0; i < request.entries().size(); i++) {
             Position position = request.entries().get(i);
-            Entry entry = new Entry(json.path(i), before.term(), send, breaches.lastOperation);
-            Entry first = entries.putIfAbsent(position, entry);
-            if (first == null) {
-                logs.noteBeginning(position.term(), before);
-            } else if (first.termBefore != entry.termBefore || !first.json.equals(SAME_VALUE, entry.json)) {
-                breaches.add(RaftRule.LOG_MATCHING, send, List.of(first.send),
-                        "%s sends %s %s than %s has sent before.".formatted(send.src(), position,
-                                first.termBefore == entry.termBefore ? "with other contents" : "after another entry",
-                                first.send.src().equals(send.src()) ? "it" : first.send.src()));
-            }
-            notePosition(term, send, position);
+            checkMatching(position, before, new Entry(json.path(i), before.term(), send, breaches.lastOperation()));
+            checkCompleteness(term, send, position);
             before = position;
         }
-        if (request.leaderCommit() > term.leaderCommit) {
-            commit(term, send, request.leaderCommit());
+        if (request.leaderCommit() > term.leaderCommit()) {
+            checkCommit(term, send, request.leaderCommit());
+        }
+        counting.noteLeaderCommit(request.leaderCommit(), logs.baseIndex(), committable);
+    }
+
+    private void checkMatching(Position position, Position before, Entry entry) {
+        Entry first = entries.putIfAbsent(position, entry);
+        if (first == null) {
+            logs.noteBeginning(position.term(), before);
+            return;
+        }
+        boolean hasSamePast = first.termBefore == entry.termBefore;
+        boolean hasSameContents = first.json.equals((a, b) -> isSameValue(a, b) ? 0 : 1, entry.json);
+        if (!hasSamePast || !hasSameContents) {
+            String leader = entry.send.src();
+            breaches.add(RaftRule.LOG_MATCHING, entry.send, List.of(first.send),
+                    "%s sends %s %s than %s has sent before.".formatted(leader, position,
+                            hasSamePast ? "with other contents" : "after another entry",
+                            first.send.src().equals(leader) ? "it" : first.send.src()));
         }
     }
 
-    private void notePosition(Term term, Send send, Position position) {
-        term.log.put(position.index(), position.term());
-        base = position.term() > 0 ? base : Math.max(base, position.index());
-        if (commits.get(position.index()) instanceof Commit(long entryTerm, long leaderTerm, Send announcement)
-                && entryTerm != position.term() && term.number >= leaderTerm) {
-            breaches.add(RaftRule.LEADER_COMPLETENESS, send, List.of(announcement),
+    /** One language writes 1.0 where another has read 1. */
+    private static boolean isSameValue(JsonNode a, JsonNode b) {
+        boolean differInForm = a.isNumber() && b.isNumber() && a.isIntegralNumber() != b.isIntegralNumber();
+        return differInForm ? a.doubleValue() == b.doubleValue() : a.equals(b);
+    }
+
+    /** A deposed leader may still name entries that a later one has replaced. */
+    private void checkCompleteness(Term term, Send send, Position position) {
+        term.noteEntry(position);
+        logs.notePosition(position);
+        Commit commit = commits.get(position.index());
+        if (commit == null) {
+            return;
+        }
+        boolean hasOtherEntry = commit.entryTerm != position.term();
+        boolean leadsSinceCommit = term.number >= commit.leaderTerm;
+        if (hasOtherEntry && leadsSinceCommit) {
+            breaches.add(RaftRule.LEADER_COMPLETENESS, send, List.of(commit.send),
                     "%s leads term %d with %s, but %s has committed %s.".formatted(send.src(), term.number, position,
-                            announcement.src(), new Position(entryTerm, position.index())));
+                            commit.send.src(), new Position(commit.entryTerm, position.index())));
         }
     }
 
-    private void commit(Term term, Send send, long index) {
-        term.log.subMap(term.leaderCommit, false, index, true).forEach((each, entryTerm) ->
-                commits.putIfAbsent(each, new Commit(entryTerm, term.number, send)));
-        term.leaderCommit = index;
-        long allowed = Math.max(committable, base);
+    /**
+     * A leader may commit whatever any leader so far could have committed.
+     *
+     * <ol>
+     * <li>n1 acknowledges entry 2 to n0, the leader of term 1. n0 could now commit it.
+     * <li>n1 wins term 2, and announces commit index 2 before any reply. That is lawful: it may have heard it from n0.
+     * <li>Commit index 3 would need an entry of term 2 on a majority.
+     * </ol>
+     */
+    private void checkCommit(Term term, Send send, long index) {
+        term.commit(index).forEach(entry ->
+                commits.putIfAbsent(entry.index(), new Commit(entry.term(), term.number, send)));
+        long allowed = Math.max(committable, logs.baseIndex());
         if (index <= allowed) {
             return;
         }
-        String entry = term.log.containsKey(index) ? new Position(term.log.get(index), index).toString()
-                : "index " + index;
-        String claim = term.indexOn(clusterSize / 2 + 1) >= index
-                ? "%s commits %s in term %d, although no entry of its own term is on a majority."
-                : "%s commits %s in term %d, although no majority has acknowledged it.";
-        StringJoiner acks = new StringJoiner(", ", "\nAcknowledgements of this term that have reached it: ", ".")
-                .setEmptyValue("\nNo acknowledgement of this term has reached it.");
-        term.acks.forEach((follower, ack) -> acks.add(follower + " up to index " + ack.index()));
-        String doubt = hasFaults || index > allowed + 1 ? ""
-                : "\nIs leader_commit a length? It must count like prev_log_index.";
+        boolean isOnMajority = term.indexOn(clusterSize / 2 + 1) >= index;
+        List<String> lines = new ArrayList<>();
+        lines.add("%s commits %s in term %d, although %s.".formatted(send.src(),
+                term.entryAt(index).map(Position::toString).orElse("index " + index), term.number,
+                isOnMajority ? "no entry of its own term is on a majority" : "no majority has acknowledged it"));
+        lines.add(describeAcks(term));
+        if (index == allowed + 1 && counting.mayCommitByLength(term.entryAt(index).isPresent())) {
+            lines.add("Is leader_commit a length? It must count like prev_log_index.");
+        }
+        if (!isOnMajority && !term.acks().isEmpty() && term.entryAt(index).isPresent()) {
+            lines.add("Does matchIndex come from the request? A reply to an older request confirms no newer entry.");
+        }
         breaches.add(RaftRule.COMMITMENT, send,
-                term.acks.values().stream().flatMap(ack -> ack.evidence().stream()).toList(),
-                claim.formatted(send.src(), entry, term.number) + acks + doubt);
+                term.acks().values().stream().flatMap(ack -> ack.evidence().stream()).toList(),
+                String.join("\n", lines));
     }
 
+    private static String describeAcks(Term term) {
+        StringJoiner acks = new StringJoiner(", ", "Acknowledgements of this term that have reached it: ", ".")
+                .setEmptyValue("No acknowledgement of this term has reached it.");
+        term.acks().forEach((follower, ack) -> acks.add(follower + " up to index " + ack.index()));
+        return acks.toString();
+    }
+
+    /** The answer to a snapshot has no fixed form, so its delivery counts as its acknowledgement. */
+    void install(String follower, Send send, InstallSnapshot snapshot) {
+        term(snapshot.term()).ifPresent(term -> term.noteEntry(snapshot.end()));
+        count(snapshot.term(), follower, new Term.Ack(snapshot.end().index(), List.of(send)));
+    }
+
+    /** An acknowledgement has reached the leader of this term. */
+    void count(long number, String follower, Term.Ack ack) {
+        term(number).ifPresent(term -> {
+            term.acknowledge(follower, ack);
+            committable = Math.max(committable, term.committable(clusterSize));
+        });
+    }
+
+    // ---- Followers ----
+
     void accept(Server follower, Send send, Delivery asked) {
-        long term = asked.request().term();
-        Position end = asked.request().end();
-        Floor floor = follower.floor;
-        if (term > floor.leaderTerm() || term == floor.leaderTerm() && end.compareTo(floor.position()) > 0) {
-            follower.floor = new Floor(end, term, List.of(asked.send(), send));
-        } else if (term == floor.leaderTerm() && end.index() < floor.position().index()) {
-            follower.floor = new Floor(floor.position(), term, // a late request, which is the usual reason to forget
-                    Breaches.concat(floor.evidence().subList(0, 2), asked.send()));
-        }
+        follower.acknowledge(asked, send);
         if (asked.request() instanceof AppendEntries(_, Position previous, _, _) && !follower.mayHave(previous)) {
             breaches.add(RaftRule.CONSISTENCY_CHECK, send, List.of(asked.send()),
                     "%s accepts a request that continues after %s, which it has never received."
@@ -118,41 +175,37 @@ final class Replication {
         }
     }
 
-    /** The requests of clients that the last entries of a log's last two terms have followed. */
-    Stream<Op> operationsBehind(Position last) {
-        return logs.endsOfTerms(last).stream().limit(2).map(entries::get).filter(Objects::nonNull)
-                .flatMap(entry -> entry.lastOperation.stream());
-    }
-
     void refuse(Server follower, Send send, Reply reply, Delivery asked) {
         Floor floor = asked.floor();
-        if (asked.request() instanceof AppendEntries(long term, Position previous, _, _) && previous.isEntry()
-                && reply.term() == term && term == floor.leaderTerm() && previous.index() <= floor.position().index()
-                && previous.index() > follower.snapshotIndex && previous.index() >= follower.knownCommit
-                && follower.owed().position().compareTo(floor.position()) >= 0) {
-            String cause = follower.restartSince(floor.evidence()) + (floor.evidence().size() == 2 ? ""
-                    : " A late request with fewer entries has come since, but only a conflict may truncate a log.");
+        if (asked.request() instanceof AppendEntries request && showsLostEntry(follower, floor, request, reply)) {
+            String lateRequest = floor.lateRequest().isEmpty() ? ""
+                    : " A late request with fewer entries has come since, but only a conflict may truncate a log.";
             breaches.add(RaftRule.PERSISTENT_LOG, send, Breaches.concat(floor.evidence(), asked.send()),
-                    "%s no longer has %s, which it has acknowledged to %s.%s".formatted(follower.id, previous,
-                            send.dest(), cause));
-            follower.last = logs.at(floor.position(), previous.index() - 1);
+                    "%s no longer has %s, which it has acknowledged to %s.%s%s".formatted(follower.id,
+                            request.previous(), send.dest(), follower.restartSince(floor.evidence()), lateRequest));
+            follower.forgetAfter(logs.at(floor.position(), request.previous().index() - 1));
         }
-        follower.floor = follower.afterCut(follower.floor, asked.request());
+        follower.refuse(asked.request());
     }
 
-    /** The answer to a snapshot has no fixed form, so its delivery counts as its acknowledgement. */
-    void install(Server follower, Send send, InstallSnapshot snapshot) {
-        follower.snapshotIndex = Math.max(follower.snapshotIndex, snapshot.end().index());
-        if (terms.get(snapshot.term()) instanceof Term term) {
-            term.log.put(snapshot.end().index(), snapshot.end().term());
-        }
-        count(snapshot.term(), follower.id, new Term.Ack(snapshot.end().index(), List.of(send)));
-    }
-
-    void count(long number, String follower, Term.Ack ack) {
-        if (terms.get(number) instanceof Term term) {
-            term.acknowledge(follower, ack);
-            committable = Math.max(committable, term.committable(clusterSize));
-        }
+    /**
+     * Whether a refusal has no other explanation than that the follower has lost an entry.
+     *
+     * <ol>
+     * <li>n1 acknowledges entries 1 and 2 to n0, the leader of term 1.
+     * <li>n0 sends a heartbeat of term 1 that continues after entry 2.
+     * <li>n1 refuses it, and names term 1. So it has not refused the leader, but lacks entry 2.
+     * </ol>
+     *
+     * @param floor the follower's when the request arrived
+     */
+    private static boolean showsLostEntry(Server follower, Floor floor, AppendEntries request, Reply refusal) {
+        Position previous = request.previous();
+        boolean acceptsTerm = refusal.term() == request.term();
+        boolean isFromSameLeader = request.term() == floor.leaderTerm();
+        boolean wasAcknowledged = previous.isEntry() && previous.index() <= floor.position().index();
+        boolean mayBeCompacted = follower.mayHaveCompacted(previous.index());
+        boolean mayBeReplaced = follower.owed().position().compareTo(floor.position()) < 0;
+        return acceptsTerm && isFromSameLeader && wasAcknowledged && !mayBeCompacted && !mayBeReplaced;
     }
 }

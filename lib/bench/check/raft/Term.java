@@ -9,11 +9,12 @@ final class Term {
     final long number;
     /** Its first {@code append_entries}. */
     final Send first;
+
     /** By index, the terms of the entries that it has named. */
-    final NavigableMap<Long, Long> log = new TreeMap<>();
+    private final NavigableMap<Long, Long> log = new TreeMap<>();
     /** By follower, the highest index whose acknowledgement has reached the leader. */
-    final Map<String, Ack> acks = new TreeMap<>();
-    long leaderCommit;
+    private final Map<String, Ack> acks = new TreeMap<>();
+    private long leaderCommit;
 
     record Ack(long index, List<Send> evidence) { }
 
@@ -26,8 +27,33 @@ final class Term {
         return first.src();
     }
 
+    void noteEntry(Position position) {
+        log.put(position.index(), position.term());
+    }
+
+    Optional<Position> entryAt(long index) {
+        return Optional.ofNullable(log.get(index)).map(term -> new Position(term, index));
+    }
+
+    long leaderCommit() {
+        return leaderCommit;
+    }
+
+    /** Raises its commit index. Returns the entries that this commits, as far as it has named them. */
+    List<Position> commit(long index) {
+        List<Position> committed = log.subMap(leaderCommit, false, index, true).entrySet().stream()
+                .map(entry -> new Position(entry.getValue(), entry.getKey())).toList();
+        leaderCommit = index;
+        return committed;
+    }
+
+    /** Of two that reach equally far, the later one is kept, because it comes just before a commit. */
     void acknowledge(String follower, Ack ack) {
-        acks.merge(follower, ack, BinaryOperator.maxBy(Comparator.comparingLong(Ack::index)));
+        acks.merge(follower, ack, (earlier, later) -> later.index >= earlier.index ? later : earlier);
+    }
+
+    Map<String, Ack> acks() {
+        return Collections.unmodifiableMap(acks);
     }
 
     /** The highest index that this many nodes are known to have, the leader included. */

@@ -173,6 +173,67 @@ class RaftCheckerTest {
     }
 
     @Test
+    void theTableShowsIndexZeroLikeAnyOther() {
+        String elected = "0>1 ask 1 -1@-1; 1>0 vote 1 yes; 0>1 append 1 -1@-1 -1";
+        assertEquals(new RaftTable.Row("n0", "leader", 1, "n0", -1, List.of(), 0),
+                play(elected).table().rows().getFirst());
+        RaftTable table = play(elected + " 1; 1>0 ack 1 yes; 0-1 append 1 0@1 0").table();
+        assertEquals(new RaftTable(List.of("0"), List.of(
+                new RaftTable.Row("n0", "leader", 1, "n0", 0, List.of("1"), 1),
+                new RaftTable.Row("n1", "follower", 1, "n0", -1, List.of("1"), 0),
+                new RaftTable.Row("n2", "follower", 0, "", -1, List.of(), 0))), table);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            a length   | elected    | 0>1 append 1 0@0 1 1; 1>0 ack 1 yes
+            a length   | replicated | 0>1 append 1 2@1 3
+            matchIndex | replicated | 0>2 append 1 0@0 3 1 1 1
+            matchIndex | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 2@1 3 1
+            -          | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 2@1 3
+            differently| replicated | 0>1 ask 2 1@1; 1>0 vote 2 yes
+            differently| replicated | 0>2 ask 2 1@1; 0>1 ask 3 1@1; 1>0 vote 3 yes
+            -          | replicated | kill 0; 0>1 ask 2 1@1; 1>0 vote 2 yes
+            -          | replicated | 1>2 ask 2 2@1; 0>1 ask 3 1@1; 1>0 vote 3 yes
+            """)
+    void adviceAgreesWithEarlierMessages(String advice, String start, String steps) {
+        String proof = after(start, steps).violation().orElseThrow().proof().lines(Violation.Clients.BY_PROCESS)
+                .toString();
+        assertEquals(advice.equals("-") ? List.of() : List.of(advice),
+                Stream.of("a length", "matchIndex", "differently").filter(proof::contains).toList(), proof);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            v has term and ok, but needs vote_granted \
+                | 0>1 {'type':'request_vote','term':1,'msg_id':7}; 1>0 {'type':'v','term':1,'ok':true,'in_reply_to':7}
+            RequestVote has term, li and lt, but needs last_log_index and last_log_term \
+                | 0>1 {'type':'RequestVote','term':2,'li':4,'lt':1}
+            append_entries has term and prev_log_index, but needs prev_log_term and leader_commit \
+                | 0>1 {'type':'append_entries','term':1,'prev_log_index':0}
+            an entry has t, but needs term \
+                | 0>1 {'type':'append_entries','term':1,'entries':[{'t':1}]}
+            request_vote_ok has vote_granted, but needs vote_granted as a JSON boolean \
+                | 1>0 {'type':'request_vote_ok','vote_granted':1}
+            ``  | 0>1 {'type':'append_entries','term':1,'leader_id':0,'key':0,'round':3,'entries':null}
+            ``  | 0>1 {'type':'request_vote','term':1,'msg_id':0}; 1>0 {'type':'error','in_reply_to':0,'final':true}
+            ``  | 0>1 ask 1 0@0; 1>0 {'type':'request_vote_ok','term':1}
+            """)
+    void fieldsUnderOtherNamesAreNamedAndOmittedZerosAreNot(String unread, String steps) {
+        assertEquals(unread, String.join("; ", play(steps).unreadFields()));
+    }
+
+    @Test
+    void threeDeposedLeadersAreNeedlessButPreVotesDoNotCount() {
+        String reign = "0>1 %1$s %2$d 0@0; 1>0 vote %2$d yes; 0>1 append %3$d 0@0 0;";
+        Function<String, Optional<String>> after = ask -> play(ELECTED + "0>1 append 1 0@0 0;" + IntStream.of(2, 3, 4)
+                .mapToObj(term -> reign.formatted(ask, term, ask.equals("ask") ? term : 1))
+                .collect(Collectors.joining())).electionLog().describeNeedlessElections();
+        assertTrue(after.apply("ask").orElseThrow().matches("3 leaders .* n0 began an election while it was .*"));
+        assertEquals(Optional.empty(), after.apply("poll"));
+    }
+
+    @Test
     void otherProtocolsAreNotRecognized() {
         RaftChecker checker = play("0>1 {'type':'append','term':1,'entries':[]}; 1>0 {'type':'ack','term':1}");
         assertFalse(checker.hasSeenLeader());
@@ -197,6 +258,7 @@ class RaftCheckerTest {
                             .map(name -> ",'" + name + "':" + any.apply(values)).collect(Collectors.joining())))
                     .limit(60).collect(Collectors.joining(";")));
             assertEquals(NODES.size(), checker.table().rows().size());
+            assertTrue(checker.unreadFields().stream().allMatch(clause -> clause.contains(", but needs ")));
             recognized += checker.requests();
         }
         assertTrue(recognized > 300);
