@@ -13,6 +13,7 @@ public enum Code {
     UPSTREAM_BROKE(Kind.BREAKDOWN, Severity.ERROR),
     LIMITS_UNCHECKED(Kind.BREAKDOWN, Severity.ERROR),
     FLOOD(Kind.BREAKDOWN, Severity.ERROR),
+    RAFT_UNFINISHED(Kind.BREAKDOWN, Severity.ERROR),
 
     // From the log of a node.
     MISUSE(Kind.MISUSE, Severity.WARNING),
@@ -77,6 +78,9 @@ public enum Code {
     BEYOND_FLY_IO(Kind.CAVEAT, Severity.NOTE),
     RAFT_RULES_HELD(Kind.CAVEAT, Severity.NOTE),
     RAFT_ON_ONE_NODE(Kind.CAVEAT, Severity.NOTE),
+    SHRUNK_TO_ONE_NODE(Kind.CAVEAT, Severity.NOTE),
+    RAFT_HALF_READ(Kind.CAVEAT, Severity.WARNING),
+    NEEDLESS_ELECTIONS(Kind.CAVEAT, Severity.WARNING),
     STRICTER_THAN_UPSTREAM(Kind.CAVEAT, Severity.NOTE),
     INCOMPLETE_JOURNAL(Kind.CAVEAT, Severity.NOTE),
     NOT_STORED(Kind.CAVEAT, Severity.NOTE),

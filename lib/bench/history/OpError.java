@@ -8,6 +8,9 @@ public sealed interface OpError {
     /** Maelstrom does not keep the code of an error that it does not know. */
     int UNKNOWN_CODE = -1;
 
+    /** The code of a request that a node has no handler for, or none yet. */
+    int NOT_SUPPORTED = 10;
+
     /** The code with which a node says that it cannot serve now, as a follower does. */
     int TEMPORARILY_UNAVAILABLE = 11;
 
@@ -45,6 +48,10 @@ public sealed interface OpError {
 
     default boolean isUnavailable() {
         return this instanceof Reply(int code, _) && code == TEMPORARILY_UNAVAILABLE;
+    }
+
+    default boolean isNotSupported() {
+        return this instanceof Reply(int code, _) && code == NOT_SUPPORTED;
     }
 
     /** The same in the notation of the history. */

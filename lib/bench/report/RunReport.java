@@ -172,7 +172,15 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         original.reason().anomalies().forEach(ofShrinking::remove);
         Explanations rest = new Explanations(findings.ranked().stream()
                 .filter(each -> !ofShrinking.contains(each.finding().code())).toList());
-        return rest.errors().isEmpty() ? this : with(rest);
+        return with(withNodesOf(original, rest.errors().isEmpty() ? findings : rest));
+    }
+
+    /** The note that Raft needs several nodes would mislead if only the shrinking has removed them. */
+    private static Explanations withNodesOf(RunResult original, Explanations findings) {
+        int count = original.test().settings().nodes().size();
+        return count == 1 ? findings : new Explanations(findings.ranked().stream()
+                .map(each -> each.finding().is(Code.RAFT_ON_ONE_NODE)
+                        ? FindingText.of(Finding.of(Code.SHRUNK_TO_ONE_NODE).with("count", count)) : each).toList());
     }
 
     public RunReport with(Explanations other) {

@@ -74,7 +74,7 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
         return faults.stream().anyMatch(change -> change.target instanceof KillPoint);
     }
 
-    boolean hasMishaps() {
+    public boolean hasMishaps() {
         return !mishaps.isEmpty() || !causalMishaps.isEmpty();
     }
 

@@ -104,7 +104,7 @@ public final class Testbed {
      */
     public Testbed(TestOptions options, EventLoop loop, Node.Launcher launcher, WallClocks wallClocks,
                    boolean isSimulated, Journal observer) {
-        this.raft = new RaftCheck(options);
+        this.raft = new RaftCheck(options, isSimulated);
         Journal journal = raft.besides(observer);
         SplittableRandom seeds = new SplittableRandom(options.seed());
         this.options = options;

@@ -60,7 +60,8 @@ final class BlindSpots {
             found.add(Finding.of(Code.NO_QUIET_RUN));
         }
         passed.result().run().ifPresent(run -> found.addAll(run.findings(Finding.Kind.UNCHECKED)));
-        search.swarm().ifPresent(swarm -> found.addAll(swarm.suspensions()));
+        search.swarm().ifPresent(swarm -> swarm.raftFindings().stream()
+                .filter(finding -> finding.kind() == Finding.Kind.UNCHECKED).forEach(found::add));
         if (ChaosRuns.needsConsensus(test) && test.required().contains(Requirement.NO_SERVICES)
                 && runs.engines.sim().invariants().isEmpty() && !test.checksRaft()) {
             found.add(Finding.of(Code.NO_INVARIANTS).with("advice", passed.official().filter(BlindSpots::looksLikeRaft)

@@ -35,7 +35,8 @@ public record Counterexample(RunResult original, Optional<ShrinkResult> shrunk, 
         boolean needsProfile = run.cause().isOnlyLimits()
                 && (run.test().limits().haveAverages() || run.test().identity().equals(spec.options().identity()));
         // Each replay of a node that had to be stopped would take as long again.
-        return run.ending().isFailure() && run.operations() > 0 && !isNamed && !needsProfile && !run.wasStopped();
+        return run.ending().isFailure() && run.operations() > 0 && !isNamed && !needsProfile && !run.wasStopped()
+                && !spec.testsElectionsAfter(run);
     }
 
     /** The test that shows the failure. */

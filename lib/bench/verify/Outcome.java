@@ -10,6 +10,8 @@ public enum Outcome {
     FOUND,
     /** It has shown a run without a wrong answer, but with too many messages or too much latency. */
     OVER_LIMITS,
+    /** It has shown a run in which a Raft does not serve clients yet. */
+    UNFINISHED,
     /** It has shown any other reason why the test is not valid. */
     FAILED,
     /** Its run was stopped: the nodes never come to rest, or the simulator gave up. */

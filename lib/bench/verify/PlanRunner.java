@@ -58,7 +58,8 @@ final class PlanRunner {
             search.cancelHeadStart();
             runs.awaitPages();
         }
-        TestResult result = state.result().with(state.result().runs().endingWith(state));
+        TestResult result = state.result().with(state.result().runs().endingWith(state))
+                .and(state.raftWarningsOfOtherRuns());
         return new Finished(runs.finish(result.and(BlindSpots.of(runs, state)), state.search()));
     }
 
@@ -73,6 +74,7 @@ final class PlanRunner {
             case SUMMARY -> search.summarize(state);
             case QUIET_RUN -> quiet.afterOtherRuns(step, state);
             case COUNTEREXAMPLE -> explainer.explain(state);
+            case ELECTION_CHECK -> new ElectionCheck(runs).run(state);
             case TRAFFIC_CHECK -> official.checkTraffic(state);
             case REAL_TIME_RUN -> official.restartInRealTime(step, state);
         };

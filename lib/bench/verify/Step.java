@@ -30,6 +30,8 @@ public record Step(Kind kind, Engine engine, boolean decides) {
 
         /** Shrinks and explains the failing run that the steps before it have found. */
         COUNTEREXAMPLE,
+        /** Tests the elections of a Raft that does not serve clients yet. */
+        ELECTION_CHECK,
         /** Decides whether a run that had to be stopped fails the test for its traffic. */
         TRAFFIC_CHECK,
         /** The official run again, because the simulator gave up. */

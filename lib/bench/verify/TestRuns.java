@@ -211,12 +211,13 @@ final class TestRuns {
         return run;
     }
 
-    /** The explanation of a run that gets shrunk is not printed, so it has source lines only for a program to read. */
+    /** The explanation of a run that another replaces is not printed, so it has source lines only for programs. */
     private TestResult show(Engine engine, RunResult run, Consumer<RunResult> checked) throws IOException {
         checked.accept(run);
         listener.on(new TestEvent.Explaining(run));
         boolean getsShrunk = engine.isRepeatable() && Counterexample.getsShrunk(test.spec(), run);
-        boolean getsReplay = engine.isRepeatable() && (!getsShrunk || test.request().has(RunFlag.JSON_RESULT));
+        boolean isReplaced = getsShrunk || test.spec().testsElectionsAfter(run);
+        boolean getsReplay = engine.isRepeatable() && (!isReplaced || test.request().has(RunFlag.JSON_RESULT));
         RunReport report = (getsReplay ? withStepsOfPass(explain(run)) : explainWithoutReplay(run))
                 .atLevel(test.spec().level().filter(_ -> !run.test().isQuietRun())).storeResults();
         boolean precedesSearch = engine.isRepeatable() && run.ending() == Status.VALID && test.has(Step.Kind.SEARCH);
@@ -253,8 +254,14 @@ final class TestRuns {
     /** The outcome of a step that has made and shown the run of this result. */
     Outcome outcomeOf(TestResult shown) {
         Outcome outcome = Outcome.of(shown);
-        return outcome == Outcome.FAILED && shown.ranOn(EngineKind.SIM)
-                && Counterexample.getsShrunk(test.spec(), shown.run().orElseThrow()) ? Outcome.FOUND : outcome;
+        if (outcome != Outcome.FAILED || !shown.ranOn(EngineKind.SIM)) {
+            return outcome;
+        }
+        RunResult run = shown.run().orElseThrow();
+        if (test.spec().testsElectionsAfter(run)) {
+            return Outcome.UNFINISHED;
+        }
+        return Counterexample.getsShrunk(test.spec(), run) ? Outcome.FOUND : outcome;
     }
 
     /** What simulates a variant of the test, and stores nothing. */

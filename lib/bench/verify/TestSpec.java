@@ -6,6 +6,7 @@ import bench.engine.EngineKind;
 import bench.engine.ProcessDifference;
 import bench.engine.RunFlag;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 import bench.search.pool.NodeProgram;
 
 /**
@@ -151,5 +152,15 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         boolean isGraded = isGraded();
         boolean avoidsUpstream = avoidsUpstream();
         Optional<ProcessDifference> difference = difference();
+    }
+
+    /** Whether this run shows a Raft that does not serve clients yet, whose elections a level then tests alone. */
+    public boolean testsElectionsAfter(RunResult run) {
+        if (level.isEmpty() || !options.checksRaft() || policy == Policy.DEBUG || shrinkTime.isPresent()) {
+            return false;
+        }
+        return run.cause().shownBy(run.verdicts()).values().stream().flatMap(verdict -> verdict.violations().stream())
+                .flatMap(violation -> violation.operations().stream())
+                .anyMatch(op -> op.error() != null && op.error().isNotSupported());
     }
 }

@@ -2,6 +2,8 @@ package bench.verify;
 
 import module java.base;
 import bench.engine.EngineKind;
+import bench.finding.Code;
+import bench.finding.Finding;
 import bench.report.RunReport;
 
 /**
@@ -32,6 +34,16 @@ record TestState(TestResult result, SearchResult search, Optional<RunReport> qui
     TestState withOfficialRun(TestResult run) {
         return official.isPresent() && run.ranOn(EngineKind.JEPSEN) ? this
                 : new TestState(result, search, quietRun, run.runs().deciding());
+    }
+
+    /** The warnings on Raft that the result lacks, because another run than the deciding one has shown them. */
+    List<Finding> raftWarningsOfOtherRuns() {
+        List<Finding> all = new ArrayList<>();
+        Stream.concat(official.stream(), quietRun.stream()).forEach(report -> all.addAll(report.run().findings()));
+        search.swarm().ifPresent(swarm -> all.addAll(swarm.raftFindings()));
+        return Stream.of(Code.RAFT_HALF_READ, Code.NEEDLESS_ELECTIONS)
+                .filter(code -> result.findings().ranked().stream().noneMatch(known -> known.finding().is(code)))
+                .flatMap(code -> all.stream().filter(finding -> finding.is(code)).limit(1)).toList();
     }
 
     After after(Outcome outcome) {

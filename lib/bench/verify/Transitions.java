@@ -2,6 +2,7 @@ package bench.verify;
 
 import static bench.verify.Step.Kind.COUNTEREXAMPLE;
 import static bench.verify.Step.Kind.EARLY_QUIET_RUN;
+import static bench.verify.Step.Kind.ELECTION_CHECK;
 import static bench.verify.Step.Kind.OFFICIAL_RUN;
 import static bench.verify.Step.Kind.REAL_TIME_RUN;
 import static bench.verify.Step.Kind.SEARCH;
@@ -29,6 +30,8 @@ public record Transitions(TestPlan plan, Engine live) {
             case PASSED -> rest;
             case FOUND -> concat(summary(step, rest), counterexample(step), rest);
             case OVER_LIMITS -> afterExceededLimit(step, rest);
+            case UNFINISHED -> concat(summary(step, rest), List.of(step.then(ELECTION_CHECK)),
+                    afterFailure(step, rest));
             case FAILED -> concat(summary(step, rest), afterFailure(step, rest));
             case STOPPED -> concat(summary(step, rest), afterStop(step, rest));
             case REFUSED -> afterRefusal(step);

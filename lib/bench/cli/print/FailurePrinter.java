@@ -134,6 +134,9 @@ public final class FailurePrinter {
         } else if (run.upstream().isPresent()) {
             return "the official run, on upstream Maelstrom";
         }
+        if (unfinishedRun().isPresent()) {
+            return "a run without clients";
+        }
         return run.test().isQuietRun() ? "the quiet run" : "the official run";
     }
 
@@ -150,13 +153,19 @@ public final class FailurePrinter {
         return runs.shrunk().map(small -> small.counterexample().original()).or(result::run).orElseThrow();
     }
 
+    /** Present if the deciding run has tested the elections alone, because clients got error 10 in this one. */
+    private Optional<RunResult> unfinishedRun() {
+        return result.wholeRun().flatMap(TestResult::run).filter(spec::testsElectionsAfter)
+                .filter(_ -> runs.shrunk().isEmpty());
+    }
+
     /** It needs no stored file, so it also repeats a failure from the log of a pipeline. */
     private List<String> command() throws IOException {
         if (hasFound(Code.MAP_RACE)) { // only a search runs the race detector
             String seed = SeedText.ofSearch(runs.finder().orElseThrow().seed(), spec.options());
             return command(spec.options(), List.of("--search-seed", seed));
         }
-        TestOptions test = original().test();
+        TestOptions test = unfinishedRun().orElseGet(this::original).test();
         return command(test, result.ranOn(EngineKind.SIM) ? List.of("--seed", SeedText.of(test))
                 : List.of("--engine", result.engine()));
     }

@@ -167,9 +167,14 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         lines.forEach(line -> out.println(line.startsWith("✗") ? out.bad(line) : line));
     }
 
+    /** A caveat is about the verdict, and no further symptom. */
+    private static String prefixOf(Finding further) {
+        return further.kind() == Kind.CAVEAT ? "  Warning: " : "  Also: ";
+    }
+
     private List<String> titles(List<Explanation> rest) {
         List<String> lines = new ArrayList<>(rest.stream().limit(MAX_TITLES)
-                .map(each -> fitted("  Also: " + Printable.text(each.title()))).toList());
+                .map(each -> fitted(prefixOf(each.finding()) + Printable.text(each.title()))).toList());
         if (rest.size() > MAX_TITLES) {
             lines.set(MAX_TITLES - 1, "  The report has %d more findings.".formatted(rest.size() - MAX_TITLES + 1));
         }

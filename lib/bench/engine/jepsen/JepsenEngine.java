@@ -181,7 +181,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
         }
         SafetyChecker safety = options.newWorkload().checkers().safety();
         ServiceUseChecker serviceUse = new ServiceUseChecker();
-        RaftCheck raft = new RaftCheck(options);
+        RaftCheck raft = new RaftCheck(options, false);
         store.recording().replay(raft.besides(Journal.all(List.of(safety, serviceUse))));
         var requirements = new RequirementChecker(options, history, List.copyOf(findings), safety, serviceUse,
                 List.of(), Recovery.UNCHECKED);

@@ -11,8 +11,6 @@ import bench.history.OpError;
 /** What holds of all other operations if one kind never succeeded. The node may not be meant to have that kind. */
 final class UnsupportedOpNote {
 
-    private static final int NOT_SUPPORTED = 10;
-
     private UnsupportedOpNote() {
     }
 
@@ -31,8 +29,8 @@ final class UnsupportedOpNote {
                         + "s are linearizable";
         List<String> text = new ArrayList<>(told.text());
         text.set(0, right + ", but " + text.getFirst().replaceFirst("^N", "n"));
-        boolean isLeftOut = violation.operations().getFirst().error() instanceof OpError.Reply(int code, _)
-                && code == NOT_SUPPORTED;
+        boolean isLeftOut = violation.operations().getFirst().error() instanceof OpError error
+                && error.isNotSupported();
         return told.withText(text).withHint(isLeftOut
                 ? List.of("If the node needs no handler for it, leave such requests out: --without "
                         + violation.values().getFirst()) : told.hint());

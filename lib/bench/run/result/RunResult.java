@@ -71,6 +71,17 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
                 .ledBy(violation.anomaly(), Verdict.of(Map.of(), List.of(violation)));
     }
 
+    /** For a run that was made only to look for this violation. What the other checkers miss in it does not count. */
+    public RunResult failedOnlyBy(Violation violation) {
+        Supplier<Map<String, Verdict>> excused = () -> {
+            Map<String, Verdict> all = new LinkedHashMap<>(checkers.get());
+            all.replaceAll((_, verdict) -> new Verdict(Status.VALID, verdict.details(), List.of()));
+            return all;
+        };
+        return new RunResult(test, history, stats, findings, failure, excused, Map::of, store, upstream)
+                .failedBy(violation);
+    }
+
     RunResult ledBy(String checker, Verdict verdict) {
         return new RunResult(test, history, stats, findings, failure, new Lazy<>(() -> {
             SequencedMap<String, Verdict> all = new LinkedHashMap<>(checkers.get());

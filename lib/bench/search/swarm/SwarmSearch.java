@@ -51,7 +51,7 @@ public final class SwarmSearch {
     private int leftOut;
     private Sizes reached = Sizes.NONE;
     private Optional<RunResult> excused = Optional.empty();
-    private final Set<Finding> suspensions = new LinkedHashSet<>();
+    private final Set<Finding> raftFindings = new LinkedHashSet<>();
 
     /** What ends a search before its last run. */
     public enum Until {
@@ -66,7 +66,7 @@ public final class SwarmSearch {
 
     /**
      * @param gaveUp also if only a first attempt did, and the status is that of processes
-     * @param run    is kept only if it failed, or is valid with an excused exception or a suspended rule
+     * @param run    is kept only if it failed, or is valid with an excused exception or a finding on Raft
      */
     private record Ended(Status status, boolean gaveUp, boolean isCutShort, Cost cost, Sizes sizes,
                          Optional<RecordedRun> run) {
@@ -198,7 +198,7 @@ public final class SwarmSearch {
         if (ended.status() == Status.VALID) {
             reached = reached.max(ended.sizes());
             excused = excused.or(() -> ended.run().map(RecordedRun::result).filter(SwarmSearch::isExcused));
-            ended.run().ifPresent(run -> suspensions.addAll(suspensionsIn(run.result())));
+            ended.run().ifPresent(run -> raftFindings.addAll(raftFindingsIn(run.result())));
             return;
         }
         if (kind.isLarger() && plan.official().required().isEmpty()) { // such a test keeps upstream's verdict
@@ -213,7 +213,7 @@ public final class SwarmSearch {
         boolean isChance = failures.size() == 1 && shortIds.isEmpty()
                 && canBeChance(failures.getFirst().run().result());
         return new SwarmResult(played, unjudged, givenUp, cutShort, remade, leftOut, reached, List.copyOf(failures),
-                List.copyOf(warnings), excused, List.copyOf(suspensions), isChance, shortIds);
+                List.copyOf(warnings), excused, List.copyOf(raftFindings), isChance, shortIds);
     }
 
     private Ended playOne(int index, Player player) {
@@ -257,7 +257,7 @@ public final class SwarmSearch {
     private Ended ended(RecordedRun run, Cost cost, Sizes sizes) {
         Status status = status(run.result(), plan.official());
         boolean hasNotes = status == Status.VALID
-                && (isExcused(run.result()) || !suspensionsIn(run.result()).isEmpty());
+                && (isExcused(run.result()) || !raftFindingsIn(run.result()).isEmpty());
         return new Ended(status, status == Status.UNKNOWN && run.result().failure().isPresent(), false, cost, sizes,
                 status.isFailure() || hasNotes ? Optional.of(run) : Optional.empty());
     }
@@ -266,8 +266,10 @@ public final class SwarmSearch {
         return !valid.findings(Finding.Kind.EXCEPTION).isEmpty();
     }
 
-    private static List<Finding> suspensionsIn(RunResult run) {
-        return run.findings().stream().filter(finding -> finding.is(Code.RAFT_RULES_SUSPENDED)).toList();
+    private static List<Finding> raftFindingsIn(RunResult run) {
+        return run.findings().stream()
+                .filter(finding -> finding.is(Code.RAFT_RULES_SUSPENDED) || finding.is(Code.NEEDLESS_ELECTIONS))
+                .toList();
     }
 
     /** Whether nodes that may be slow were stopped for their traffic. A large backlog can look like a storm. */

@@ -61,6 +61,55 @@ class InvariantsOptionTest {
         assertEquals(histories.getFirst(), histories.getLast());
     }
 
+    /** Writes {@code edited.java}: the plain Raft with each even argument replaced by the next one. */
+    private void edit(String... changes) throws IOException {
+        Files.writeString(folder.resolve("edited.java"), PlainRaft.edited(changes));
+    }
+
+    @Test
+    void aLevelWarnsOfNeedlessElectionsWhicheverRunHasThem() throws IOException {
+        edit(PlainRaft.RESET_BY_HEARTBEAT, "leaderId = request.leaderId();");
+        JsonResult result = run("challenge 7c edited.java --seed 1v5");
+        assertEquals(0, result.status(), result::toString);
+        assertTrue(result.finding("needless-elections").toString().contains("reset the election timer"));
+        assertFalse(run(SHORT + "edited.java --invariants raft --latency 5 --seed 1v5").codes()
+                .contains("needless-elections"));
+    }
+
+    @Test
+    void aHalfReadRaftGetsAWarningAndNoTable() throws IOException {
+        edit("prevLogIndex", "before");
+        JsonResult pass = run("challenge 7c edited.java --seed 1v5");
+        assertEquals(0, pass.status(), pass::toString);
+        assertTrue(pass.output().out().matches("(?s).*\nWarning .* before.* needs prev_log_index.*"), pass::toString);
+
+        edit("prevLogIndex", "before", "return new ReadOk(value);", "return new ReadOk(-1);");
+        String failure = run("challenge 7c edited.java --seed 1v5").output().out();
+        assertTrue(failure.contains("needs prev_log_index") && !failure.contains("messages imply"), failure);
+    }
+
+    @Test
+    void aRunThatIsShrunkToOneNodeSaysSo() throws IOException {
+        edit("Class<R> replyType) {", "Class<R> replyType) { if (true) throw new IllegalStateException();");
+        JsonResult result = run("challenge 7c edited.java --seed 1v5");
+        assertTrue(result.output().out().contains("shrunk from 3 nodes to one"), result::toString);
+        assertFalse(result.output().out().contains("single node"), result::toString);
+    }
+
+    @Test
+    void thePlainRaftReadsAWrittenNull() throws IOException {
+        Files.writeString(folder.resolve("null.scenario"), """
+                test --nodes n0 --seed 1v5
+                ----
+                3 s  n0 {"type":"write","key":1,"value":null} -> {"type":"write_ok"}
+                4 s  n0 {"type":"read","key":1} -> {"type":"read_ok"}
+                5 s  n0 {"type":"cas","key":1,"from":2,"to":3} -> {"type":"error","code":22}
+                6 s  n0 {"type":"cas","key":1,"from":null,"to":3} -> {"type":"cas_ok"}
+                """);
+        JsonResult result = run("test --scenario null.scenario --bin " + PLAIN);
+        assertEquals(0, result.status(), result::toString);
+    }
+
     @Test
     void messagesThatItCannotReadGetNoVerdict() {
         for (String program : List.of("raft.java", "quorum.java")) {

@@ -1,0 +1,52 @@
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import module java.base;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A Raft whose clients get error 10, at each stage and with a mistake for each item of the checklist. */
+@Tag("slow")
+class ElectionCheckTest {
+
+    private static final String SERVE = "Class<R> replyType) {";
+    private static final String TODO = " if (true) throw new Maelstrom.RpcError(Maelstrom.Code.NOT_SUPPORTED, \"\");";
+    private static final Pattern ITEM = Pattern.compile("(?m)^  ([✓✗-]) (A candidate|It|No rule) ");
+
+    @TempDir
+    private Path folder;
+
+    static Stream<Arguments> stages() {
+        return Stream.of(
+                arguments("✓✓✓✓✓", "The next stage is commits", "", ""),
+                arguments("✓---✓", "sent no heartbeat", "        becomeLeader();", ""),
+                arguments("✗----", "No node asks for votes", "this::startElection", "() -> { }"),
+                arguments("✗----", "No candidate gets a majority", ">= lastIndex() :", "> lastIndex() :"),
+                arguments("✓✓✗--", "reset the election timer", PlainRaft.RESET_BY_HEARTBEAT, ""),
+                arguments("✓✓✗--", "without a heartbeat", "HEARTBEAT_MILLIS = 100", "HEARTBEAT_MILLIS = 900"),
+                arguments("✓✓✓✗-", "No other node asks for votes", PlainRaft.RESET_BY_HEARTBEAT,
+                        "electionTimer.cancel();"),
+                arguments("✓✓✓✗-", "sends no heartbeat", "count > node.nodes().size() / 2", "count == 3"),
+                arguments("✓✓✓✓✗", "one vote per term", "|| !isFree", ""),
+                arguments("✓✓✓✓✗", "majority of votes", " && currentTerm == request.term()", ""),
+                arguments("✓✓✓✓-", "exited with status 3", "currentTerm++;", "if (++currentTerm > 3) System.exit(3);"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("stages")
+    void theChecklistEndsAtTheFirstMistake(String marks, String says, String right, String wrong) throws IOException {
+        Files.writeString(folder.resolve("raft.java"), PlainRaft.edited(SERVE, SERVE + TODO, right, wrong));
+        Shell.Result result = MaelstromCommand.run(folder, "challenge", "7c", "raft.java");
+        String out = result.out();
+        assertEquals(1, result.status(), result::toString);
+        assertEquals(marks, ITEM.matcher(out).results().map(item -> item.group(1)).collect(Collectors.joining()), out);
+        assertTrue(out.contains(says), out);
+        assertTrue(out.contains("Repeat      maelstrom challenge 7c raft.java"), out);
+        assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
+    }
+}
