@@ -164,7 +164,8 @@ public record Report(String workload, Optional<StoredCommand> command, EdnMap re
                 "pass", ExplanationFile.readPass(folder).map(ExplanationFile::toMap).orElse(null),
                 "steps", SuggestedCommands.after(folder, this),
                 "leftOut", omission.words(), "omitted", omitted, "spread", known.spread().toMap(),
-                "profile", profile, "hasRates", hasRates(), "faults", known.faults.shown(known.nodes())))
+                "profile", profile, "hasRates", hasRates(), "faults", known.faults.shown(known.nodes()),
+                "terms", TermLanes.of(known, findings).orElse(null)))
                 .replace("<", "\\u003c");
     }
 

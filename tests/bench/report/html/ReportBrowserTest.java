@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Dimension;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.WebElement;
@@ -243,6 +244,43 @@ class ReportBrowserTest {
         browser.findElement(By.id("step-1")).click();
         assertEquals(List.of("n0", "leader", "0", "–", "1", "", "1", "3"), texts("#step-raft td"));
         assertEquals(List.of("1"), texts("#step-raft .committed"));
+    }
+
+    @Test
+    void aRaftsReportHasItsTermsAndKeepsAFailureInView(@TempDir Path work) throws IOException {
+        Files.writeString(work.resolve("raft.java"), PlainRaft.edited(" && log.get(n).term() == currentTerm", ""));
+        MaelstromCommand.run(work, "test", "--bin", "raft.java", "--scenario",
+                Shell.home().resolve("lib/examples/scenarios/figure-8.scenario").toString());
+        Dimension usual = browser.manage().window().getSize();
+        try {
+            for (int width : List.of(1024, 1366)) {
+                browser.manage().window().setSize(new Dimension(width, 768));
+                open(work.resolve("store/latest/report.html"));
+                assertEquals(List.of(true, true), browser.executeScript("""
+                        return ["#step-raft tr:last-child td:last-child", "#step-source mark"].map(selector => {
+                          const part = document.querySelector(selector);
+                          const {right, bottom} = part.getBoundingClientRect();
+                          return part.contains(document.elementFromPoint(right - 20, bottom - 2));
+                        });"""));
+            }
+        } finally {
+            browser.manage().window().setSize(usual);
+        }
+        assertEquals(List.of(List.of(1L, 3L), List.of(2L, 4L), List.of()), browser.executeScript("""
+                return page.run.terms.lanes.map(({spans}) =>
+                  spans.filter(span => span.role === "leader").map(span => span.term));"""));
+        browser.executeScript("page.views.show(page.stepper.steps.at(-1).nanos, page.filter)");
+        assertEquals(texts("#step-raft :is(th, td)"), texts("#now-raft :is(th, td)"));
+        assertEquals(List.of(), logs(LogType.BROWSER));
+    }
+
+    @Test
+    void aCasThatFindsAnotherValueIsAnswered() throws IOException {
+        open();
+        assertEquals(List.of("no", "fail"), browser.executeScript(JOURNAL + """
+                [22, 11].forEach((code, t) => ["invoke", "fail"].forEach(type =>
+                  say(t, "op", {type, process: 0, node: "n0", client: "c0", f: "cas", error: [code, ""]})));
+                return read().operations.map(operation => operation.outcome);"""));
     }
 
     @Test

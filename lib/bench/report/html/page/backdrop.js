@@ -16,6 +16,7 @@ class Backdrop {
 
   draw(pen) {
     this.drawFaults(pen);
+    this.run.terms?.draw(pen, this.layout, this.layout.termsTop);
     this.drawGrid(pen);
     this.drawLines(pen);
     this.drawLogs(pen);
@@ -160,6 +161,8 @@ class Backdrop {
     pen.fillStyle = Style.muted;
     this.layout.faultLanes.forEach((name, i) =>
         pen.fillText(shorten(name, 11), GUTTER - 10, 4 + FAULT_LANE * (i + 0.5)));
+    this.run.terms?.lanes.forEach(({node}, i) =>
+        pen.fillText(shorten(node, 11), GUTTER - 10, this.layout.termsTop + TERM_LANE * (i + 0.5) - 1));
     pen.font = FONT;
   }
 }

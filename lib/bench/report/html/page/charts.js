@@ -26,9 +26,9 @@ class Buckets {
   }
 }
 
-const SHAPES = {ok: "●", fail: "×", info: "△"};
+const SHAPES = {ok: "●", no: "○", fail: "×", info: "△"};
 
-/** Points of a series as shapes: discs for ok, crosses for fail, triangles for info. */
+/** Points of a series as shapes: discs for ok, rings for no, crosses for fail, triangles for info. */
 function shapes(outcome) {
   return (chart, series, first, last) => {
     const path = new Path2D();
@@ -39,7 +39,7 @@ function shapes(outcome) {
       if (value !== null && value !== undefined) {
         const x = chart.valToPos(chart.data[0][i], "x", true);
         const y = chart.valToPos(value, "y", true);
-        if (outcome === "ok") {
+        if (outcome === "ok" || outcome === "no") {
           path.moveTo(x + size / 2, y);
           path.arc(x, y, size / 2, 0, 2 * Math.PI);
         } else if (outcome === "fail") {
@@ -181,7 +181,7 @@ class Charts {
       times: ended.map(operation => operation.begun / NANOS_PER_SECOND),
       series: kinds.map((kind, i) => {
         const [f, outcome] = kind.split(" ");
-        const colour = outcome === "ok" ? Style.typeColour(i) : Style[outcome];
+        const colour = outcome === "ok" || outcome === "no" ? Style.typeColour(i) : Style[outcome];
         return {
           values: ended.map(o => `${o.f} ${o.outcome}` === kind ? Math.max(0.01, (o.ended - o.begun) / 1e6) : null),
           look: {
@@ -199,6 +199,7 @@ class Charts {
     const all = [
       {label: "begun", times: operations.map(operation => operation.begun), colour: Style.accent, dash: [6, 3]},
       {label: "ok", times: ends("ok"), colour: Style.ok, dash: []},
+      {label: "answered no", times: ends("no"), colour: Style.ok, dash: [4, 2]},
       {label: "failed", times: ends("fail"), colour: Style.fail, dash: [2, 3]},
       {label: "unknown", times: ends("info"), colour: Style.info, dash: [9, 3, 2, 3]},
     ];

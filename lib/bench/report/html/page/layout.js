@@ -31,13 +31,15 @@ class Layout {
         : marks.flatMap(of => of.sent === undefined ? [run.rowOf.get(of.node)] : [of.from, of.to]));
     this.transform = d3.zoomIdentity;
     this.faultLanes = [...new Set(run.faults.map(fault => fault.name))];
+    /** The lanes of Raft's terms are between those of the faults and the rows. */
+    this.termsTop = 8 + FAULT_LANE * this.faultLanes.length;
   }
 
   fit(width) {
     const rows = [...this.run.rows.keys()];
     const usual = Math.max(LOWEST_ROW, Math.min(HIGHEST_ROW, Math.round(ROWS_HEIGHT / Math.max(rows.length, 1))));
     this.width = Math.max(300, width);
-    this.top = 8 + FAULT_LANE * this.faultLanes.length;
+    this.top = this.termsTop + TERM_LANE * (this.run.terms?.lanes.length ?? 0);
     this.heights = rows.map(row => this.told.has(row) ? Math.max(usual, TOLD_ROW) : usual);
     this.tops = [];
     let bottom = this.top;

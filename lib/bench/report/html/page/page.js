@@ -17,14 +17,16 @@ class Page {
     const trace = traced?.trace;
     this.run = new Run(text, trace?.clients);
     this.run.faults.forEach((fault, i) => Object.assign(fault, head.faults[i]));
+    this.run.terms = head.terms === null ? null : new Terms(head.terms);
     this.stepper = trace === undefined ? null : new Stepper(this.run, traced);
     showCost(this.run, head);
     showLatencies(head);
     const isAllInTrace = !head.hasRates && trace?.extent === "WHOLE" && head.pass === null;
     byId("rates").hidden = !head.hasRates;
-    byId("timeline").hidden = byId("slowest").hidden = isAllInTrace;
+    byId("slowest").hidden = isAllInTrace;
+    byId("timeline").hidden = isAllInTrace && this.run.terms === null;
     addEventListener("beforeprint", () => document.querySelectorAll("details").forEach(each => each.open = true));
-    if (!isAllInTrace) {
+    if (!byId("timeline").hidden) {
       this.showTimeline(head);
     }
   }

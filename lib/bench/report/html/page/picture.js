@@ -42,10 +42,10 @@ class Picture {
     pen.font = FONT;
   }
 
-  /** A bar: filled if ok, with a dashed edge if it failed or its outcome is unknown; a tick where it is too short. */
+  /** A bar: filled if answered, with a dashed edge if it failed or its outcome is unknown; a tick where it is too short. */
   drawOperation(pen, operation) {
     const {x, y, width, height} = this.layout.bar(operation);
-    const ok = operation.outcome === "ok";
+    const ok = operation.outcome === "ok" || operation.outcome === "no";
     pen.strokeStyle = pen.fillStyle = outcomeColour(operation);
     if (width <= 4) {
       pen.fillRect(Math.round(x), y, ok ? 1 : 3, height);
@@ -209,7 +209,7 @@ function drawBreaks(pen, lost) {
 }
 
 function outcomeColour(operation) {
-  return {ok: Style.ok, fail: Style.fail, info: Style.info, open: Style.info}[operation.outcome];
+  return {ok: Style.ok, no: Style.ok, fail: Style.fail, info: Style.info, open: Style.info}[operation.outcome];
 }
 
 /** Says what arrows, bars and hatching mean. */
@@ -221,9 +221,10 @@ function showLegend(run) {
   byId("legend").replaceChildren(
       ...types,
       sample(lostSample, "lost"),
-      sample(barSample(Style.ok, []), "operation, ok"),
+      sample(barSample(Style.ok, []), "operation, answered"),
       sample(barSample(Style.info, [3, 2]), "operation, failed or unknown"),
       ...(run.faults.length > 0 ? [sample(faultSample, "hit by a fault")] : []),
+      ...(run.terms === null ? [] : ROLES.map(role => sample(pen => drawRole(pen, role, 2, 2, 40, 12), role))),
       ...(run.logs.length > 0 ? [sample(logSample, "a line that the node logged")] : []));
 }
 

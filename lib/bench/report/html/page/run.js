@@ -9,6 +9,9 @@ const UNDERWAY = "under way";
 /** The parts of a body that belong to the protocol, not to what is said. */
 const PROTOCOL_FIELDS = new Set(["type", "msg_id", "in_reply_to"]);
 
+/** By operation, the errors that answer it: the key is missing, or has another value. Their outcome is "no". */
+const ANSWERING_ERRORS = new Map([["read", [20]], ["cas", [20, 22]]]);
+
 /** Clients are recognized by the first letter of their name, as in Maelstrom. */
 function isClient(id) {
   return id.startsWith("c");
@@ -150,7 +153,8 @@ class Run {
     if (operation !== undefined) {
       this.openOperations.delete(event.process);
       const {t, type, value, error} = event;
-      Object.assign(operation, {ended: t, outcome: type, value, error, lastLine: line});
+      const isAnswer = type === "fail" && ANSWERING_ERRORS.get(operation.f)?.includes(error?.[0]);
+      Object.assign(operation, {ended: t, outcome: isAnswer ? "no" : type, value, error, lastLine: line});
       this.byIndex.set(event.index, operation);
       this.note("complete", operation, line, event.t);
     }

@@ -114,16 +114,6 @@ function readSteps({steps}, run) {
   }));
 }
 
-/** The nodes' states with their logs side by side, for --invariants raft. */
-function raftTable({indexes, rows}) {
-  const entry = ({terms, committed}, i) =>
-      i < terms.length ? element("span", {class: i < committed ? "entry committed" : "entry"}, terms[i]) : "";
-  return table("What the messages imply. The numbered columns are indexes of the log, with each entry's term. "
-      + "Filled entries are committed.", ["node", "role", "term", "vote", "commit", "log", ...indexes],
-      rows.map(row => [row.node, row.role, String(row.term), row.vote || "–", String(row.commit), "",
-        ...indexes.map((_, i) => entry(row, i))]));
-}
-
 function changeWithPlace(change, places) {
   return element("ins", {}, change,
       element("small", {}, Object.hasOwn(places, change) ? ` at ${placeOf(places[change])}` : ""));

@@ -21,6 +21,9 @@ class Views {
 
   show(time, filter) {
     const box = byId("views");
+    if (this.run.terms !== null) {
+      byId("now-raft").replaceChildren(this.run.terms.tableAt(time));
+    }
     if (this.knowledge.isSet) {
       box.replaceChildren(this.sets(time));
     } else {

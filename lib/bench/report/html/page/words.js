@@ -28,7 +28,7 @@ function describeOperation(operation, length = 60) {
   return `${operation.f}${value === null || value === undefined ? "" : ` ${shorten(JSON.stringify(value), length)}`}`;
 }
 
-const OUTCOMES = {ok: "ok", fail: "failed", info: "outcome unknown", open: "never ended"};
+const OUTCOMES = {ok: "ok", no: "answered no", fail: "failed", info: "outcome unknown", open: "never ended"};
 
 /** A message, operation, change, log line or fault in one line. */
 function describe(of) {
