@@ -34,7 +34,8 @@ class ElectionCheckTest {
                 arguments("✓✓✓✗-", "sends no heartbeat", "count > node.nodes().size() / 2", "count == 3"),
                 arguments("✓✓✓✓✗", "one vote per term", "|| !isFree", ""),
                 arguments("✓✓✓✓✗", "majority of votes", " && currentTerm == request.term()", ""),
-                arguments("✓✓✓✓-", "exited with status 3", "currentTerm++;", "if (++currentTerm > 3) System.exit(3);"));
+                arguments("✓✓✓✓-", "exited with status 3", "currentTerm++;",
+                        "if (++currentTerm > 3) System.exit(3);"));
     }
 
     @ParameterizedTest

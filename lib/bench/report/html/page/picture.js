@@ -42,7 +42,7 @@ class Picture {
     pen.font = FONT;
   }
 
-  /** A bar: filled if answered, with a dashed edge if it failed or its outcome is unknown; a tick where it is too short. */
+  /** A bar: filled if answered, with a dashed edge if it failed or has an unknown outcome; a tick if too short. */
   drawOperation(pen, operation) {
     const {x, y, width, height} = this.layout.bar(operation);
     const ok = operation.outcome === "ok" || operation.outcome === "no";
