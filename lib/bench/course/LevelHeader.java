@@ -9,34 +9,51 @@ import bench.run.TestOptions;
 import bench.verify.TestSpec;
 
 /**
- * What a program asks for at one level, in comments such as {@code // test 7c: --invariants raft -- 1740}. Any other
- * option there is ignored, because a program must not change the test of its level.
+ * What a program asks for at one level, in comments such as {@code // test 7c: --invariants raft -- 1740}. Any
+ * option there but that one and {@code --power-loss} is ignored,
+ * because a program must not change the test of its level.
  *
  * @param args the arguments of the nodes
  */
-public record LevelHeader(boolean checksRaft, List<String> args) {
+public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> args) {
+
+    public static final LevelHeader NONE = new LevelHeader(false, false, List.of());
 
     private static final String OPTION = TestOption.INVARIANTS.toString();
+    private static final String POWER_LOSS = TestOption.POWER_LOSS.toString();
     private static final String LINE = "\\s*(?://|#)\\s*(?i:test %s):\\s*(%s)";
     private static final String ONLY_ARGS = "--\\s.+";
     private static final String OPTIONS_FIRST = "-(?!-\\s).+";
-    /** The option before any {@code --}. Other lines with options are not even split, so their quotes do not matter. */
-    private static final Pattern WITH_OPTION = Pattern.compile("(?:(?!--\\s)\\S++\\s++)*?" + OPTION + "(?:[=\\s].*)?");
+    /** An option before any {@code --}. Other lines with options are not even split, so their quotes do not matter. */
+    private static final Pattern WITH_OPTION =
+            Pattern.compile("(?:(?!--\\s)\\S++\\s++)*?(?:" + OPTION + "|" + POWER_LOSS + ")(?:[=\\s].*)?");
+
+    /** The header that would ask for what this test has. */
+    public static LevelHeader of(TestOptions test, List<String> args) {
+        return new LevelHeader(test.checksRaft(), test.has(TestOption.POWER_LOSS), args);
+    }
 
     public static LevelHeader read(String level, Path program) throws IOException {
         if (!Files.isRegularFile(program)) {
-            return new LevelHeader(false, List.of());
+            return NONE;
         }
         boolean checksRaft = false;
+        boolean losesPower = false;
         List<String> args = new ArrayList<>();
         for (OwnTest.Line line : OwnTest.linesInHead(program, pattern(level, OPTIONS_FIRST))) {
-            if (WITH_OPTION.matcher(line.text()).matches() && checksRaft(line)) {
-                checksRaft = true;
-                args.addAll(new Arguments(line.words()).args());
+            if (!WITH_OPTION.matcher(line.text()).matches()) {
+                continue;
+            }
+            Arguments words = new Arguments(line.words());
+            boolean namesPowerLoss = words.options().contains(POWER_LOSS);
+            if (checksRaft(line) || namesPowerLoss) {
+                checksRaft |= checksRaft(line);
+                losesPower |= namesPowerLoss;
+                args.addAll(words.args());
             }
         }
         args.addAll(new Arguments(OwnTest.argumentsInHead(program, pattern(level, ONLY_ARGS))).args());
-        return new LevelHeader(checksRaft, List.copyOf(args));
+        return new LevelHeader(checksRaft, losesPower, List.copyOf(args));
     }
 
     private static Pattern pattern(String level, String content) {
@@ -58,14 +75,19 @@ public record LevelHeader(boolean checksRaft, List<String> args) {
 
     /** The options that it adds to the level's command. */
     public List<String> options() {
-        return checksRaft ? List.of(OPTION, TestOption.RAFT) : List.of();
+        List<String> options = new ArrayList<>(checksRaft ? List.of(OPTION, TestOption.RAFT) : List.of());
+        options.addAll(losesPower ? List.of(POWER_LOSS) : List.of());
+        return options;
     }
 
     public TestOptions addTo(TestOptions test) {
-        return checksRaft ? test.with(TestOption.INVARIANTS, TestOption.RAFT) : test;
+        TestOptions checked = checksRaft ? test.with(TestOption.INVARIANTS, TestOption.RAFT) : test;
+        return losesPower ? checked.with(TestOption.POWER_LOSS, true) : checked;
     }
 
     public TestSpec addTo(TestSpec spec) {
-        return spec.withOptions(addTo(spec.options())).withArgs(args);
+        TestOptions options = addTo(spec.options());
+        options.requireKillsForPowerLoss();
+        return spec.withOptions(options).withArgs(args);
     }
 }

@@ -24,9 +24,10 @@ import bench.verify.TestSpec;
  * @param searchSeed the seed of the level's search. Without one, the runs are fixed variants of the official run
  * @param simVersion the version of its runs, and so of its search
  * @param checksRaft whether every run has {@code --invariants raft}, whatever the program's header says by now
+ * @param losesPower likewise for {@code --power-loss}
  */
 public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> faults, Optional<String> searchSeed,
-                        int simVersion, boolean checksRaft) {
+                        int simVersion, boolean checksRaft, boolean losesPower) {
 
     public static final String DEFAULT_SEED = "1";
 
@@ -36,7 +37,7 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
         return command.stream().skip(1).findFirst().flatMap(Catalogue::named).map(level -> {
             TestOptions given = CommandReader.optionsIn(words.without("--nemesis", "--bin").all());
             return new LevelSoak(level, words.value("--bin"), words.value("--nemesis"), words.value("--search-seed"),
-                    given.get(TestOption.SIM_VERSION), given.checksRaft());
+                    given.get(TestOption.SIM_VERSION), given.checksRaft(), given.has(TestOption.POWER_LOSS));
         });
     }
 
@@ -49,17 +50,23 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
         if (simVersion > 1) {
             words.addAll(List.of("--sim-version", Integer.toString(simVersion)));
         }
-        if (checksRaft) {
-            words.addAll(List.of("--invariants", TestOption.RAFT));
-        }
+        words.addAll(new LevelHeader(checksRaft, losesPower, List.of()).options());
         return words;
     }
 
     /** This soak, and then what earlier releases ran for the same command. The first of them had no search. */
     public Stream<LevelSoak> withEarlierVersions() {
         return Stream.concat(IntStream.iterate(simVersion, version -> version > 0, version -> version - 1)
-                        .mapToObj(version -> new LevelSoak(level, bin, faults, searchSeed, version, checksRaft)),
-                Stream.of(new LevelSoak(level, bin, faults, Optional.empty(), 1, checksRaft)));
+                        .mapToObj(version -> asOf(version, searchSeed)), Stream.of(asOf(1, Optional.empty())));
+    }
+
+    private LevelSoak asOf(int version, Optional<String> seed) {
+        return new LevelSoak(level, bin, faults, seed, version, checksRaft, losesPower);
+    }
+
+    /** Whether any of its runs can have a kill. */
+    public boolean killsNodes() {
+        return faults.isEmpty() || official().killsNodes() || furtherFaults().contains(FaultType.KILL);
     }
 
     /** What a table calls it. */
@@ -68,6 +75,7 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
                 : furtherFaults().stream().map(FaultType::toString).collect(Collectors.joining(", ", ", with ", ""));
         return level.level() + " " + level.name() + bin.map(", "::concat).orElse("")
                 + (faults.isEmpty() ? ", with all faults" : more) + (checksRaft ? ", with Raft's rules" : "")
+                + (losesPower ? ", with power loss" : "")
                 + searchSeed.filter(seed -> !seed.equals(DEFAULT_SEED)).map(seed -> ", seed " + seed + "v" + simVersion)
                         .orElse("");
     }
@@ -98,7 +106,8 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
 
     private TestOptions withOwnOptions(TestOptions test) {
         return test.with(TestOption.SIM_VERSION, simVersion)
-                .with(TestOption.INVARIANTS, checksRaft ? TestOption.RAFT : null);
+                .with(TestOption.INVARIANTS, checksRaft ? TestOption.RAFT : null)
+                .with(TestOption.POWER_LOSS, losesPower);
     }
 
     private SequencedSet<FaultType> furtherFaults() {

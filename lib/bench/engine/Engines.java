@@ -18,6 +18,7 @@ import bench.program.BuildMemo;
 import bench.program.Builder;
 import bench.program.Cache;
 import bench.run.InvariantChecker;
+import bench.run.TestOption;
 import bench.run.TestRun;
 import bench.run.Testbed;
 import bench.run.result.RunResult;
@@ -111,6 +112,9 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
 
         @Override
         public Optional<String> refusal(Request request) {
+            if (request.options().has(TestOption.POWER_LOSS)) {
+                return Optional.of("--power-loss needs --engine sim, because syncs cannot be seen in real time");
+            }
             return request.options().nemesis().stream().filter(fault -> fault.has(Property.NEEDS_VIRTUAL_TIME))
                     .findFirst().map(fault -> Arguments.invalid("--nemesis", fault,
                             "All processes share the clock of this machine; --engine sim gives each node its own"))

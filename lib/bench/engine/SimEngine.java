@@ -3,6 +3,7 @@ package bench.engine;
 import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
+import bench.base.os.Capability;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.engine.sim.JvmProbe;
@@ -21,7 +22,7 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
-import bench.node.external.ExternalSimNode;
+import bench.node.go.GoPatchException;
 import bench.node.jvm.InJvmEligibility;
 import bench.node.jvm.JavaOptions;
 import bench.node.jvm.Purity;
@@ -33,6 +34,7 @@ import bench.program.java.Build;
 import bench.rules.Rule;
 import bench.run.InvariantChecker;
 import bench.run.LongTurns;
+import bench.run.TestOption;
 import bench.run.result.RunResult;
 
 /** Runs nodes in virtual time: those of most Java programs share this JVM. */
@@ -80,6 +82,14 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
 
     @Override
     public Optional<String> refusal(Request request) throws IOException {
+        if (request.options().has(TestOption.POWER_LOSS)) {
+            Optional<String> refusal = Capability.REPLACING_OPEN_FILES.refusal(TestOption.POWER_LOSS.flag)
+                    .or(() -> whySyncsAreUnseen(request).map(why -> "--power-loss needs to see the nodes' syncs, but "
+                            + why.lines().findFirst().orElseThrow()));
+            if (refusal.isPresent()) {
+                return refusal;
+            }
+        }
         return switch (runtime(request)) {
             case Unsupported runtime ->
                     Optional.of(whyUnsupported(request, runtime) + " (--engine live runs it in real time.)");
@@ -90,6 +100,30 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
                 yield Optional.empty();
             }
         };
+    }
+
+    private Optional<String> whySyncsAreUnseen(Request request) {
+        if (unsimulatedDifference(request).isPresent()) {
+            return Optional.of(name(request) + " works only in real time");
+        }
+        NodeRuntime runtime = runtime(request);
+        if (runtime instanceof Unsupported(String reason)) {
+            return Optional.of(name(request) + " " + reason);
+        } else if (!isDeterministic(request)) {
+            return Optional.of(name(request) + " needs a process for each node, and cannot have one");
+        }
+        try { // to build what reports the syncs
+            if (runtime instanceof PatchedGo go) {
+                programs.launchOf(go, List.of(), true);
+            } else if (runtime instanceof Preloaded process) {
+                programs.libraryOf(process, true);
+            }
+            return Optional.empty();
+        } catch (NotSimulatableException e) {
+            return Optional.of("for that, " + name(request) + " " + e.getMessage());
+        } catch (GoPatchException e) {
+            return Optional.of(e.getMessage());
+        }
     }
 
     /** Why real time suits the program better: it does not fit into the simulator, or does not answer there. */
@@ -255,13 +289,13 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
             case PatchedGo _ when stallAt.stream().anyMatch(at -> ExactStall.parse(at).isPresent()) ->
                     throw new BuildException("--stall-at " + stallAt.getFirst()
                             + ": for a Go program, name only the line");
-            case PatchedGo go -> ExternalSimNode.patchedGo(programs.stallingAt(go, stallAt));
+            case PatchedGo go -> programs.nodesOf(go, stallAt);
             case ThreadedJvm jvm ->
                     stallAt.isEmpty() ? jvm.program() : jvm.program().stallingAt(StallPlaces.of(stallAt));
             case NodeRuntime _ when !stallAt.isEmpty() -> throw new BuildException("--stall-at needs a Go program with "
                     + "the patched runtime, or in-process Java with its own threads, and " + name(request)
                     + " is neither");
-            case Preloaded process -> process.nodes();
+            case Preloaded process -> programs.nodesOf(process);
             case SharedJvm jvm -> scripts.load(jvm.build(), request.args());
         }, context().patience(), invariants,
                 runtime instanceof ThreadedJvm jvm ? Optional.of(jvm.fallback()) : Optional.empty(), longTurns);

@@ -107,6 +107,7 @@ public enum Code {
     RAFT_RULES_SUSPENDED(Kind.UNCHECKED, Severity.NOTE),
     RAFT_FIELD_MISSING(Kind.UNCHECKED, Severity.NOTE),
     POWER_LOSS(Kind.UNCHECKED, Severity.NOTE),
+    SYNCS_GUESSED(Kind.UNCHECKED, Severity.NOTE),
     KILLS_INSIDE_STEPS(Kind.UNCHECKED, Severity.NOTE),
     NO_PARITY(Kind.UNCHECKED, Severity.NOTE),
 

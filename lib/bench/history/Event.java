@@ -64,6 +64,16 @@ public sealed interface Event {
     }
 
     /**
+     * A node has restarted after a power failure, and a file on its disk has lost its end.
+     *
+     * @param file        relative to the disk
+     * @param syncedNanos when it was last synced, or had been there at a start. Empty if it never was
+     */
+    record PowerLoss(String node, String file, long lostBytes, long keptBytes, OptionalLong syncedNanos)
+            implements Event {
+    }
+
+    /**
      * A node wrote a line to its stderr.
      *
      * @param thrown the exception that it tells of, if the bench had the {@code Throwable}. Files have only the line

@@ -56,6 +56,14 @@ public record LaunchSpec(List<String> words, Path folder, Map<String, String> en
         return List.of(Files.readString(file).split("\0"));
     }
 
+    /** For a simulated node. */
+    public ProcessBuilder builder(NodeContext around) {
+        ProcessBuilder builder = builder(around.disk().get());
+        around.lossyDisk().ifPresent(disk ->
+                builder.environment().put(LossyDisk.REPORTS_VARIABLE, disk.reports().toString()));
+        return builder;
+    }
+
     public ProcessBuilder builder(Path disk) {
         UnaryOperator<String> filled = text -> text.replace(ANY_DISK, disk.toString());
         ProcessBuilder builder = new ProcessBuilder(words.stream().map(filled).toList()).directory(folder.toFile());

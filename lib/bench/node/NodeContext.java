@@ -15,29 +15,36 @@ import bench.node.stack.StackListener;
  * @param stalls   whether goroutines may stall, as under {@code --stress}
  * @param patience how long the node may compute without a break
  * @param stacks   where the node reports its stacks; empty, except in the replay of a failure
+ * @param lossyDisk where it reports its syncs; empty unless its kills are power failures
  */
 public record NodeContext(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
                           Supplier<Path> disk, LongSupplier wallLag, boolean stalls, Duration patience,
-                          Optional<StackListener> stacks) {
+                          Optional<StackListener> stacks, Optional<LossyDisk> lossyDisk) {
 
     public NodeContext(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
                        Supplier<Path> disk, LongSupplier wallLag, boolean stalls, Duration patience) {
-        this(loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.empty());
+        this(loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.empty(), Optional.empty());
     }
 
     public NodeContext with(Node.Output other) {
-        return new NodeContext(loop, id, other, log, random, disk, wallLag, stalls, patience, stacks);
+        return new NodeContext(loop, id, other, log, random, disk, wallLag, stalls, patience, stacks, lossyDisk);
     }
 
     public NodeContext with(Dice other) {
-        return new NodeContext(loop, id, output, log, other, disk, wallLag, stalls, patience, stacks);
+        return new NodeContext(loop, id, output, log, other, disk, wallLag, stalls, patience, stacks, lossyDisk);
     }
 
     public NodeContext withoutStalls() {
-        return new NodeContext(loop, id, output, log, random, disk, wallLag, false, patience, stacks);
+        return new NodeContext(loop, id, output, log, random, disk, wallLag, false, patience, stacks, lossyDisk);
     }
 
     public NodeContext with(StackListener listener) {
-        return new NodeContext(loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.of(listener));
+        return new NodeContext(loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.of(listener),
+                lossyDisk);
+    }
+
+    public NodeContext with(LossyDisk lossy) {
+        return new NodeContext(loop, id, output, log, random, disk, wallLag, stalls, patience, stacks,
+                Optional.of(lossy));
     }
 }

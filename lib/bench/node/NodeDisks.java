@@ -37,7 +37,7 @@ public final class NodeDisks implements AutoCloseable {
 
     /** Disks that move into a run's folder at its end, also after a signal. Empty ones are not kept. */
     public static NodeDisks keptIn(Path run, Consumer<IOException> onFailure) {
-        return new NodeDisks(root -> FileTree.children(root)
+        return new NodeDisks(root -> FileTree.children(root).filter(disk -> !disk.endsWith(LossyDisk.BOOKKEEPING))
                 .filter(disk -> FileTree.children(disk).findAny().isPresent())
                 .forEach(disk -> FileTree.move(disk, run.resolve("disks").resolve(disk.getFileName()), onFailure)));
     }

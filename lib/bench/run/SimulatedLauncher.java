@@ -2,6 +2,7 @@ package bench.run;
 
 import module java.base;
 import bench.base.ActivityListener;
+import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
@@ -9,6 +10,7 @@ import bench.net.EventLoop;
 import bench.net.Node;
 import bench.net.nemesis.Fates.Dice;
 import bench.net.nemesis.WallClocks;
+import bench.node.LossyDisk;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
@@ -38,6 +40,7 @@ public final class SimulatedLauncher implements Node.Launcher {
     /** They depend on each other, so they are drawn in the order of the nodes, whichever node starts first. */
     private final Map<String, Dice> firstDice = new HashMap<>();
     private final Map<String, Prepared> prepared = new HashMap<>();
+    private final Map<String, LossyDisk> lossyDisks = new HashMap<>();
     private Optional<Node.KillSwitch> killSwitch = Optional.empty();
 
     /** A node that waits for its launch. It has no turn before that, and so prints nothing. */
@@ -96,9 +99,16 @@ public final class SimulatedLauncher implements Node.Launcher {
     }
 
     private SimulatedNode create(String id, Node.Output output) {
-        return factory.create(new NodeContext(loop, id, output, line -> log(id, line), nextDice(id),
+        NodeContext around = new NodeContext(loop, id, output, line -> log(id, line), nextDice(id),
                 () -> disks.apply(id), () -> wallClocks.lagNanos(id), options.rules().stress().stallsThreads(),
-                patience));
+                patience);
+        return factory.create(options.losesPower() ? around.with(powerOn(id)) : around);
+    }
+
+    private LossyDisk powerOn(String id) {
+        LossyDisk disk = lossyDisks.computeIfAbsent(id, _ -> new LossyDisk(disks.apply(id), options.seed(), loop::now));
+        disk.powerOn(id).forEach(loss -> logs.record(loop.now(), loss));
+        return disk;
     }
 
     private void log(String id, String line) {
@@ -124,8 +134,10 @@ public final class SimulatedLauncher implements Node.Launcher {
     RunResult complete(RunResult run) {
         RunResult checked = invariants.violation().or(() -> handlers.violation().filter(_ -> run.failure().isEmpty()))
                 .map(run::failedBy).or(() -> handlers.warning().map(run::with)).orElse(run);
-        return nodes.values().stream().flatMap(node -> node.unseenRaces().stream()).findFirst()
-                .map(races -> checked.with(Finding.of(races))).orElse(checked);
+        Stream<Code> races = nodes.values().stream().flatMap(node -> node.unseenRaces().stream()).limit(1);
+        Stream<Code> syncs = lossyDisks.values().stream().filter(LossyDisk::hasGuessed).limit(1)
+                .map(_ -> Code.SYNCS_GUESSED);
+        return checked.with(Stream.concat(races, syncs).map(Finding::of).toArray(Finding[]::new));
     }
 
     /** Leaves a start out. The later ones get the same random numbers as if it had happened. */

@@ -122,6 +122,9 @@ public final class TestOption<T> {
             "+ With --stress, one fault follows another without a pause, several nodes may be down at once, "
                     + "and the clients of lin-kv write each value only once. Its recovery phase has no latency.");
 
+    public static final TestOption<Boolean> POWER_LOSS = new TestOption<>("--power-loss", "", OptionType.SWITCH, false,
+            "+ Each kill is a power failure: a file may lose what was appended since its last sync (sim).");
+
     public static final TestOption<Boolean> AIM = new TestOption<>("--aim", "", OptionType.SWITCH, false,
             "+ Targeted faults. With --stress, partitions and kills begin right after a node has sent or "
                     + "received a message, and in-process Java can be killed inside a handler. With --chaos, "
@@ -183,6 +186,9 @@ public final class TestOption<T> {
     /** The options with which a search goes beyond the sizes of a test. Upstream Maelstrom has none of them. */
     public static final List<TestOption<?>> OF_LARGER_RUNS =
             List.of(ADDED_CLIENTS, WRITES, SERVICE_LATENCY, ALLOW_SLOW);
+
+    /** These only ask for more, so a level that passes with them counts. */
+    public static final List<TestOption<?>> ADDED_TO_LEVELS = List.of(INVARIANTS, POWER_LOSS);
 
     public final String flag;
     /** What the help calls the value. */

@@ -3,6 +3,7 @@ package bench.run;
 import static bench.base.UsageException.requireRange;
 
 import module java.base;
+import bench.base.UsageException;
 import bench.check.Requirement;
 import bench.history.FaultType;
 import bench.history.FaultType.Property;
@@ -158,7 +159,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
     /** What all runs of the same test share: no seed, version or added checks, and without faults no interval. */
     public TestOptions identity() {
         TestOptions shared = reset(TestOption.SEED, TestOption.SIM_VERSION, TestOption.REQUIRE,
-                TestOption.INVARIANTS);
+                TestOption.INVARIANTS, TestOption.POWER_LOSS);
         return has(TestOption.NEMESIS) ? shared : shared.reset(TestOption.NEMESIS_INTERVAL);
     }
 
@@ -211,6 +212,18 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
 
     public boolean killsNodes() {
         return nemesis().stream().anyMatch(fault -> fault.has(Property.LOSES_MEMORY));
+    }
+
+    /** Whether this run has kills, and they are power failures. A search also makes runs without kills. */
+    public boolean losesPower() {
+        return has(TestOption.POWER_LOSS) && (hasPlan()
+                ? plan.faults().stream().anyMatch(change -> change.fault().has(Property.LOSES_MEMORY)) : killsNodes());
+    }
+
+    /** @throws UsageException if a test that somebody has asked for would never lose power */
+    public void requireKillsForPowerLoss() {
+        UsageException.require(!has(TestOption.POWER_LOSS) || hasPlan() || killsNodes(),
+                "--power-loss needs a test that kills nodes: --nemesis kill, or level 7d or 8");
     }
 
     public double nemesisIntervalSeconds() {

@@ -21,7 +21,7 @@ public final class CommandWriter {
             TestOption.TOPOLOGY, TestOption.CONSISTENCY_MODELS, TestOption.AVAILABILITY, TestOption.MAX_MSGS_PER_OP,
             TestOption.MAX_MEDIAN, TestOption.MAX_LATENCY, TestOption.CHAOS, TestOption.QUIET_RUN, TestOption.REQUIRE,
             TestOption.INVARIANTS, TestOption.ADDED_CLIENTS, TestOption.SERVICE_LATENCY, TestOption.ALLOW_SLOW,
-            TestOption.ALLOW_STARVATION, TestOption.SIM_VERSION, TestOption.SEED);
+            TestOption.ALLOW_STARVATION, TestOption.POWER_LOSS, TestOption.SIM_VERSION, TestOption.SEED);
 
     private CommandWriter() {
     }
@@ -77,7 +77,8 @@ public final class CommandWriter {
             TestOptions identity = options.identity();
             GENERATING.forEach(option -> add(command, identity, option));
         }
-        GENERAL.forEach(option -> add(command, options, option));
+        TestOptions general = options.with(TestOption.POWER_LOSS, options.losesPower()); // or it would be refused
+        GENERAL.forEach(option -> add(command, general, option));
         return command;
     }
 

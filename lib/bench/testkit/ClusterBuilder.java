@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.engine.EngineKind;
 import bench.engine.SimEngine;
+import bench.history.FaultType;
 import bench.node.NodeFactory;
 import bench.node.jvm.NodeConsole;
 import bench.report.explain.FindingText;
@@ -58,6 +59,12 @@ public final class ClusterBuilder {
     /** How long a message between two nodes takes, in whole milliseconds. */
     public ClusterBuilder latency(Duration latency) {
         options = options.with(TestOption.LATENCY, latency.toMillis());
+        return this;
+    }
+
+    /** As {@code --power-loss}: when a killed node restarts, its files may lack what it has not synced. */
+    public ClusterBuilder powerLoss() {
+        options = options.with(TestOption.POWER_LOSS, true).with(TestOption.NEMESIS, List.of(FaultType.KILL));
         return this;
     }
 

@@ -38,7 +38,8 @@ final class BlindSpots {
         TestSpec spec = runs.test.spec();
         TestOptions test = spec.options();
         if (test.hasPlan()) { // a scenario claims nothing beyond its own steps, and the rules that it asks for
-            return passed.result().run().stream().flatMap(run -> RaftCheck.notesOn(run).stream())
+            return passed.result().run().stream().flatMap(run -> Stream.concat(RaftCheck.notesOn(run).stream(),
+                            run.findings().stream().filter(note -> note.is(Code.SYNCS_GUESSED))))
                     .filter(note -> note.kind() == Finding.Kind.UNCHECKED).toList();
         }
         List<Finding> found = new ArrayList<>();
@@ -69,7 +70,9 @@ final class BlindSpots {
                     .orElse("see \"Invariants\" in the manual's junit.md")));
         }
         if (ChaosRuns.needsDurability(test) && search.swarm().isPresent()) {
-            found.add(Finding.of(Code.POWER_LOSS));
+            if (!test.losesPower()) {
+                found.add(Finding.of(Code.POWER_LOSS));
+            }
             whyOnlyBetweenSteps(runs).ifPresent(why -> found.add(Finding.of(Code.KILLS_INSIDE_STEPS).with("why", why)));
         }
         return found;

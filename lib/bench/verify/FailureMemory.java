@@ -23,7 +23,8 @@ import bench.search.shrink.Fairness;
  * not saved, because that run is the same in every test.
  *
  * @param names    what the files of this test begin with. Earlier releases had several spellings
- * @param test     its failures are replayed with its {@code --invariants}. Without these, it leaves theirs alone
+ * @param test     its failures are replayed with its {@code --invariants} and {@code --power-loss}. It leaves alone
+ *                 those that need an option which it lacks
  * @param recalled the failures that were there when the test began
  */
 public record FailureMemory(Context context, Path folder, List<String> names, TestOptions test,
@@ -102,14 +103,18 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
         List<Entry> entries = new ArrayList<>();
         for (Path stem : stems()) {
             Entry entry = read(stem);
-            if (test.checksRaft()) {
-                UnaryOperator<TestOptions> checked = run -> run.withValueFrom(test, TestOption.INVARIANTS);
-                entries.add(new Entry(stem, entry.run.map(checked), entry.scenario.map(checked)));
-            } else if (entry.run.or(entry::scenario).filter(TestOptions::checksRaft).isEmpty()) {
-                entries.add(entry);
+            boolean needsMore = entry.run.or(entry::scenario).stream()
+                    .flatMap(run -> TestOption.ADDED_TO_LEVELS.stream().filter(run::has))
+                    .anyMatch(option -> !test.has(option));
+            if (!needsMore) {
+                entries.add(new Entry(stem, entry.run.map(this::withAdded), entry.scenario.map(this::withAdded)));
             }
         }
         return List.copyOf(entries);
+    }
+
+    private TestOptions withAdded(TestOptions run) {
+        return run.withValueFrom(test, TestOption.INVARIANTS).withValueFrom(test, TestOption.POWER_LOSS);
     }
 
     /** A scenario that a correct node may fail, as earlier releases stored some, is left out. */

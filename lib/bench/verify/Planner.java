@@ -19,6 +19,7 @@ import bench.engine.jepsen.RealMaelstrom;
 import bench.engine.sim.NodeRuntime;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.verify.TestSpec.Policy;
 
@@ -41,6 +42,8 @@ final class Planner {
                 .withDifference(spec.difference());
         boolean asksForProcesses = !request.usesHelper() && spec.engine().equals(Optional.of(EngineKind.LIVE));
         if (spec.policy() == Policy.DEBUG && (asksForProcesses || !engines.sim().isDebuggable(request))) {
+            UsageException.require(!spec.options().has(TestOption.POWER_LOSS),
+                    "--power-loss needs the simulator, but --debug runs this program in real time");
             return new TestPlan(spec, request.forDebugger(), List.of(new Step(OFFICIAL_RUN, engines.debugged(), true)),
                     asksForProcesses ? List.of() : engines.sim().whyNotDebuggable(request).stream().toList(),
                     Optional.empty(), Optional.empty());
@@ -50,7 +53,8 @@ final class Planner {
         if (beginsOnSim) {
             engines.sim().fallbackOfScript(request).map(TestEvent.Noticed::new).ifPresent(listener::on);
         }
-        boolean hasDefault = spec.engine().isEmpty() && needsSimulator(spec);
+        boolean hasDefault = spec.engine().isEmpty()
+                && (needsSimulator(spec) || spec.options().has(TestOption.POWER_LOSS));
         return new Planner(engines, hasDefault ? spec.withEngine(EngineKind.SIM) : spec, request).plan();
     }
 

@@ -53,7 +53,8 @@ final class RaceCheck {
         RaceResult races;
         try (var _ = context.activities().begin("building and running with the race detector");
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
-            races = new RaceSearch(program.launch(), build.await(), context.patience()).play(request.options(), pool);
+            races = new RaceSearch(program.launch(), build.await(), context.patience())
+                    .play(request.options().reset(TestOption.POWER_LOSS), pool); // a race build reports no syncs
         } catch (GoPatchException e) {
             runs.notice(Finding.of(Code.NO_RACE_DETECTOR).with("reason", e.getMessage()));
             return soFar;

@@ -65,7 +65,7 @@ public final class WhyText {
     private static int rank(Event event) {
         return switch (event) {
             case Event.Lost _, Event.Late _ -> 0;
-            case Event.NodeChange _ -> 1;
+            case Event.NodeChange _, Event.PowerLoss _ -> 1;
             case Event.Fault _ -> 2;
             case Event.Recv(_, String src, String dest) -> Message.isBetweenServers(src, dest) ? 3 : 5;
             case Event.Operation _ -> 4;
@@ -89,6 +89,7 @@ public final class WhyText {
                 case DEAF -> node + " went deaf";
                 case CRASHED -> node + " crashed";
             };
+            case Event.PowerLoss loss -> "%s lost the end of its file %s".formatted(loss.node(), loss.file());
             case Event.Fault(_, String fault, boolean begins, _) ->
                     "the fault \"" + fault + "\" " + (begins ? "began" : "ended");
             case Event.Recv(long id, String src, String dest) -> "%s received from %s: %s".formatted(dest, src,

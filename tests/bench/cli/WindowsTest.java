@@ -208,7 +208,7 @@ class WindowsTest {
     void soakFindsTheSolutionsOnAnotherDrive() throws IOException {
         try (FileSystem drive = FileSystems.newFileSystem(folder.resolve("drive.zip"), Map.of("create", "true"))) {
             LevelSoak soak = new LevelSoak(Catalogue.require("1"), Optional.empty(), Optional.empty(),
-                    Optional.empty(), 2, false);
+                    Optional.empty(), 2, false, false);
             assertEquals(Shell.home().resolve("echo.java").toString(),
                     soak.spec(Contexts.in(drive.getPath("/"))).bin());
         }

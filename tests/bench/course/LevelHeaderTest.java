@@ -43,7 +43,15 @@ class LevelHeaderTest {
             // test 7c: fails with --invariants raft               | false |
             """)
     void onlyThatOptionAndTheArgumentsCount(String lines, boolean checksRaft, String args) throws IOException {
-        assertEquals(new LevelHeader(checksRaft, args == null ? List.of() : List.of(args.split(" "))), read(lines));
+        assertEquals(new LevelHeader(checksRaft, false, args == null ? List.of() : List.of(args.split(" "))),
+                read(lines));
+    }
+
+    @Test
+    void powerLossCountsAloneOrBesideTheOtherOption() throws IOException {
+        assertEquals(new LevelHeader(false, true, List.of("a")), read("# test 7c: --power-loss -- a"));
+        assertEquals(new LevelHeader(true, true, List.of()), read("# test 7c: --power-loss --invariants raft"));
+        assertEquals(new LevelHeader(false, false, List.of("--power-loss")), read("# test 7c: -- --power-loss"));
     }
 
     @ParameterizedTest
@@ -56,7 +64,7 @@ class LevelHeaderTest {
 
     private static LevelSoak soak(Optional<String> faults, boolean checksRaft) {
         return new LevelSoak(Catalogue.require("7c"), Optional.of("node.py"), faults, Optional.empty(),
-                SimVersion.LATEST, checksRaft);
+                SimVersion.LATEST, checksRaft, false);
     }
 
     @Test

@@ -55,6 +55,7 @@ class CommandWriterTest {
             --without crash
             --require liveness,safety
             --invariants raft
+            --nemesis kill --power-loss
             --seed 7
             --node-count 3 --time-limit 20 --rate 100 --nemesis partition --latency 100 --max-msgs-per-op 30 --seed 7
             """;

@@ -188,7 +188,7 @@ class PlannerTest {
             case "scorecard" -> spec.thorough();
             case "scorecard CLASS", "Levels" -> spec.with(Policy.STATELESS);
             case "soak" -> new LevelSoak(level, Optional.of(ECHO), Optional.of(""), Optional.of("1"), SimVersion.LATEST,
-                    false).spec(context);
+                    false, false).spec(context);
             default -> throw new IllegalArgumentException(command);
         };
     }

@@ -16,7 +16,7 @@ public enum OptionGroup {
     CLIENTS("Clients and their requests", "--workload", "--time-limit", "--rate", "--concurrency", "--added-clients",
             "--key-count", "--max-txn-length", "--max-writes-per-key", "--writes", "--hot-node", "--without"),
     FAULTS("Network and faults", "--latency", "--latency-dist", "--service-latency", "--nemesis", "--nemesis-interval",
-            "--stress", "--chaos", "--aim", "--stall-at"),
+            "--stress", "--chaos", "--aim", "--power-loss", "--stall-at"),
     CHECKS("What is checked", "--availability", "--consistency-models", "--max-msgs-per-op", "--max-median",
             "--max-latency", "--require", "--invariants", "--allow-slow", "--allow-starvation"),
     RUNS("Runs and seeds", "--watch", "--quiet-run", "--test-count", "--other-runs", "--search-seed", "--seeds",

@@ -6,6 +6,7 @@ import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.cli.print.FindingPrinter.Printed;
 import bench.course.Catalogue;
+import bench.course.LevelHeader;
 import bench.engine.EngineKind;
 import bench.finding.Code;
 import bench.finding.Detail;
@@ -14,7 +15,6 @@ import bench.program.ShellWords;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
 import bench.report.explain.trace.print.TraceFile;
-import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
@@ -173,7 +173,7 @@ public final class FailurePrinter {
     /** @param choice the options that choose among the runs of this test */
     private List<String> command(TestOptions test, List<String> choice) throws IOException {
         if (isTestOfLevel(test)) {
-            List<String> check = test.checksRaft() ? List.of("--invariants", TestOption.RAFT) : List.of();
+            List<String> check = LevelHeader.of(spec.options(), List.of()).options();
             return Stream.of(List.of("challenge", spec.level().orElseThrow(), spec.bin()), check, choice)
                     .flatMap(List::stream).toList();
         }

@@ -95,7 +95,8 @@ public final class ChallengeCommand extends Subcommand {
     private Optional<String> announce(Challenge challenge, Optional<String> change, TestInput input) {
         PrintStream out = flags.search.isShard() ? context().err() : context().out();
         List<String> args = input.nodeArgs();
-        Arguments options = challenge.optionsWith(new LevelHeader(input.has(TestOption.INVARIANTS), args));
+        Arguments options = challenge.optionsWith(
+                new LevelHeader(input.has(TestOption.INVARIANTS), input.has(TestOption.POWER_LOSS), args));
         out.println("Level " + challenge.level() + change
                 .map(" with changes: %s is not part of it, so this run does not count as passed."::formatted)
                 .map(text -> args.isEmpty() ? text : text + " The nodes get: -- " + ShellWords.join(args))

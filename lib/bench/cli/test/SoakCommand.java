@@ -19,6 +19,7 @@ import bench.cli.print.SoakTable;
 import bench.cli.print.SweepPrinter;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
+import bench.course.LevelHeader;
 import bench.course.LevelSoak;
 import bench.finding.Finding;
 import bench.history.FaultType;
@@ -92,6 +93,10 @@ public final class SoakCommand extends Subcommand {
     @Option(names = "--invariants", paramLabel = TestOption.RAFT, description = "Also checks Raft's rules in every "
             + "run, as for challenge. Default: what the script's header line for the level says.")
     private String invariants;
+
+    @Option(names = "--power-loss", description = "Makes each kill a power failure, as for challenge. Default: what "
+            + "the script's header line for the level says.")
+    private boolean powerLoss;
 
     @Option(names = "--search-seed", paramLabel = "N", defaultValue = LevelSoak.DEFAULT_SEED,
             description = "The seed of the search, as for challenge. Default: ${DEFAULT-VALUE}.")
@@ -179,9 +184,13 @@ public final class SoakCommand extends Subcommand {
                 : levels.stream().map(Catalogue::require).toList();
         List<LevelSoak> soaks = new ArrayList<>();
         for (Challenge level : asked) {
-            boolean checksRaft = invariants != null || bin != null && level.headerOf(context(), bin).checksRaft();
-            soaks.add(new LevelSoak(level, Optional.ofNullable(bin), faults, faults.map(_ -> Long.toString(searchSeed)),
-                    version, checksRaft));
+            LevelHeader header = bin == null ? LevelHeader.NONE : level.headerOf(context(), bin);
+            LevelSoak soak = new LevelSoak(level, Optional.ofNullable(bin), faults,
+                    faults.map(_ -> Long.toString(searchSeed)), version, invariants != null || header.checksRaft(),
+                    powerLoss || header.losesPower());
+            require(!soak.losesPower() || soak.killsNodes(), "--power-loss needs kills, and level "
+                    + level.level() + " has none. Add --nemesis kill, or choose level 7d or 8");
+            soaks.add(soak);
         }
         return soaks;
     }

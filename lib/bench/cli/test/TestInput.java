@@ -152,6 +152,7 @@ final class TestInput {
         Plan unchecked = flags.search.scenario(null).map(Scenario::plan).orElse(null);
         TestOptions given = flags.test.over(base).withPlan(unchecked).validated().withPlan(null);
         TestOptions options = flags.search.scenario(given).map(each -> given.withPlan(each.plan())).orElse(given);
+        options.requireKillsForPowerLoss();
         TestSpec spec = TestSpec.of(bin, options).withArgs(nodeArgs).withTestCount(flags.testCount)
                 .withFlags(flags.output.flags());
         spec = flags.search.configure(spec, singleRun(simOnly), context);

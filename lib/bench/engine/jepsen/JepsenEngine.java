@@ -24,6 +24,7 @@ import bench.net.Network;
 import bench.node.LaunchSpec;
 import bench.program.Builder;
 import bench.program.InstallException;
+import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.Figures;
 import bench.run.result.Judge;
@@ -67,6 +68,8 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
         if (!request.options().without().isEmpty()) {
             return Optional.of(Arguments.invalid("--engine", name(),
                     "Upstream Maelstrom always tries all operations; --without needs sim or live"));
+        } else if (request.options().has(TestOption.POWER_LOSS)) {
+            return Optional.of("--power-loss needs --engine sim, because upstream Maelstrom cannot see syncs");
         } else if (request.options().isQuietRun()) {
             return Optional.of(Arguments.invalid("--engine", name(), "--quiet-run needs sim or live"));
         } else if (request.options().optionOfOwnClients().isPresent()) {

@@ -190,7 +190,8 @@ public final class ParityCheck implements AutoCloseable {
             String cause = LoggedMistakes.cause(problem.text()).filter(_ -> isReal).map(". "::concat).orElse("");
             boolean needsRealTime = false;
             if (sim.programs().runtime(request) instanceof Preloaded processes) { // they may differ from real ones, too
-                Trial trial = SimulatedTrial.FIRST.run(new Player(processes.nodes(), context.patience()), options);
+                Trial trial = SimulatedTrial.FIRST
+                        .run(new Player(sim.programs().nodesOf(processes), context.patience()), options);
                 needsRealTime = isReal ? !trial.has(problem) : trial.hasFailed() && !trial.gotPast(problem);
             }
             return new ProcessDifference((Printable.brief(problem.text()) + cause).replaceFirst("\\.$", ""), isReal,

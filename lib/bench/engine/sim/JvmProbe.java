@@ -165,7 +165,7 @@ public final class JvmProbe {
     private Optional<NodeFactory> asProcesses(Request request) {
         return processes.runtime(request) instanceof Preloaded process
                 && process.silence().stream().allMatch(failure -> failure.kind() == NodeFailure.Kind.CRASH)
-                ? Optional.of(process.nodes()) : Optional.empty();
+                ? Optional.of(processes.nodesOf(process)) : Optional.empty();
     }
 
     private RunResult run(NodeFactory nodes, Request request) {

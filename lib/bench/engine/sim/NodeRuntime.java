@@ -2,9 +2,7 @@ package bench.engine.sim;
 
 import module java.base;
 import bench.node.LaunchSpec;
-import bench.node.NodeFactory;
 import bench.node.NodeFailure;
-import bench.node.external.ExternalSimNode;
 import bench.node.threads.ThreadedProgram;
 import bench.program.Program;
 import bench.program.java.Build;
@@ -46,10 +44,6 @@ public sealed interface NodeRuntime {
      */
     record Preloaded(LaunchSpec launch, Path library, LaunchSpec answering, Optional<String> whyUnpatched,
                      Optional<NodeFailure> silence) implements NodeRuntime {
-
-        public NodeFactory nodes() {
-            return ExternalSimNode.preloaded(launch, library);
-        }
     }
 
     /**

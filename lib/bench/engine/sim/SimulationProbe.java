@@ -1,6 +1,8 @@
 package bench.engine.sim;
 
 import module java.base;
+import bench.base.Context;
+import bench.base.Lazy;
 import bench.base.io.FileTree;
 import bench.engine.Engine.Request;
 import bench.engine.sim.NodeRuntime.PatchedGo;
@@ -63,8 +65,9 @@ public final class SimulationProbe {
 
     private final Builder builder;
     private final Map<Tried, NodeRuntime> known = new HashMap<>();
-    /** By the ordinary build, and the lines at which goroutines stall. */
-    private final Map<List<Object>, LaunchSpec> stallingLaunches = new HashMap<>();
+    /** By the ordinary build, the lines at which goroutines stall, and whether it reports syncs. */
+    private final Map<List<Object>, LaunchSpec> goVariants = new HashMap<>();
+    private final Supplier<Path> reportingLibrary;
 
     /** A program, and when its file was written: somebody may rebuild it between two tests. */
     private record Tried(LaunchSpec launch, FileTime written) {
@@ -89,16 +92,41 @@ public final class SimulationProbe {
 
     public SimulationProbe(Builder builder) {
         this.builder = builder;
+        this.reportingLibrary = new Lazy<>(() -> new ShimBuild(builder.context(), builder.cache()).reportingSyncs());
     }
 
     public Builder builder() {
         return builder;
     }
 
-    /** How to start a build of the program whose goroutines stall at these lines. */
-    public synchronized LaunchSpec stallingAt(PatchedGo go, List<String> lines) {
-        return lines.isEmpty() ? go.launch() : stallingLaunches.computeIfAbsent(List.of(Tried.of(go.launch()), lines),
-                _ -> go.launch().of(new StallingBuild(builder.context(), builder.cache(), go.source()).build(lines)));
+    public NodeFactory nodesOf(PatchedGo go, List<String> stallAt) {
+        return byDisk(reportsSyncs -> ExternalSimNode.patchedGo(launchOf(go, stallAt, reportsSyncs)));
+    }
+
+    public NodeFactory nodesOf(Preloaded process) {
+        return byDisk(reportsSyncs -> ExternalSimNode.preloaded(process.launch(), libraryOf(process, reportsSyncs)));
+    }
+
+    /** Only a node that can lose power gets the build that reports syncs, also within one search. */
+    private static NodeFactory byDisk(Function<Boolean, NodeFactory> byReports) {
+        NodeFactory ordinary = byReports.apply(false);
+        Supplier<NodeFactory> reporting = new Lazy<>(() -> byReports.apply(true));
+        return ordinary.madeBy(around -> (around.lossyDisk().isPresent() ? reporting.get() : ordinary).create(around));
+    }
+
+    /** How to start a build of the program whose goroutines stall at these lines, if there are any. */
+    public synchronized LaunchSpec launchOf(PatchedGo go, List<String> stallAt, boolean reportsSyncs) {
+        if (stallAt.isEmpty() && !reportsSyncs) {
+            return go.launch();
+        }
+        Context context = builder.context();
+        return goVariants.computeIfAbsent(List.of(Tried.of(go.launch()), stallAt, reportsSyncs), _ -> go.launch().of(
+                stallAt.isEmpty() ? PatchedGoBuild.onPath(context, builder.cache()).buildReportingSyncs(go.source())
+                        : new StallingBuild(context, builder.cache(), go.source()).build(stallAt, reportsSyncs)));
+    }
+
+    public Path libraryOf(Preloaded process, boolean reportsSyncs) {
+        return reportsSyncs ? reportingLibrary.get() : process.library();
     }
 
     /** Has a silent program tried again, since the user may fix it. A fixed Go package is known by its newer build. */

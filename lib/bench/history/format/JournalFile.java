@@ -80,6 +80,11 @@ public final class JournalFile {
                         message("late", id, src, dest).field("until", untilNanos);
                 case Event.NodeChange(String node, Event.State state, String why) ->
                         field("event", "node").field("node", node).field("state", lowerCase(state)).ifAny("why", why);
+                case Event.PowerLoss(String node, String file, long lost, long kept, OptionalLong synced) -> {
+                    field("event", "power-loss").field("node", node).field("file", file).field("lost", lost)
+                            .field("kept", kept);
+                    synced.ifPresent(time -> field("synced", time));
+                }
                 case Event.Log(String node, String text, Attribution by, _) ->
                         field("event", "log").field("node", node).field("line", text).attribution(by);
                 case Event.Fault(_, String fault, boolean begins, FaultTarget target) -> field("event", "fault")
@@ -180,6 +185,8 @@ public final class JournalFile {
             case "late" -> new Event.Late(id, src, dest, json.path("until").asLong());
             case "node" -> new Event.NodeChange(node, constant(Event.State.class, json.path("state")),
                     json.path("why").asString(null));
+            case "power-loss" -> new Event.PowerLoss(node, json.path("file").asString(), json.path("lost").asLong(),
+                    json.path("kept").asLong(), json.path("synced").longValueOpt());
             case "log" -> new Event.Log(node, json.path("line").asString(), attribution(json));
             case "fault" -> Event.Fault.named(json.path("fault").asString(),
                     json.path("state").asString().equals("begin"), target(json))

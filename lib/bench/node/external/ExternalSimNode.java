@@ -9,6 +9,7 @@ import bench.finding.Frame;
 import bench.history.Cause;
 import bench.net.Message;
 import bench.node.LaunchSpec;
+import bench.node.LossyDisk;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
 import bench.node.SimulatedNode;
@@ -53,6 +54,8 @@ public final class ExternalSimNode extends SimulatedNode {
     private int turnsAtOnce;
     /** Whether the last turn has left work, such as more output than a pipe holds. */
     private boolean goesOnAtOnce;
+    /** At any time of the current turn. */
+    private boolean hadChildren;
     /** Those of the watchdog's thread. */
     private final CpuActivityProbe watchdogsLooks = new CpuActivityProbe();
     private volatile boolean isRunning;
@@ -166,6 +169,7 @@ public final class ExternalSimNode extends SimulatedNode {
                 answer();
                 settle();
             }
+            around.lossyDisk().ifPresent(this::readSyncs);
             if (trace.isPresent()) {
                 trace.get().reportLines();
             }
@@ -185,6 +189,15 @@ public final class ExternalSimNode extends SimulatedNode {
         } finally {
             isRunning = false;
         }
+    }
+
+    /** The programs that it has started report no syncs. */
+    private void readSyncs(LossyDisk disk) {
+        disk.readReports();
+        if (hadChildren) {
+            disk.syncUnknownFile();
+        }
+        hadChildren = question != null && question.hasChildren();
     }
 
     /** The next message for the program; null if there is none. */
@@ -221,6 +234,7 @@ public final class ExternalSimNode extends SimulatedNode {
         question = process.listen();
         if (question != null) {
             output.note(question);
+            hadChildren |= question.hasChildren();
         }
     }
 

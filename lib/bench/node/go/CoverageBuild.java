@@ -22,14 +22,14 @@ public record CoverageBuild(Context context, Cache cache, Program.GoPackage sour
             + "{{range .GoFiles}}{{$.Dir}}/{{println .}}{{end}}{{end}}";
 
     /** Empty if the parser does not build, or the program does not build with the probes. */
-    public Optional<Path> build() throws IOException {
+    public Optional<Path> build(boolean reportsSyncs) throws IOException {
         try {
             PatchedGoBuild patched = PatchedGoBuild.onPath(context, cache);
             GoCommand go = patched.command(source.folder()).with("CGO_ENABLED", "0");
             List<Path> files = GoToolchain.output(go, PatchedGoBuild.listing(source, OWN_FILES)).lines()
                     .filter(line -> !line.isBlank()).map(Path::of).toList();
             Map<Path, String> probed = new GoParser(context, cache, source.folder()).withProbes(files);
-            return Optional.of(patched.buildRewritten(source, "clock-lines", probed));
+            return Optional.of(patched.buildRewritten(source, "clock-lines", probed, reportsSyncs));
         } catch (GoPatchException e) {
             return Optional.empty();
         }

@@ -74,7 +74,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
         wallLag = around.wallLag();
         trace = around.stacks().map(listener -> new GoTrace(node, listener));
         runTime = around.loop()::now;
-        ProcessBuilder builder = launch.builder(around.disk().get());
+        ProcessBuilder builder = launch.builder(around);
         PreloadProcess.calmGo(builder.environment());
         process = Children.start(builder);
         questions = process.getInputStream();

@@ -2,6 +2,7 @@ package bench.node.go;
 
 import module java.base;
 import bench.base.io.AtomicFile;
+import bench.base.io.Resource;
 import bench.program.Cache;
 import bench.program.go.GoCommand;
 import tools.jackson.databind.JsonNode;
@@ -67,6 +68,37 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
         return toolchain;
     }
 
+    /**
+     * This toolchain with {@code sync_changes.txt} on top of its patch.
+     *
+     * @throws GoPatchException if that patch does not support it
+     */
+    GoToolchain reportingSyncs() throws IOException {
+        if (!system.equals("linux")) {
+            throw new GoPatchException("a Go program reports its syncs only on Linux");
+        }
+        String changes = Resource.text("bench/node/go/sync_changes.txt");
+        Path folder = Files.createDirectories(overlay.resolveSibling("syncs-" + Cache.key(List.of(changes))));
+        GoToolchain reporting = new GoToolchain(go, version, system, flags, folder.resolve("overlay.json"));
+        if (!Files.exists(reporting.overlay)) {
+            reporting.patchOnTopOf(overlay, changes, Map.of(), List.of());
+        }
+        return reporting;
+    }
+
+    /** The folder with the source of the standard library, as stack traces name it. */
+    Path library() throws IOException {
+        return Path.of(output(go, List.of("env", "GOROOT")).strip(), "src");
+    }
+
+    /** Writes this toolchain's overlay: an earlier one with further changes and files. */
+    void patchOnTopOf(Path earlier, String changes, Map<Path, String> added, List<String> buildFlags)
+            throws IOException {
+        ObjectNode replaced = (ObjectNode) JSON.readTree(Files.readString(earlier)).get(REPLACE);
+        patchLibrary(library(), new GoOverlay(changes), added,
+                Stream.concat(buildFlags.stream(), Stream.of("-overlay", earlier.toString())).toList(), replaced);
+    }
+
     /** The flags that compile the library as the build of a program does, so that Go's cache serves that build. */
     List<String> libraryFlags() {
         return Stream.concat(compilerFlags().stream(), Stream.of("-tags", TAG, "-overlay", overlay.toString()))
@@ -96,8 +128,8 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
      * @param buildFlags decide which files Go compiles
      * @param earlier    the replacements of an overlay that this patch comes on top of
      */
-    void patchLibrary(Path library, GoOverlay patch, Map<Path, String> added, List<String> buildFlags,
-                      ObjectNode earlier) throws IOException {
+    private void patchLibrary(Path library, GoOverlay patch, Map<Path, String> added, List<String> buildFlags,
+                              ObjectNode earlier) throws IOException {
         Map<Path, String> sources = sources(library, patch.packages(), buildFlags, earlier);
         Map<Path, String> files = new TreeMap<>(added);
         try {

@@ -62,7 +62,11 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      * @param overlays further replacements of source files
      */
     public Path build(Program.GoPackage source, Path node, Path... overlays) throws IOException {
-        GoToolchain toolchain = GoToolchain.patched(command(source.folder()), cache);
+        return build(GoToolchain.patched(command(source.folder()), cache), source, node, overlays);
+    }
+
+    private Path build(GoToolchain toolchain, Program.GoPackage source, Path node, Path... overlays)
+            throws IOException {
         BackgroundTask<GoCommand.Result> cgoPackages =
                 BackgroundTask.start(() -> command(source.folder()).run(listing(source, HAS_C)));
         if (!Files.exists(marker(toolchain, READY)) && !Files.exists(marker(toolchain, FAILURE))) {
@@ -91,19 +95,29 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      * Builds a program with other texts for some of its files. They are an overlay, so the source stays as it is.
      *
      * @param variant names the folder of this build, beside that of the ordinary one
+     * @param reportsSyncs whether it is for {@code --power-loss}
      */
-    Path buildRewritten(Program.GoPackage source, String variant, Map<Path, String> texts) {
+    Path buildRewritten(Program.GoPackage source, String variant, Map<Path, String> texts, boolean reportsSyncs) {
         return cache.exclusively(() -> {
             Path patched = new GoBuild(context, cache).patchedFile(source);
-            Path work = Files.createDirectories(patched.getParent().resolveSibling(variant));
+            Path work = Files.createDirectories(
+                    patched.getParent().resolveSibling(variant + (reportsSyncs ? "-syncs" : "")));
             Map<String, String> copies = new TreeMap<>();
             for (Map.Entry<Path, String> file : texts.entrySet()) {
                 copies.put(file.getKey().toString(),
                         Files.writeString(work.resolve(copies.size() + ".go"), file.getValue()).toString());
             }
-            return build(source, work.resolve(patched.getFileName()), Files.writeString(work.resolve("copies.json"),
-                    JSON.writeValueAsString(Map.of(GoToolchain.REPLACE, copies))));
+            Path overlay = Files.writeString(work.resolve("copies.json"),
+                    JSON.writeValueAsString(Map.of(GoToolchain.REPLACE, copies)));
+            GoToolchain usual = GoToolchain.patched(command(source.folder()), cache);
+            return build(reportsSyncs ? usual.reportingSyncs() : usual, source, work.resolve(patched.getFileName()),
+                    overlay);
         });
+    }
+
+    /** Builds a program for {@code --power-loss}. */
+    public Path buildReportingSyncs(Program.GoPackage source) {
+        return buildRewritten(source, "clock", Map.of(), true);
     }
 
     /**

@@ -62,7 +62,7 @@ public record RaceBuild(Context context, Cache cache) {
             }
         }
         cache.exclusively(() -> run(toolchain, join(List.of("build", "-o", file.toString()), arguments)));
-        return new Binary(file, RaceToolchain.library(toolchain));
+        return new Binary(file, toolchain.library());
     }
 
     /** Compiles the standard library for race builds, so that the first search can use it. */

@@ -6,8 +6,6 @@ import module java.base;
 import bench.base.io.Resource;
 import bench.program.Cache;
 import bench.program.go.GoCommand;
-import tools.jackson.databind.json.JsonMapper;
-import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Derives the toolchain for race builds from the patched one. It has cgo where the race detector needs that, and an
@@ -18,7 +16,6 @@ final class RaceToolchain {
     private static final String CHANGES = Resource.text("bench/node/go/race_changes.txt");
     private static final String HOOKS = Resource.text("bench/node/go/race_hooks.go");
     private static final List<String> COMPILERS = List.of("cc", "gcc", "clang");
-    private static final JsonMapper JSON = new JsonMapper();
 
     private RaceToolchain() {
     }
@@ -32,14 +29,10 @@ final class RaceToolchain {
         GoToolchain race = new GoToolchain(go, patched.version(), patched.system(), patched.flags(),
                 folder.resolve("overlay.json"));
         if (!Files.exists(race.overlay())) {
-            writeOverlay(race, patched.overlay());
+            race.patchOnTopOf(patched.overlay(), CHANGES,
+                    Map.of(race.library().resolve("runtime/zz_race_hooks.go"), HOOKS), List.of("-race"));
         }
         return race;
-    }
-
-    /** The folder with the source of the standard library, as stack traces name it. */
-    static Path library(GoToolchain toolchain) throws IOException {
-        return Path.of(output(toolchain.go(), List.of("env", "GOROOT")).strip(), "src");
     }
 
     /** The C compiler that Go is set up for, or else any that is installed. */
@@ -48,12 +41,5 @@ final class RaceToolchain {
                 .filter(command -> go.context().onPath(command.split(" ")[0]).isPresent()).findFirst()
                 .orElseThrow(() -> new GoPatchException(
                         "Go's race detector needs a C compiler, and there is none on the PATH. Install gcc or clang"));
-    }
-
-    private static void writeOverlay(GoToolchain race, Path ordinary) throws IOException {
-        ObjectNode overlay = (ObjectNode) JSON.readTree(Files.readString(ordinary));
-        Path library = library(race);
-        race.patchLibrary(library, new GoOverlay(CHANGES), Map.of(library.resolve("runtime/zz_race_hooks.go"), HOOKS),
-                List.of("-race", "-overlay", ordinary.toString()), overlay.withObject(GoToolchain.REPLACE));
     }
 }

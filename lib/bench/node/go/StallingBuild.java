@@ -16,7 +16,7 @@ public record StallingBuild(Context context, Cache cache, Program.GoPackage sour
     }
 
     /** @throws BuildException if a line is no statement, or the program does not build with the stalls */
-    public Path build(List<String> lines) {
+    public Path build(List<String> lines, boolean reportsSyncs) {
         Map<Path, Set<Integer>> numbers = new TreeMap<>();
         for (String line : lines) {
             int colon = line.lastIndexOf(':');
@@ -30,7 +30,8 @@ public record StallingBuild(Context context, Cache cache, Program.GoPackage sour
         Map<Path, String> texts = new TreeMap<>();
         numbers.forEach((file, own) -> texts.put(file, read(file).withStalls(own)));
         try {
-            return PatchedGoBuild.onPath(context, cache).buildRewritten(source, Cache.key(List.of(numbers)), texts);
+            return PatchedGoBuild.onPath(context, cache)
+                    .buildRewritten(source, Cache.key(List.of(numbers)), texts, reportsSyncs);
         } catch (GoPatchException e) {
             throw new BuildException("--stall-at: " + e.getMessage());
         }

@@ -2,6 +2,7 @@ package bench.node.jvm;
 
 import module java.base;
 import bench.base.os.Capability;
+import bench.node.LossyDisk;
 import bench.node.NodeContext;
 
 /** Opens the disk of a node that runs in the bench's JVM. */
@@ -27,6 +28,7 @@ public final class SharedJvmDisk {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        around.lossyDisk().ifPresent(LossyDisk::syncAll); // the copies are new files
         return disk;
     }
 

@@ -5,6 +5,7 @@ import bench.node.LeftoverFiles;
 import bench.node.NodeClock;
 import bench.node.NodeContext;
 import bench.node.jvm.rewrite.Machine;
+import bench.node.jvm.rewrite.SyncReports;
 
 /** The wall clock, the random numbers and the properties of a node that runs in the bench's JVM. */
 public abstract class SimulatedMachine extends Machine {
@@ -21,6 +22,7 @@ public abstract class SimulatedMachine extends Machine {
     private final Map<Long, Long> threadIds = new HashMap<>();
     private final Properties properties;
     private final LeftoverFiles leftovers;
+    private final Optional<SyncReports> syncs;
 
     protected SimulatedMachine(NodeContext around, JavaOptions options, LeftoverFiles leftovers) {
         this.around = around;
@@ -29,6 +31,12 @@ public abstract class SimulatedMachine extends Machine {
         this.salt = hashes.nextInt();
         this.properties = options.newProperties();
         this.leftovers = leftovers;
+        this.syncs = around.lossyDisk().map(SyncReports::new);
+    }
+
+    @Override
+    protected Optional<SyncReports> syncs() {
+        return syncs;
     }
 
     @Override

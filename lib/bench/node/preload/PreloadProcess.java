@@ -72,7 +72,7 @@ public final class PreloadProcess implements SteppedProcess {
         this.library = library.getFileName().toString();
         ShimSocket server = ShimSocket.open();
         number = server.register(this::connect);
-        ProcessBuilder builder = launch.builder(around.disk().get());
+        ProcessBuilder builder = launch.builder(around);
         Map<String, String> environment = builder.environment();
         environment.merge("LD_PRELOAD", library.toString(), (given, ours) -> ours + ":" + given);
         environment.put("VIRTUAL_TIME_SOCKET", server.path().toString());

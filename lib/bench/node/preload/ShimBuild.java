@@ -96,6 +96,20 @@ public record ShimBuild(Context context, Cache cache) {
                 : failures.getFirst();
     }
 
+    /**
+     * The library for {@code --power-loss}. A package does not have it.
+     *
+     * @throws NotSimulatableException if no compiler builds it
+     */
+    public Path reportingSyncs() {
+        List<String> options = Stream.concat(Stream.of("-DREPORTS_SYNCS"), OPTIONS.stream()).toList();
+        return cache.exclusively(() -> {
+            Path compiler = compilers(processor()).stream().findFirst()
+                    .orElseThrow(() -> new NotSimulatableException("needs a C compiler once: install gcc"));
+            return tested(compiled(compiler, source(), options), "that " + compiler + " has built").file();
+        });
+    }
+
     /** Builds another library from C source, to be preloaded beside this one. */
     public Path companion(String source) throws IOException {
         Path compiler = compilers(processor()).stream().findFirst()

@@ -238,6 +238,7 @@ static long realNumber(long shown) {
 #include "virtual_time/identity.c"
 #include "virtual_time/proc.c"
 #include "virtual_time/syncs.c"
+#include "virtual_time/sync_reports.c"
 #include "virtual_time/paths.c"
 #include "virtual_time/exec.c"
 #include "virtual_time/syscall_filter.c"
@@ -350,6 +351,7 @@ __attribute__((constructor)) static void start(int argc, char **arguments, char 
     randomState = seed = given ? numberIn(given) : 1;
     shownPid = FIRST_PID + seed % 1000000;
     takeOver();
+    findReports();
     parent = raw(SYS_getppid, 0, 0, 0, 0, 0, 0);
     threadFolder = moveAway(raw(SYS_openat, AT_FDCWD, (long) "/proc/self/task", O_PATH | O_CLOEXEC, 0, 0, 0));
     char program[PATH_MAX] = "";

@@ -66,7 +66,7 @@ final class SampleRun {
     SimulatedNode start(NodeFactory program, String sample) {
         SimulatedNode node = program.create(new NodeContext(loop, "n0",
                 line -> printed.add(new Line(loop.now(), line.text())), log::add, Dice.of(seed, "n0"),
-                disk::orElseThrow, () -> 0, seed % 4 != 0, PATIENCE, replay));
+                disk::orElseThrow, () -> 0, seed % 4 != 0, PATIENCE, replay, Optional.empty()));
         node.start();
         node.receive(message(sample));
         return node;

@@ -159,9 +159,11 @@ public final class ClassRewriter implements ClassTransform {
     private Optional<Consumer<CodeBuilder>> replacement(ClassDesc owner, String name, MethodTypeDesc type,
                                                         Consumer<CodeBuilder> original) {
         Optional<Consumer<CodeBuilder>> hooked = FileCalls.hooked(owner, name, type, original);
-        return redirector.find(owner, name, type)
+        Optional<Consumer<CodeBuilder>> replaced = redirector.find(owner, name, type)
                 .or(() -> redirector.guard(owner, name, type).map(guard -> guard.andThen(hooked.orElse(original))))
                 .or(() -> hooked);
+        return SyncReports.guard(owner, name, type).map(guard -> guard.andThen(replaced.orElse(original)))
+                .or(() -> replaced);
     }
 
     @Override

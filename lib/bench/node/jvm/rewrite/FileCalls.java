@@ -4,7 +4,7 @@ import module java.base;
 
 /**
  * Finds the calls that may change a file, and puts the hooks of {@link KillHooks} around them. The options with which
- * they open a file go through {@link SyncSubstitutes}.
+ * they open a file go through {@link SyncSubstitutes}, and {@link SyncReports} learns what they have opened.
  */
 final class FileCalls {
 
@@ -16,7 +16,7 @@ final class FileCalls {
     private static final String MAPPER = ".*\\.jackson\\.databind\\..*(Mapper|Writer)";
 
     private static final Pattern OWNER = Pattern.compile("Ljava/(io|nio|util/zip)/|.*/jackson/databind/");
-    /** Calls that change their receiver. A kill cannot undo a write, so {@code force} changes nothing. */
+    /** Calls that change their receiver. A sync has a substitute instead. */
     private static final Pattern ON_RECEIVER = Pattern.compile(String.join("|",
             STREAM + "#(write\\w*|print\\w*|append|format|newLine|flush|close|setLength)",
             CHANNEL + "#(write|truncate|transferFrom)",
@@ -34,6 +34,8 @@ final class FileCalls {
     private static final ClassDesc OPTIONS = Redirects.describe(OpenOption[].class);
     private static final MethodTypeDesc OF_FILE_AND_CALL =
             MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, ConstantDescs.CD_String);
+    private static final MethodTypeDesc OF_RESULT_AND_FILE =
+            OF_FILE_AND_CALL.changeParameterType(1, ConstantDescs.CD_Object);
 
     private final String name;
     private final MethodTypeDesc type;
@@ -112,8 +114,8 @@ final class FileCalls {
             code.dup();
         }
         if (isConstructor() || !type.returnType().isPrimitive()) {
-            arguments.load(file).invokestatic(HOOKS, "made",
-                    OF_FILE_AND_CALL.changeParameterType(1, ConstantDescs.CD_Object));
+            reportOpened(code, arguments, file);
+            arguments.load(file).invokestatic(HOOKS, "made", OF_RESULT_AND_FILE);
         }
         hook(arguments.load(file), "after");
     }
@@ -130,6 +132,15 @@ final class FileCalls {
         removeSyncOptions(code, arguments);
         arguments.loadAll();
         original.accept(code);
+        if (!type.returnType().isPrimitive()) {
+            reportOpened(code, arguments, 0);
+        }
+    }
+
+    /** The result of the call stays on the stack. */
+    private static void reportOpened(CodeBuilder code, Operands arguments, int file) {
+        code.dup();
+        arguments.load(file).invokestatic(Redirects.describe(SyncReports.class), "opened", OF_RESULT_AND_FILE);
     }
 
     private void copying(CodeBuilder code) {

@@ -138,7 +138,7 @@ public final class KillHooks {
         return object instanceof OutputStream || object instanceof Writer;
     }
 
-    private static Optional<File> named(Object file) {
+    static Optional<File> named(Object file) {
         return switch (file) {
             case Path path when path.getFileSystem() == FileSystems.getDefault() -> Optional.of(path.toFile());
             case File named -> Optional.of(named);

@@ -73,6 +73,11 @@ public class Machine {
         // Only a simulation has later runs, which would find it.
     }
 
+    /** Present if a kill loses what was not synced. */
+    protected Optional<SyncReports> syncs() {
+        return Optional.empty();
+    }
+
     /** Whether a kill can land inside a step. */
     protected boolean hasKillPoints() {
         return false;

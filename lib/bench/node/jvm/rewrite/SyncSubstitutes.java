@@ -4,8 +4,8 @@ import module java.base;
 
 /**
  * Skips the syncs of rewritten code. A search makes some 100,000 writes, and a node that syncs each of them would wait
- * for minutes. A kill cannot undo a write, so no node can tell the difference, and a sync is no kill point. A call that
- * would fail still does, such as that on a closed file.
+ * for minutes. No node can tell the difference: what a power failure loses depends on the {@link SyncReports}. A call
+ * that would fail still does, such as that on a closed file.
  */
 public final class SyncSubstitutes {
 
@@ -19,6 +19,7 @@ public final class SyncSubstitutes {
     public static void force(FileChannel channel, boolean withMetadata) throws IOException {
         if (channel.getClass().getModule() == FileChannel.class.getModule()) {
             channel.size(); // fails as force does, if the channel is closed or the thread is interrupted
+            SyncReports.sync(channel, "FileChannel.force");
         } else {
             channel.force(withMetadata); // a library's own channel may first have to write its buffer
         }
@@ -26,30 +27,38 @@ public final class SyncSubstitutes {
 
     @Replaces(MappedByteBuffer.class)
     public static MappedByteBuffer force(MappedByteBuffer buffer) {
-        return Objects.requireNonNull(buffer);
+        SyncReports.sync(Objects.requireNonNull(buffer), "MappedByteBuffer.force");
+        return buffer;
     }
 
     @Replaces(MappedByteBuffer.class)
     public static MappedByteBuffer force(MappedByteBuffer buffer, int index, int length) {
         boolean isInBounds = index >= 0 && length >= 0 && length <= buffer.capacity() - index;
-        return isInBounds ? buffer : buffer.force(index, length);
+        return isInBounds ? force(buffer) : buffer.force(index, length);
     }
 
     @Replaces(MemorySegment.class)
     public static void force(MemorySegment segment) {
         segment.asSlice(0, 0).force(); // makes the JDK's checks, and has no byte to write
+        SyncReports.sync(segment, "MemorySegment.force");
     }
 
     @Replaces(FileDescriptor.class)
     public static void sync(FileDescriptor descriptor) throws SyncFailedException {
         if (!descriptor.valid() || STANDARD_STREAMS.contains(descriptor)) {
             descriptor.sync();
+        } else {
+            SyncReports.sync(descriptor, "FileDescriptor.sync");
         }
     }
 
     /** Takes the mode of a {@code RandomAccessFile}. */
     public static String withoutSync(Object file, String mode) {
-        return "rws".equals(mode) || "rwd".equals(mode) ? "rw" : mode;
+        if (!"rws".equals(mode) && !"rwd".equals(mode)) {
+            return mode;
+        }
+        SyncReports.opensWithSync(file);
+        return "rw";
     }
 
     public static OpenOption[] withoutSync(Object file, OpenOption[] options) {
@@ -66,6 +75,10 @@ public final class SyncSubstitutes {
     private static OpenOption withoutSync(Object file, OpenOption option) {
         boolean syncs = option == StandardOpenOption.SYNC || option == StandardOpenOption.DSYNC;
         boolean isOfSystem = file instanceof Path path && path.getFileSystem() == FileSystems.getDefault();
-        return syncs && isOfSystem ? StandardOpenOption.SPARSE : option;
+        if (!syncs || !isOfSystem) {
+            return option;
+        }
+        SyncReports.opensWithSync(file);
+        return StandardOpenOption.SPARSE;
     }
 }

@@ -62,7 +62,8 @@ static int openFile(int folder, const char *path, int flags, int mode) {
     int mayWait = isSimulated() && !(flags & (O_NONBLOCK | O_PATH | O_DIRECTORY)) && (flags & O_ACCMODE) != O_RDWR;
     return result(mayWait && !raw(SYS_newfstatat, folder, (long) path, (long) &file, 0, 0, 0) && S_ISFIFO(file.st_mode)
             ? openPipe(folder, path, flags, mode)
-            : retell(raw(SYS_openat, folder, (long) path, withoutSync(flags), mode, 0, 0), path, flags));
+            : retell(reportOpen(raw(SYS_openat, folder, (long) path, withoutSync(flags), mode, 0, 0), flags),
+                     path, flags));
 }
 
 /* The mode is there only if a file may be created. To read it does no harm. */

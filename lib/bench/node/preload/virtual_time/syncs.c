@@ -1,6 +1,6 @@
 /*
- * Skips syncs. A search makes some 100,000 writes, and a node that syncs each of them would wait for minutes. A kill
- * cannot undo a write, so no node can tell the difference. A call that would fail still does.
+ * Skips syncs. A search makes some 100,000 writes, and a node that syncs each of them would wait for minutes. No node
+ * can tell the difference: what a power failure loses depends on sync_reports.c. A call that would fail still does.
  */
 
 /* For fsync, fdatasync and syncfs. */

@@ -53,7 +53,7 @@ static const short caught[] = {
     SYS_prlimit64, SYS_getpgid, SYS_setpgid, SYS_getsid, SYS_sched_setaffinity, SYS_sched_getparam, SYS_sched_setparam,
     SYS_sched_getscheduler, SYS_sched_setscheduler, SYS_getpriority, SYS_setpriority, SYS_ioprio_get, SYS_ioprio_set,
     SYS_sched_getaffinity, SYS_io_uring_setup, SYS_rt_sigsuspend, SYS_rt_sigtimedwait, SYS_epoll_pwait2,
-    SYS_execve, SYS_execveat, SYS_fsync, SYS_fdatasync, SYS_syncfs, SYS_msync, SYS_sync,
+    SYS_execve, SYS_execveat, SYS_fsync, SYS_fdatasync, SYS_syncfs, SYS_msync, SYS_sync, CALLS_THAT_MAY_SYNC
 #ifdef __x86_64__
     SYS_epoll_wait, SYS_poll, SYS_select, SYS_time, SYS_alarm, SYS_pause,
 #endif
@@ -79,8 +79,11 @@ static long protectSignal(long number, long a, long b, long c, long d) {
 static long doCall(long number, long a, long b, long c, long d, long e, long f) {
     if (number == SYS_rt_sigaction || number == SYS_rt_sigprocmask) return protectSignal(number, a, b, c, d);
     if (simulator >= 0 && !isKnown) misfit = HAS_OTHER_THREADS;
-    if (!isSimulated()) return raw(number, a, b, c, d, e, f);
     long n;
+#ifdef REPORTS_SYNCS
+    if (reportCall(&n, number, a, b, c, d, e, f)) return n;
+#endif
+    if (!isSimulated()) return raw(number, a, b, c, d, e, f);
     switch (number) {
     case SYS_futex: return futex((int *) a, b, c, (void *) d, f);
     case SYS_clock_gettime: n = clock_gettime(a, (void *) b); break;

@@ -71,8 +71,8 @@ record Replayer(SimEngine engine, Request request) {
                 || options.rules().stress().stallsThreads()) {
             return Optional.empty();
         }
-        return new CoverageBuild(engine.context(), engine.programs().builder().cache(), go.source()).build()
-                .map(program -> ExternalSimNode.patchedGo(go.launch().of(program)));
+        return new CoverageBuild(engine.context(), engine.programs().builder().cache(), go.source())
+                .build(options.losesPower()).map(program -> ExternalSimNode.patchedGo(go.launch().of(program)));
     }
 
     /** Replays the same build that made the run. */
@@ -81,9 +81,9 @@ record Replayer(SimEngine engine, Request request) {
             return play(engine.player(request).nodes(), plan, loopingTurn);
         }
         try (StackHook hook = StackHook.open(process.launch(), engine.context(), engine.programs().builder().cache())) {
-            Recording recording = play(
-                    ExternalSimNode.preloaded(process.launch(), process.library(), Optional.of(hook)), plan,
-                    loopingTurn);
+            Path library = engine.programs().libraryOf(process, request.options().losesPower());
+            Recording recording =
+                    play(ExternalSimNode.preloaded(process.launch(), library, Optional.of(hook)), plan, loopingTurn);
             hook.report();
             return recording;
         }

@@ -91,7 +91,7 @@ public final class Slice {
         causes.addStoreCalls();
     }
 
-    /** Also adds all restarts, and the first logged errors. */
+    /** Also adds all restarts with what they have lost, and the first logged errors. */
     private void addFaults(List<Entry> planned) {
         planned.forEach(this::addEssential);
         long from = entries.stream().filter(entry -> has(entry, Role.CAUSE)).findFirst().orElseThrow().begin.position();
@@ -99,7 +99,8 @@ public final class Slice {
         for (Entry entry : entries) {
             if (entry instanceof Entry.Fault fault && (fault.end().isEmpty() || fault.end().get().position() > from)) {
                 add(entry, Role.CAUSE);
-            } else if (entry instanceof Entry.NodeChange || entry instanceof Entry.Log log && entry.isError()
+            } else if (entry instanceof Entry.NodeChange || entry instanceof Entry.PowerLoss
+                    || entry instanceof Entry.Log log && entry.isError()
                     && errors.size() < CauseFinder.MAX_CAUSES
                     && errors.add(Phrases.withoutValues(Printable.brief(log.event.line())))) {
                 add(entry, nodes.contains(entry.src) || entry.position() > from ? Role.CAUSE : Role.CONTEXT);

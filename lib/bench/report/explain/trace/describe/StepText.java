@@ -73,10 +73,18 @@ final class StepText {
                 case DEAF -> "goes deaf";
                 default -> "aborts the test";
             };
+            case Entry.PowerLoss loss -> describe(loss.event);
             case Entry.Operation end when end.isTimeout() -> "gives up: no reply from " + end.dest;
             case Entry.Operation it -> "%s on %s: %s %s%s".formatted(it.op.type().label(), it.dest, it.op.f(),
                     Phrases.brief(it.op.value()), Phrases.because(it.op));
         });
+    }
+
+    private static String describe(Event.PowerLoss loss) {
+        String synced = loss.syncedNanos().isEmpty() ? "never synced"
+                : "last synced at " + Times.exact(loss.syncedNanos().getAsLong());
+        return "power loss: the file %s has lost %d of %s (%s)".formatted(Printable.brief(loss.file()),
+                loss.lostBytes(), Nouns.count(loss.lostBytes() + loss.keptBytes(), "byte"), synced);
     }
 
     /** Such as {@code 12× send and 3× ping seq=2…4, like those above}. */

@@ -11,8 +11,8 @@ import bench.node.stack.Stall;
 import bench.report.explain.trace.Trace;
 
 /** Something that a trace can show: an event of the journal, or what a replay has recorded between two of them. */
-public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault, Entry.NodeChange, Entry.Operation,
-        Entry.Replayed {
+public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault, Entry.NodeChange, Entry.PowerLoss,
+        Entry.Operation, Entry.Replayed {
 
     public static final Comparator<Entry> IN_ORDER = Comparator.comparingLong(Entry::position)
             .thenComparing(entry -> !(entry instanceof Replayed)).thenComparingLong(Entry::nanos)
@@ -52,7 +52,7 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
         return switch (this) {
             case MessageEntry message -> message.isSetup ? Trace.Kind.SETUP : Trace.Kind.MESSAGE;
             case Log _ -> Trace.Kind.LOG;
-            case Fault _, NodeChange _ -> Trace.Kind.FAULT;
+            case Fault _, NodeChange _, PowerLoss _ -> Trace.Kind.FAULT;
             case Operation _ -> Trace.Kind.OPERATION;
             case Replayed replayed -> replayed.activity instanceof Waits(var chain) && chain.isCycle()
                     ? Trace.Kind.DEADLOCK : Trace.Kind.TASK;
@@ -66,6 +66,7 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
             case Log log -> String.join("\n", log.lines);
             case Fault fault -> fault.event.toString();
             case NodeChange change -> change.event.toString();
+            case PowerLoss loss -> loss.event.toString();
             case Operation operation -> operation.op.toString();
             case Replayed replayed -> switch (replayed.activity) {
                 case Runs(Turn turn) -> List.of(turn.cause(), turn.lines(), turn.timeout()).toString();
@@ -83,6 +84,7 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
             case Log _, Operation _ -> new Shape(getClass(), isError() ? "error" : "");
             case Fault fault -> new Shape(getClass(), fault.event.name());
             case NodeChange change -> new Shape(getClass(), change.event.state().name());
+            case PowerLoss loss -> new Shape(getClass(), loss.event.file());
             case Replayed replayed -> new Shape(getClass(), replayed.activity.getClass().getName());
         };
     }
@@ -211,6 +213,16 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
         @Override
         public Optional<MessageEntry> reply() {
             return init;
+        }
+    }
+
+    /** A file of a restarted node has lost its end. */
+    public static final class PowerLoss extends Entry {
+        public final Event.PowerLoss event;
+
+        PowerLoss(Event.PowerLoss event, Moment moment) {
+            super(event.node(), event.node(), moment, Owner.NONE);
+            this.event = event;
         }
     }
 

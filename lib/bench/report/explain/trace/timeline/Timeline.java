@@ -149,6 +149,7 @@ public final class Timeline {
             case Event.Operation operation -> operate(operation);
             case Event.Fault fault -> fault(fault);
             case Event.NodeChange change -> change(change);
+            case Event.PowerLoss loss -> add(new Entry.PowerLoss(loss, now));
         }
     }
 

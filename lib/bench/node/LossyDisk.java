@@ -1,0 +1,207 @@
+package bench.node;
+
+import module java.base;
+import bench.base.io.FileTree;
+import bench.history.Event;
+import bench.net.nemesis.Fates.Dice;
+
+/**
+ * A node's disk under {@code --power-loss}, where each kill is a power failure. The runtimes only report syncs.
+ *
+ * <p><b>The model.</b> A file keeps the length that it had at its last sync, and a seeded part of the rest. That part
+ * is nothing for half of all files. Names, truncation and overwritten bytes are durable at once. A file that was opened
+ * with {@code O_SYNC} or {@code O_DSYNC} loses nothing. If it is unknown which file a call syncs, it syncs all files.
+ *
+ * <p><b>What it misses.</b> A missing sync of a folder, overwrites without a sync, garbage in the tail of a file, and
+ * a torn write to a file that syncs each write. A process is killed only while it waits, so never between a write and
+ * the sync that follows it.
+ *
+ * <p><b>Bookkeeping.</b> A file is known by its inode, so it can be renamed. A hard link outside the disk pins each
+ * known inode, or a new file could get the number, and with it the syncs, of a deleted one.
+ */
+public final class LossyDisk {
+
+    /**
+     * Names the folder to which a process reports. A report is a hard link {@code INODE-LENGTH} or {@code INODE-always}
+     * to the synced file, or a folder {@code all}.
+     */
+    public static final String REPORTS_VARIABLE = "VIRTUAL_TIME_SYNCS";
+
+    /** Lies beside the disks. No node has such a name. */
+    static final String BOOKKEEPING = ".syncs";
+
+    private static final long ALWAYS = Long.MAX_VALUE;
+    /** A share of more than 1 keeps the whole file, so that one file can be ahead of another. */
+    private static final double MAX_SHARE = 1.25;
+
+    private final Path folder;
+    private final Path pins;
+    private final Path reports;
+    private final long seed;
+    private final LongSupplier clock;
+    /** By inode. */
+    private final Map<Object, Path> pinned = new HashMap<>();
+    /** By pin. */
+    private final Map<Path, Sync> syncs = new HashMap<>();
+    private boolean isTrusted = true;
+    private boolean hasGuessed;
+
+    private record Sync(long length, long nanos) { }
+
+    private interface Action {
+        void run() throws IOException;
+    }
+
+    public LossyDisk(Path folder, long seed, LongSupplier clock) {
+        Path own = folder.resolveSibling(BOOKKEEPING).resolve(folder.getFileName());
+        this.folder = folder;
+        this.pins = own.resolve("pins");
+        this.reports = own.resolve("reports");
+        this.seed = seed;
+        this.clock = clock;
+        unchecked(() -> {
+            Files.createDirectories(pins);
+            Files.createDirectories(reports);
+        });
+    }
+
+    /** A name for a file that outlasts a move. Empty unless it is a regular file on this disk. */
+    public Optional<Path> find(Path file) throws IOException {
+        if (!Files.isRegularFile(file) || !file.toRealPath().startsWith(folder.toRealPath())) {
+            return Optional.empty();
+        }
+        return Optional.of(pin(file.toRealPath()));
+    }
+
+    private Path pin(Path file) throws IOException {
+        Object inode = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        if (!pinned.containsKey(inode)) {
+            pinned.put(inode, Files.createLink(pins.resolve(Integer.toString(pinned.size())), file));
+        }
+        return pinned.get(inode);
+    }
+
+    /** @param pin from {@link #find} */
+    public void sync(Path pin) {
+        unchecked(() -> note(pin, Files.size(pin)));
+    }
+
+    public void syncEachWrite(Path pin) {
+        note(pin, ALWAYS);
+    }
+
+    private void note(Path pin, long length) {
+        syncs.merge(pin, new Sync(length, clock.getAsLong()), (old, next) -> old.length == ALWAYS ? old : next);
+    }
+
+    /** For the bench's own changes, which no power failure undoes. */
+    public void syncAll() {
+        unchecked(() -> {
+            for (Path file : files()) {
+                sync(pin(file));
+            }
+        });
+    }
+
+    /** The node may have synced any file just now. */
+    public void syncUnknownFile() {
+        hasGuessed = true;
+        syncAll();
+    }
+
+    /** The node may sync any file at any time, until its next start. */
+    public void distrust() {
+        hasGuessed = true;
+        isTrusted = false;
+    }
+
+    /** Whether files have counted as synced that may not have been. */
+    public boolean hasGuessed() {
+        return hasGuessed;
+    }
+
+    public Path reports() {
+        return reports;
+    }
+
+    /** Takes the reports of a process's turn. They have no order, so the greatest length of a file counts. */
+    public void readReports() {
+        unchecked(() -> {
+            Map<Path, Long> lengths = new HashMap<>();
+            boolean syncsAll = false;
+            for (Path report : FileTree.children(reports).toList()) {
+                String length = report.getFileName().toString().replaceFirst(".*-", "");
+                if (length.equals("all")) {
+                    syncsAll = true;
+                } else {
+                    lengths.merge(pin(report), length.equals("always") ? ALWAYS : Long.parseLong(length), Math::max);
+                }
+                Files.delete(report);
+            }
+            lengths.forEach(this::note);
+            if (syncsAll) {
+                syncUnknownFile();
+            }
+        });
+    }
+
+    /** Takes from the files what the node had not synced when it was killed. What is left counts as synced. */
+    public List<Event.PowerLoss> powerOn(String node) {
+        List<Event.PowerLoss> losses = new ArrayList<>();
+        readReports();
+        unchecked(() -> {
+            for (Path file : isTrusted ? files() : List.<Path>of()) {
+                shorten(node, file).ifPresent(losses::add);
+            }
+            for (Path pin : pinned.values()) {
+                Files.delete(pin);
+            }
+        });
+        pinned.clear();
+        syncs.clear();
+        isTrusted = true;
+        syncAll();
+        return losses;
+    }
+
+    private Optional<Event.PowerLoss> shorten(String node, Path file) throws IOException {
+        Path pin = pin(file);
+        Optional<Sync> last = Optional.ofNullable(syncs.get(pin));
+        long size = Files.size(file);
+        long synced = Math.min(size, last.map(Sync::length).orElse(0L));
+        String name = folder.relativize(file).toString();
+        long kept = Math.min(size, synced + (long) (keptShare(name) * (size - synced)));
+        syncEachWrite(pin); // so that it loses nothing more under another of its names
+        if (kept == size) {
+            return Optional.empty();
+        }
+        Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
+        Files.setPosixFilePermissions(file, Set.of(PosixFilePermission.OWNER_WRITE));
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.truncate(kept);
+        }
+        Files.setPosixFilePermissions(file, permissions);
+        return Optional.of(new Event.PowerLoss(node, name, size - kept, kept,
+                last.stream().mapToLong(Sync::nanos).findAny()));
+    }
+
+    /** It does not depend on the time or the number of the kill, so a shrunk run loses what the whole one has lost. */
+    private double keptShare(String file) {
+        Dice dice = Dice.of(seed, "disk " + file);
+        return dice.nextBoolean() ? 0 : dice.nextDouble(MAX_SHARE);
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.walk(folder)) {
+            return all.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS)).sorted().toList();
+        }
+    }
+
+    private static void unchecked(Action action) {
+        try {
+            action.run();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
