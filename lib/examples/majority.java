@@ -16,10 +16,9 @@ import tools.jackson.databind.json.JsonMapper;
 // Why it is right: a node that agrees to a prepare must refuse lower ballots, and one that agrees to an accept must
 // keep the value. A killed node has forgotten neither, so to the others it has only been slow.
 //
-// What it costs: the messages of quorum.java, and for each operation 2 writes to each disk.
+// What it costs: the messages of quorum.java, and for each operation 2 synced writes to each disk.
 //
-// What is wrong: the file only grows. And a promise survives a kill, but no power failure, because the kernel keeps the
-// last lines in memory for a while: StandardOpenOption.DSYNC would wait for the disk.
+// What is wrong: the file only grows.
 
 Path file; // a copy on each line; the last one of a register counts
 
@@ -30,11 +29,11 @@ void main() {
     });
 }
 
-/** A kill can leave half a line, so the new one begins with a line end. */
+/** DSYNC waits for the disk. A power failure can leave half a line, so the new one begins with a line end. */
 void save(CasPaxos.Copy copy) {
     try {
         Files.writeString(file, "\n" + JsonMapper.shared().writeValueAsString(copy), StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+                StandardOpenOption.APPEND, StandardOpenOption.DSYNC);
     } catch (IOException e) {
         throw new UncheckedIOException(e);
     }
@@ -42,7 +41,8 @@ void save(CasPaxos.Copy copy) {
 
 List<CasPaxos.Copy> load(Maelstrom.Node node) throws IOException {
     List<CasPaxos.Copy> copies = new ArrayList<>();
-    for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+    byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0]; // may end inside a character
+    for (String line : new String(bytes, StandardCharsets.UTF_8).split("\n")) {
         if (line.isEmpty()) {
             continue; // the file begins with a line end
         }

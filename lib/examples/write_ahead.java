@@ -14,13 +14,11 @@
 // n0 acknowledges 7, and is killed before n3 has heard of it. When n0 is back, it finds 7 in its file, and repeats it
 // until n3 answers. By then, 7 is in n3's file, too.
 //
-// What it costs: on each node, a write to the disk for each value. A restart costs a message to each peer, with all
+// What it costs: on each node, a synced write for each value. A restart costs a message to each peer, with all
 // values. Otherwise the nodes send no more than those of retry.java.
 //
-// What is wrong: the file only grows; databases replace it by a snapshot now and then. If the disk runs full, half a
-// line can be left, and spoil the next one; databases give each entry a checksum. And a value survives a kill, but no
-// power failure, because the kernel keeps the last lines in memory for a while: StandardOpenOption.DSYNC would wait for
-// the disk.
+// What is wrong: the file only grows; databases replace it by a snapshot now and then. They also give each entry
+// a checksum, which reveals more kinds of damage than a missing end.
 
 record Topology() {}
 record TopologyOk() {}
@@ -36,24 +34,29 @@ record NewsOk() {}
 final long RETRY_MILLIS = 500; // as in retry.java
 
 Maelstrom.Node node;
-Path file; // a value on each line
+Path file; // on each line, a value and a semicolon
 final Set<Long> messages = new TreeSet<>(); // the same values
 
 void load() {
     try {
         if (Files.exists(file)) { // otherwise this is the node's first start
-            Files.readAllLines(file).forEach(line -> messages.add(Long.valueOf(line)));
+            for (String line : Files.readAllLines(file)) {
+                if (line.endsWith(";")) { // otherwise it is torn, and got no reply
+                    messages.add(Long.valueOf(line.replace(";", "")));
+                }
+            }
         }
     } catch (IOException e) {
         throw new UncheckedIOException(e);
     }
 }
 
-/** First the disk, then the memory. If the disk is full, this throws, and whoever sent the value gets an error. */
+/** First the disk, for which DSYNC waits, and then the memory. If the disk is full, the sender gets an error. */
 void keep(long message) {
     if (!messages.contains(message)) {
-        try {
-            Files.writeString(file, message + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        try { // after a torn line, this one still begins a line
+            Files.writeString(file, "\n" + message + ";", StandardOpenOption.CREATE, StandardOpenOption.APPEND,
+                    StandardOpenOption.DSYNC);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -8,6 +8,7 @@ import bench.check.Verdict;
 import bench.engine.sim.Player;
 import bench.finding.Finding;
 import bench.history.Event;
+import bench.history.History;
 import bench.history.Journal;
 import bench.node.LaunchSpec;
 import bench.node.NodeDisks;
@@ -184,6 +185,13 @@ final class Scripts {
             RunResult outcome = Simulator.run(options, script, disks::of, journal, Observer.NOBODY, patience);
             return new Run(outcome, outcome.checkers().get());
         }
+    }
+
+    /** Plays a scenario of one node, whose disk is this folder. */
+    History playOnDisk(String name, Path disk, String scenario) {
+        Script script = scripts.computeIfAbsent(name + List.of(), _ -> new Script(classpath, name, List.of()));
+        return Simulator.run(parse(scenario(scenario)), script, _ -> disk, Journal.NOBODY, Observer.NOBODY, PATIENCE)
+                .history();
     }
 
     /** Runs a script as processes in real time. */
