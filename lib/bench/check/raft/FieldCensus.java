@@ -146,6 +146,10 @@ final class FieldCensus {
         return clauses;
     }
 
+    boolean isUnread(Kind kind, Field field) {
+        return samples.containsKey(kind) && unread(kind).contains(field);
+    }
+
     /** Of the entries, only a dummy has a zero to leave out. */
     private List<Field> unread(Kind kind) {
         Sample sample = samples.get(kind);

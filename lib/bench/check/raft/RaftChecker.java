@@ -95,6 +95,16 @@ public final class RaftChecker implements Journal {
         return census.describeUnread();
     }
 
+    public boolean readsTerms() {
+        return !census.isUnread(FieldCensus.Kind.REQUEST_VOTE, Field.TERM)
+                && !census.isUnread(FieldCensus.Kind.APPEND_ENTRIES, Field.TERM);
+    }
+
+    /** Whether it can tell that a candidate has a majority, even if no heartbeat follows. */
+    public boolean readsVotes() {
+        return readsTerms() && !census.isUnread(FieldCensus.Kind.VOTE, Field.VOTE_GRANTED);
+    }
+
     public ElectionLog electionLog() {
         return electionLog;
     }

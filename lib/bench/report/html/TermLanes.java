@@ -22,7 +22,7 @@ final class TermLanes implements Journal {
         this.checker = new RaftChecker(nodes);
     }
 
-    /** Empty unless {@code --invariants raft} has checked the run, and could read its messages. */
+    /** Empty unless {@code --invariants raft} has checked the run, and could read the terms in its messages. */
     static Optional<Map<Keyword, Object>> of(Run run, Explanations findings) {
         Predicate<Code> has = code -> findings.ranked().stream().anyMatch(each -> each.finding().is(code));
         boolean isChecked = has.test(Code.RAFT_RULES_HELD) || !findings.trace().raft().isEmpty();
@@ -31,13 +31,13 @@ final class TermLanes implements Journal {
         }
         TermLanes lanes = run.replay(new TermLanes(run.nodes()));
         RaftChecker checker = lanes.checker;
-        if (checker.requests() == 0 || !checker.unreadFields().isEmpty()) {
+        if (checker.requests() == 0 || !checker.readsTerms()) {
             return Optional.empty();
         }
         Map<String, List<Long>> beginnings = new LinkedHashMap<>();
         checker.beginningsOfTerms().forEach((term, after) -> beginnings.put(term.toString(), after));
-        return Optional.of(Keyword.map("changes", lanes.changes, "base", checker.baseIndex(),
-                "beginnings", beginnings));
+        return Optional.of(Keyword.map("changes", lanes.changes, "hasLogs", checker.unreadFields().isEmpty(),
+                "base", checker.baseIndex(), "beginnings", beginnings));
     }
 
     @Override

@@ -18,6 +18,7 @@ class Page {
     this.run = new Run(text, trace?.clients);
     this.run.faults.forEach((fault, i) => Object.assign(fault, head.faults[i]));
     this.run.terms = head.terms === null ? null : new Terms(head.terms);
+    document.body.classList.toggle("with-terms", head.terms !== null);
     this.stepper = trace === undefined ? null : new Stepper(this.run, traced);
     showCost(this.run, head);
     showLatencies(head);

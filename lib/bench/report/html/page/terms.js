@@ -10,7 +10,8 @@ const ROLES = ["leader", "candidate", "follower"];
 class Terms {
 
   /** Takes what TermLanes.java has gathered. */
-  constructor({changes, base, beginnings}) {
+  constructor({changes, hasLogs, base, beginnings}) {
+    this.hasLogs = hasLogs;
     this.base = base;
     this.beginnings = beginnings;
     this.lanes = Object.keys(changes).sort(byName).map(node => {

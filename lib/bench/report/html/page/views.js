@@ -21,7 +21,7 @@ class Views {
 
   show(time, filter) {
     const box = byId("views");
-    if (this.run.terms !== null) {
+    if (this.run.terms?.hasLogs) {
       byId("now-raft").replaceChildren(this.run.terms.tableAt(time));
     }
     if (this.knowledge.isSet) {
