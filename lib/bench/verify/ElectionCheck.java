@@ -88,7 +88,12 @@ final class ElectionCheck {
     private Optional<Failure> findFailure() {
         Trial quiet = play(calm, Long.MAX_VALUE);
         ElectionGrader grader = quiet.grader();
-        Optional<Failure> failure = brokenRule(quiet).or(() -> grade(Item.MAJORITY, grader.majority(), quiet));
+        Optional<Failure> failure = brokenRule(quiet);
+        if (failure.isEmpty() && grader.firstWinner().isEmpty() && !quiet.checker.readsVotes()) {
+            checklist.cannotRead(quiet.checker.unreadFields());
+            return Optional.empty();
+        }
+        failure = failure.or(() -> grade(Item.MAJORITY, grader.majority(), quiet));
         if (failure.isPresent()) {
             return failure;
         }

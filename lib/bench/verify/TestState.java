@@ -2,6 +2,7 @@ package bench.verify;
 
 import module java.base;
 import bench.engine.EngineKind;
+import bench.check.raft.ElectionGrader;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.report.RunReport;
@@ -41,7 +42,10 @@ record TestState(TestResult result, SearchResult search, Optional<RunReport> qui
         List<Finding> all = new ArrayList<>();
         Stream.concat(official.stream(), quietRun.stream()).forEach(report -> all.addAll(report.run().findings()));
         search.swarm().ifPresent(swarm -> all.addAll(swarm.raftFindings()));
+        boolean explainsElections = result.findings().errors().stream()
+                .anyMatch(error -> error.finding().code().equals(ElectionGrader.ANOMALY));
         return Stream.of(Code.RAFT_HALF_READ, Code.NEEDLESS_ELECTIONS)
+                .filter(code -> code != Code.NEEDLESS_ELECTIONS || !explainsElections)
                 .filter(code -> result.findings().ranked().stream().noneMatch(known -> known.finding().is(code)))
                 .flatMap(code -> all.stream().filter(finding -> finding.is(code)).limit(1)).toList();
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import module java.base;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -49,5 +50,15 @@ class ElectionCheckTest {
         assertTrue(out.contains(says), out);
         assertTrue(out.contains("Repeat      maelstrom challenge 7c raft.java"), out);
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
+        assertFalse(out.contains("needless elections"), out);
+    }
+
+    @Test
+    void votesThatCannotBeReadAreNotTakenForRefusals() throws IOException {
+        String source = PlainRaft.edited(SERVE, SERVE + TODO, "        becomeLeader();", "");
+        Files.writeString(folder.resolve("raft.java"), source.replace("voteGranted", "yes"));
+        String out = MaelstromCommand.run(folder, "challenge", "7c", "raft.java").out();
+        assertTrue(out.contains("the votes cannot be counted"), out);
+        assertFalse(out.contains("No candidate gets a majority"), out);
     }
 }

@@ -133,15 +133,19 @@ public record ElectionGrader(ElectionLog log) {
                 shown.answers().isEmpty() ? "get no answer" : "win none"));
     }
 
-    private static Grade failsIn(Campaign campaign, String... lines) {
+    private static Grade failsIn(Campaign campaign, String claim, String cause) {
         List<Sent> messages = Stream.concat(Stream.of(campaign.request), campaign.answers().stream()).toList();
-        return fails(messages.stream().map(Sent::message).toList(), messages.getLast(), lines);
+        return fails(messages.stream().map(Sent::message).toList(), messages.getLast(), claim, cause);
     }
 
-    /** @param last the message with which the trace ends */
-    private static Grade fails(List<Send> evidence, Sent last, String... lines) {
+    /**
+     * The claim and its cause share the headline, which is all that stays in sight below a long trace.
+     *
+     * @param last the message with which the trace ends
+     */
+    private static Grade fails(List<Send> evidence, Sent last, String claim, String cause) {
         List<Object> messages = List.copyOf(new LinkedHashSet<>(Breaches.concat(evidence, last.message())));
-        return new Fails(new Violation(ANOMALY, messages, List.of(), _ -> List.of(lines))
+        return new Fails(new Violation(ANOMALY, messages, List.of(), _ -> List.of(claim + " " + cause))
                 .at(new Violation.Sending(last.message().id(), last.nanos())));
     }
 

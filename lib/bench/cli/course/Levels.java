@@ -98,7 +98,7 @@ public final class Levels {
         String warnings = result.findings().warning();
         List<Catalogue.Challenge> levels = Catalogue.levels();
         String warning = warnings.isEmpty() ? "" : ", with a warning: " + Printable.text(warnings);
-        context.out().println("Level " + level + " is passed" + warning + ". "
+        context.out().println("Level " + level + " is passed" + warning + (warning.endsWith("?") ? " " : ". ")
                 + levels.stream().dropWhile(each -> !each.level().equals(level)).skip(1).findFirst()
                         .map(next -> (level.equals(Catalogue.LAST_OF_FLY_IO) ? "It was fly.io's last one. " : "")
                                 + "Next: maelstrom challenge " + next.level()).orElse("It was the last one."));
