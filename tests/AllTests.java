@@ -7,20 +7,26 @@
 //SOURCES runner/BenchBuild.java runner/Coverage.java runner/SlowGroup.java runner/TestBuild.java
 //SOURCES runner/TestPart.java runner/TestProject.java
 
-// Runs the short part of the tests, which needs only a JDK: every test that is not tagged as slow.
-//   lib/bin/jbang tests/AllTests.java
-// Or the slow part, one of its groups in runner/SlowGroup.java, both parts, or only the named classes and methods:
-//   lib/bin/jbang tests/AllTests.java slow
-//   lib/bin/jbang tests/AllTests.java slow:gate
-//   lib/bin/jbang tests/AllTests.java --all
-//   lib/bin/jbang tests/AllTests.java VerdictsTest LinesTest#noLineOfCodeIsLongerThan120Characters
-// The word quick stands for the tests of the helper, of the scripts, and of what people type and save, and the word go
-// for those that need Go. With --coverage, it also reports which lines of the bench the tests have executed. It prints
-// a line for each class, or with --verbose for each test. If no test ends for three minutes, it prints the stacks of
-// those that are running.
-//
-// This compiles the classes with what they use, against the bench that lib/bin/maelstrom has built. Then
+// Compiles the tests with what they use, against the bench that lib/bin/maelstrom has built. Then
 // runner/TestLauncher.java runs them.
+
+static final String USAGE = """
+        Usage: lib/bin/jbang tests/AllTests.java [--verbose] [--coverage] [WHAT ...]
+
+        Without WHAT, it runs the short tests, which need only a JDK. WHAT is one of:
+          CLASS         a test class, such as VerdictsTest
+          CLASS#METHOD  one of its methods
+          quick         the tests of the helper, of the scripts, and of what people type and save
+          go            the tests that need Go
+          slow          all tests that are tagged as slow
+          slow:GROUP    those of one part of CI: %s
+          --all         the short and the slow tests
+
+          --verbose     prints a line for each test, instead of one for each class
+          --coverage    reports which lines of the bench the tests have executed
+
+        If no test ends for three minutes, it prints the stacks of those that are running.
+        """;
 
 static final String COVERAGE = "--coverage";
 static final Set<String> OPTIONS = Set.of(COVERAGE, TestPart.VERBOSE);
@@ -38,6 +44,10 @@ static final List<String> THRIFTY_COMPILER = List.of("-XX:Tier4InvocationThresho
         "-XX:InlineSmallCode=800");
 
 void main(String... arguments) throws Exception {
+    if (Stream.of(arguments).anyMatch(Set.of("--help", "-h")::contains)) {
+        IO.print(USAGE.formatted(String.join(", ", SlowGroup.arguments()).replace("slow:", "")));
+        return;
+    }
     List<String> names = Stream.of(arguments).filter(argument -> !OPTIONS.contains(argument)).toList();
     List<String> forLauncher = Stream.of(arguments).filter(argument -> !argument.equals(COVERAGE)).toList();
     TestProject project = TestProject.find();
@@ -48,7 +58,8 @@ void main(String... arguments) throws Exception {
     }
     List<Path> sources = new ArrayList<>(part.sources());
     sources.add(project.home().resolve("tests/runner/TestLauncher.java"));
-    Optional<TestBuild> build = TestBuild.of(project, sources, System.getProperty("java.class.path"));
+    boolean isWholePart = names.isEmpty() || part.hasSlowPart();
+    Optional<TestBuild> build = TestBuild.of(project, sources, System.getProperty("java.class.path"), isWholePart);
     if (build.isEmpty()) {
         System.exit(1);
     }
@@ -58,7 +69,7 @@ void main(String... arguments) throws Exception {
     List<String> options = new ArrayList<>(List.of("-cp", build.get().classpath(),
             "-D" + TestPart.UNCOMPILED_PROPERTY + "=" + part.uncompiledMethods()));
     // Some classes end before Java's slower compiler (C2) has saved the time that it takes. A part takes long enough.
-    options.add("-XX:TieredStopAtLevel=" + (names.isEmpty() || part.hasSlowPart() ? 4 : 1));
+    options.add("-XX:TieredStopAtLevel=" + (isWholePart ? 4 : 1));
     int status;
     if (List.of(arguments).contains(COVERAGE)) {
         Coverage coverage = new Coverage(project);

@@ -8,10 +8,15 @@ final class BenchBuild {
     private BenchBuild() {
     }
 
-    /** The folder with {@code bench.jar}. Empty if the build fails, which is explained on stderr. */
-    static Optional<Path> of(Path home) {
+    /**
+     * The folder with {@code bench.jar}. Empty if the build fails, which is explained on stderr.
+     *
+     * @param trains whether a new build gets its start-up archive, which pays off only if many commands follow
+     */
+    static Optional<Path> of(Path home, boolean trains) {
         ProcessBuilder command = new ProcessBuilder(home.resolve("lib/bin/maelstrom").toString(), "--help");
-        command.environment().put("MAELSTROM_JAVA_OPTIONS", "-Duser.language=en -XshowSettings:properties ");
+        command.environment().put("MAELSTROM_JAVA_OPTIONS",
+                "-Duser.language=en -XshowSettings:properties -Dbench.skip-training=" + !trains);
         try (BufferedReader output = command.redirectErrorStream(true).start().inputReader()) {
             output.lines().takeWhile(line -> !line.equals("Property settings:")).forEach(System.err::println);
             return output.readAllLines().stream().map(PROPERTY::matcher).filter(Matcher::matches)

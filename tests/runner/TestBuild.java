@@ -20,10 +20,11 @@ record TestBuild(Path bench, String classpath) {
      * fails, which is explained on stderr.
      *
      * @param libraries the class path for files without {@code //DEPS} lines
+     * @param trains    as for {@link BenchBuild#of}
      */
-    static Optional<TestBuild> of(TestProject project, List<Path> files, String libraries)
+    static Optional<TestBuild> of(TestProject project, List<Path> files, String libraries, boolean trains)
             throws IOException, InterruptedException {
-        Optional<Path> bench = BenchBuild.of(project.home());
+        Optional<Path> bench = BenchBuild.of(project.home(), trains);
         if (bench.isEmpty()) {
             return Optional.empty();
         }

@@ -57,7 +57,7 @@ SortedMap<String, Path> tools() throws IOException {
 
 /** Ends this program if the files do not compile. */
 TestBuild build(List<Path> files) throws IOException, InterruptedException {
-    Optional<TestBuild> build = TestBuild.of(project, files, System.getProperty("java.class.path"));
+    Optional<TestBuild> build = TestBuild.of(project, files, System.getProperty("java.class.path"), true);
     if (build.isEmpty()) {
         System.exit(1);
     }

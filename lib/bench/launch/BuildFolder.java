@@ -13,6 +13,8 @@ record BuildFolder(Path lib, Path folder) {
 
     private static final int KEPT_BUILDS = 3;
     private static final int BUILD_MEGABYTES = 150;
+    /** The file that marks an {@link IncrementalBuild}. */
+    private static final String INCREMENTAL = "incremental";
 
     /** Most of what javac makes lives until its end, so collections are kept few, and copy it only once. */
     private static final String COMPILER_OPTIONS = """
@@ -32,15 +34,20 @@ record BuildFolder(Path lib, Path folder) {
         return new BuildFolder(lib, cache.resolve("bench-" + key.getValue()));
     }
 
-    /** Builds the bench if it is missing or damaged, and returns the folder of its jar. */
-    Path prepare(UserOptions user, Consumer<String> notes) throws IOException, InterruptedException {
+    /**
+     * Builds the bench if it is missing or damaged, and returns the folder of its jar.
+     *
+     * @param mustBeFull whether an {@link IncrementalBuild} does not count
+     */
+    Path prepare(UserOptions user, boolean mustBeFull, Consumer<String> notes)
+            throws IOException, InterruptedException {
         if (Files.exists(lib.resolve("bench/bench.jar"))) {
             if (Files.notExists(folder)) {
                 Files.createDirectories(folder);
                 prune();
             }
             return lib.resolve("bench");
-        } else if (isBuilt()) {
+        } else if (isReady(mustBeFull)) {
             return folder;
         }
         try (FileChannel lock = openLock(Files.createDirectories(folder.getParent()).resolve("building.lock"))) {
@@ -48,9 +55,8 @@ record BuildFolder(Path lib, Path folder) {
                 notes.accept("gossip-glomers: waiting for another command, which builds the bench");
                 lock.lock();
             }
-            if (!isBuilt()) {
-                notes.accept("maelstrom: building the bench (once; it can take a minute)");
-                build(user.forCache());
+            if (!isReady(mustBeFull)) {
+                build(user.forCache(), mustBeFull, notes);
                 prune();
             }
         }
@@ -67,6 +73,10 @@ record BuildFolder(Path lib, Path folder) {
         return folder.resolve("bench.jar").toString().equals(System.getProperty("java.class.path")) && !isBuilt();
     }
 
+    private boolean isReady(boolean mustBeFull) {
+        return isBuilt() && !(mustBeFull && Files.exists(folder.resolve(INCREMENTAL)));
+    }
+
     private boolean isBuilt() {
         try {
             return Files.readString(folder.resolve("state")).equals(checksum(folder));
@@ -81,32 +91,54 @@ record BuildFolder(Path lib, Path folder) {
         return Long.toString(checksum.getValue());
     }
 
-    private void build(UserOptions user) throws IOException, InterruptedException {
+    private void build(UserOptions user, boolean mustBeFull, Consumer<String> notes)
+            throws IOException, InterruptedException {
         siblings("building-").forEach(FileTree::delete); // of commands that were killed
         FileTree.delete(folder);
         if (!FileTree.hasRoom(folder.getParent(), BUILD_MEGABYTES)) {
             throw new IOException("%s needs %d MB; set XDG_CACHE_HOME to a folder with more space"
                     .formatted(folder.getParent(), BUILD_MEGABYTES));
         }
-        String repository = user.environment().getOrDefault("JBANG_REPO",
-                user.environment().getOrDefault("HOME", System.getProperty("user.home")) + "/.m2/repository");
-        Platform.requireEncodable(repository, "JBANG_REPO");
+        SourceChecksums sources = SourceChecksums.of(lib);
         Path work = Files.createDirectory(folder.resolveSibling("building-" + ProcessHandle.current().pid()));
         try {
-            List<String> options = List.of((COMPILER_OPTIONS + BenchJvm.hugePages()).split("\\s+"));
-            Process compiler = user.java(Stream.of(user.collector("Parallel"), options, List.of(
-                            lib.resolve("bench/BenchJar.java").toString(), lib.toString(), work.toString(),
-                            repository)))
-                    .redirectInput(Platform.NULL_FILE).redirectOutput(Platform.NULL_FILE)
-                    .redirectError(ProcessBuilder.Redirect.INHERIT).start();
-            if (compiler.waitFor() != 0) {
-                throw new IOException("cannot build the bench");
+            if (mustBeFull || !buildIncrementally(sources, work, notes)) {
+                notes.accept("maelstrom: building the bench (once; it can take a minute)");
+                FileTree.delete(work);
+                buildFully(user, Files.createDirectory(work));
             }
             FileTree.delete(work.resolve("classes"));
+            sources.saveIn(work);
             Files.writeString(work.resolve("state"), checksum(work));
             Platform.move(work, folder);
         } finally {
             FileTree.delete(work);
+        }
+    }
+
+    private boolean buildIncrementally(SourceChecksums sources, Path work, Consumer<String> notes) throws IOException {
+        Optional<Path> last = siblings("bench-").filter(each -> new BuildFolder(lib, each).isBuilt()).findFirst();
+        Optional<IncrementalBuild> build = last.isEmpty() ? Optional.empty()
+                : IncrementalBuild.after(last.get(), lib, sources);
+        if (build.isEmpty()) {
+            return false;
+        }
+        notes.accept("maelstrom: compiling the edited files of the bench");
+        Files.createFile(work.resolve(INCREMENTAL));
+        return build.get().makeIn(work);
+    }
+
+    private void buildFully(UserOptions user, Path work) throws IOException, InterruptedException {
+        String repository = user.environment().getOrDefault("JBANG_REPO",
+                user.environment().getOrDefault("HOME", System.getProperty("user.home")) + "/.m2/repository");
+        Platform.requireEncodable(repository, "JBANG_REPO");
+        List<String> options = List.of((COMPILER_OPTIONS + BenchJvm.hugePages()).split("\\s+"));
+        Process compiler = user.java(Stream.of(user.collector("Parallel"), options, List.of(
+                        lib.resolve("bench/BenchJar.java").toString(), lib.toString(), work.toString(), repository)))
+                .redirectInput(Platform.NULL_FILE).redirectOutput(Platform.NULL_FILE)
+                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        if (compiler.waitFor() != 0) {
+            throw new IOException("cannot build the bench");
         }
     }
 

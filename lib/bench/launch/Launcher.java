@@ -63,7 +63,9 @@ public final class Launcher {
         if (Files.notExists(build.folder())) { // otherwise a bad option would look like a failed download
             requireStart(user, List.of("-version"));
         }
-        Optional<Path> jar = Optional.of(build.prepare(user, System.err::println));
+        boolean mustBeFull = arguments.indexOf("package") == 0
+                || !user.environment().getOrDefault("MAELSTROM_FULL_BUILD", "").isEmpty();
+        Optional<Path> jar = Optional.of(build.prepare(user, mustBeFull, System.err::println));
         Lifetime lifetime = arguments.indexOf("scorecard") == 0 ? Lifetime.MEDIUM : Lifetime.SHORT;
         Function<Optional<Path>, List<String>> with = archive ->
                 new BenchJvm(build.lib().getParent(), jar, build.folder().getParent(), archive, user).options(lifetime);

@@ -16,6 +16,9 @@ public final class Training {
     /** Names the folder that lacks an archive. */
     static final String PROPERTY = "bench.untrained";
 
+    /** Set to true if the build will hardly be used again, as for one test class after an edit. */
+    private static final String SKIP_PROPERTY = "bench.skip-training";
+
     private static final int MEGABYTES = 100;
     private static final long RETRY_MILLIS = TimeUnit.DAYS.toMillis(1);
 
@@ -31,8 +34,10 @@ public final class Training {
 
     /** Starts the training when this JVM ends, if its launcher has found no archive. */
     public static void startAtExit(Supplier<BenchJvm> jvm) {
-        Optional.ofNullable(System.getProperty(PROPERTY)).map(Path::of).ifPresent(folder ->
-                Runtime.getRuntime().addShutdownHook(new Thread(() -> start(jvm.get(), folder))));
+        String folder = System.getProperty(PROPERTY);
+        if (folder != null && !Boolean.getBoolean(SKIP_PROPERTY)) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> start(jvm.get(), Path.of(folder))));
+        }
     }
 
     private static void start(BenchJvm jvm, Path folder) {
