@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import module java.base;
 import bench.base.shell.Arguments;
+import bench.cli.options.ArgumentNotes;
 import bench.cli.options.Validation;
 import bench.cli.test.TestCommand;
 import bench.node.preload.ShimBuild;
@@ -229,7 +230,7 @@ class ProgramTest {
     }
 
     private static Optional<String> complaint(String... stray) {
-        return TEST.misplaced("./kv", List.of(stray), new Arguments(List.of(stray)));
+        return TEST.refusal("./kv", List.of(stray), new Arguments(List.of(stray)));
     }
 
     /** A node may have an option of the same name, so this is no mistake. */
@@ -242,7 +243,7 @@ class ProgramTest {
             hello.java                       | |
             """)
     void anOptionOfTheTestInTheQuotesOfTheProgramIsNoticed(String bin, String option, String meant) {
-        Optional<String> note = TEST.quotedOptions(bin, new Arguments(List.of("--bin", bin)));
+        Optional<String> note = new ArgumentNotes(TEST).onQuotedOption(bin, new Arguments(List.of("--bin", bin)));
         assertEquals(option != null, note.isPresent());
         note.ifPresent(text -> assertTrue(text.startsWith(option + " ") && text.endsWith(": " + meant), text));
     }
@@ -251,7 +252,7 @@ class ProgramTest {
     void anOptionOfTheTestAndOfTheProgramIsNoMistake() {
         String bin = "my-node -w broadcast";
         Arguments typed = new Arguments(List.of("-w", "broadcast", "--bin", bin));
-        assertEquals(Optional.empty(), TEST.quotedOptions(bin, typed));
+        assertEquals(Optional.empty(), new ArgumentNotes(TEST).onQuotedOption(bin, typed));
     }
 
     /** JBang, which runs the script elsewhere, refuses these too. Here it is not even asked. */

@@ -22,7 +22,7 @@ import bench.cli.help.CompletionCommand;
 import bench.cli.help.HelpCommand;
 import bench.cli.help.OptionGroup;
 import bench.cli.junit.JUnitCommand;
-import bench.cli.options.Validation;
+import bench.cli.options.ParseErrors;
 import bench.cli.release.BuildCommand;
 import bench.cli.release.PackageCommand;
 import bench.cli.release.Prefetch;
@@ -103,7 +103,7 @@ public final class Cli extends RootCommand {
                     .setExpandAtFiles(false)
                     .setUsageHelpWidth(Math.clamp(context.out().columns(), MIN_HELP_COLUMNS, MAX_HELP_COLUMNS))
                     .setParameterExceptionHandler((error, _) ->
-                            refuse(context, words, words.length == 0 ? HOW_TO_BEGIN : Validation.explain(error, words)))
+                            refuse(context, words, words.length == 0 ? HOW_TO_BEGIN : ParseErrors.explain(error, words)))
                     .setExecutionExceptionHandler((error, _, _) -> error instanceof UsageException
                             ? refuse(context, words, error.getMessage()) : fail(context, error))
                     .execute(SeedText.expand(List.of(words)).toArray(String[]::new));
@@ -115,7 +115,7 @@ public final class Cli extends RootCommand {
     /** If there is a typographic character in the command, that is the reason for whatever else is wrong with it. */
     private static int refuse(Context context, String[] words, String why) {
         return fail(context, Status.REFUSED, LenientText.mistyped(new Arguments(List.of(words)).options())
-                .orElse(why + Validation.lostCommas(words).map("\n"::concat).orElse("")));
+                .orElse(why + ParseErrors.lostCommas(words).map("\n"::concat).orElse("")));
     }
 
     private static int fail(Context context, Exception error) {

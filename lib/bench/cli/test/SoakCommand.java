@@ -12,6 +12,7 @@ import bench.base.shell.Arguments;
 import bench.base.term.StatusLine.ProgressBar;
 import bench.check.Status;
 import bench.cli.Subcommand;
+import bench.cli.options.ArgumentNotes;
 import bench.cli.options.Completions;
 import bench.cli.options.Validation;
 import bench.cli.print.FindingPrinter;
@@ -178,7 +179,8 @@ public final class SoakCommand extends Subcommand {
         int version = Objects.requireNonNullElse(simVersion, SimVersion.LATEST);
         requireRange("--sim-version", version, 1, SimVersion.LATEST);
         Validation test = new Validation(spec.root().subcommands().get("test").getCommandSpec(), context());
-        Optional.ofNullable(bin).flatMap(program -> test.quotedOptions(program, new Arguments(List.of())))
+        ArgumentNotes notes = new ArgumentNotes(test);
+        Optional.ofNullable(bin).flatMap(program -> notes.onQuotedOption(program, new Arguments(List.of())))
                 .ifPresent(note -> context().err().println("Note: " + note));
         List<Challenge> asked = levels.isEmpty() ? Catalogue.challenges()
                 : levels.stream().map(Catalogue::require).toList();

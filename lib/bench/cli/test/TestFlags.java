@@ -9,8 +9,8 @@ import bench.cli.options.Completions;
 import bench.cli.options.HuntOptions;
 import bench.cli.options.IgnoredOptions;
 import bench.cli.options.OutputOptions;
+import bench.cli.options.ParseErrors;
 import bench.cli.options.TestArguments;
-import bench.cli.options.Validation;
 import bench.scenario.SeedText;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
@@ -70,7 +70,7 @@ final class TestFlags {
             flags.parser().registerConverter(Path.class, context::resolve)
                     .parseArgs(SeedText.expand(arguments).toArray(String[]::new));
         } catch (ParameterException e) {
-            throw new UsageException(source + ": " + Validation.explain(e, "test"));
+            throw new UsageException(source + ": " + ParseErrors.explain(e, "test"));
         } catch (UsageException e) {
             throw new UsageException(source + ": " + e.getMessage());
         }

@@ -6,6 +6,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.UsageException;
 import bench.base.shell.Arguments;
+import bench.cli.options.ArgumentNotes;
 import bench.cli.options.Validation;
 import bench.course.OwnTest;
 import bench.engine.EngineKind;
@@ -57,7 +58,8 @@ final class TestInput {
      */
     String complete(Validation validation) throws IOException {
         List<String> stray = nodeArgs.subList(0, nodeArgs.size() - typed.args().size());
-        String doubts = validation.notes(bin, flags.test.rangeOfNodes(), stray, typed);
+        UsageException.refuse(validation.refusal(bin, stray, typed));
+        String doubts = new ArgumentNotes(validation).lines(bin, flags.test.rangeOfNodes(), stray, typed);
         Program program = BinParser.parse(bin, validation.context());
         String sources = addDefaults(program, validation);
         validation.context().err().print(noteOnBareSeed()); // scripts that have such seeds read the other stream
@@ -79,8 +81,8 @@ final class TestInput {
             return "";
         }
         OwnTest own = OwnTest.of(context.home(), program.files()).orElseThrow(() -> new UsageException(
-                validation.quotedOptions(bin, typed).orElse("Which workload? Name it with -w, one of "
-                        + String.join(", ", Workloads.names())
+                new ArgumentNotes(validation).onQuotedOption(bin, typed).orElse("Which workload? Name it with -w, "
+                        + "one of " + String.join(", ", Workloads.names())
                         + ", or in the script with a line such as: // test: -w broadcast --node-count 5")));
         String note = addDefaults(own.source(), own.options(), context);
         require(has(TestOption.WORKLOAD), own.source() + " names no workload, as in: -w broadcast");
