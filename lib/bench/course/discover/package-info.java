@@ -30,5 +30,8 @@
  * script with relative imports is run with {@code python3 -m}, and a start script that works only on its author's
  * machine makes way for the source. If nothing works, the scorecard shows the program's error once, and its levels do
  * not count as failed.
+ *
+ * <p>This package is closed: it takes on no further rule for guessing a repository's layout. A user whose programs are
+ * not found names them. Change a rule only if it chooses a wrong program, or gives a false reason.
  */
 package bench.course.discover;
