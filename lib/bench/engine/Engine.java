@@ -55,8 +55,8 @@ public interface Engine {
     }
 
     /**
-     * A request to run one test of what {@code --bin} names: a Java script has a build, anything else an executable,
-     * and {@link Program#isCommand} tells a command. The arguments are those for every node.
+     * A request to run one test of what {@code --bin} names: a JBang script has a build, and anything else an
+     * executable. The arguments are those for every node.
      *
      * @param difference present if the nodes must not share the bench's JVM, although they could
      */

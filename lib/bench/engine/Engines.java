@@ -12,7 +12,6 @@ import bench.engine.sim.SimulationProbe;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.FaultType;
-import bench.history.FaultType.Property;
 import bench.node.LaunchSpec;
 import bench.program.BuildMemo;
 import bench.program.Builder;
@@ -115,7 +114,7 @@ public record Engines(Builder builder, SimEngine sim, Engine live, JepsenEngine 
             if (request.options().has(TestOption.POWER_LOSS)) {
                 return Optional.of("--power-loss needs --engine sim, because syncs cannot be seen in real time");
             }
-            return request.options().nemesis().stream().filter(fault -> fault.has(Property.NEEDS_VIRTUAL_TIME))
+            return request.options().nemesis().stream().filter(fault -> !EngineKind.LIVE.injects(fault))
                     .findFirst().map(fault -> Arguments.invalid("--nemesis", fault,
                             "All processes share the clock of this machine; --engine sim gives each node its own"))
                     .or(() -> Capability.PAUSING_PROCESSES.refusal("--nemesis pause with processes")

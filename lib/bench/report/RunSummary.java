@@ -20,7 +20,7 @@ import bench.scenario.CommandReader;
 
 /**
  * What a stored run comes to, in one line of a list. A file that is broken, or still being written, leaves its part
- * empty and is named in {@link #trouble}.
+ * empty and is named in the field {@code trouble}.
  */
 public final class RunSummary {
 

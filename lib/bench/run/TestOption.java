@@ -57,11 +57,8 @@ public final class TestOption<T> {
 
     public static final TestOption<List<FaultType>> NEMESIS = new TestOption<>("--nemesis", "FAULTS",
             OptionType.FAULTS, List.of(),
-            "Comma-separated faults, such as partition.%n+ Also kill, pause, loss, duplicate, reorder; "
-                    + "slow, which multiplies --latency by 10; "
-                    + "clock (sim), which makes a node's clock leap up to a minute ahead and then run up to "
-                    + "10 %% fast or slow, but never go back; and clock-back (sim), which sets a node's wall clock "
-                    + "back by up to a second.");
+            "Comma-separated faults, such as partition.%n+ Also kill, pause, loss, duplicate, reorder, slow, "
+                    + "clock and clock-back. See: maelstrom help faults");
 
     public static final TestOption<Double> NEMESIS_INTERVAL = new TestOption<>("--nemesis-interval", "SECONDS",
             DOUBLE.where(seconds -> seconds >= 0.01 && seconds <= 1e6, "Must be from 0.01 to 1000000"), 10.0,

@@ -9,6 +9,7 @@ import bench.cli.Subcommand;
 import bench.cli.course.Levels;
 import bench.course.Catalogue;
 import bench.course.WorkloadPage;
+import bench.history.FaultType;
 import bench.net.Service;
 import bench.workload.Workloads;
 import picocli.CommandLine.Command;
@@ -18,15 +19,15 @@ import picocli.CommandLine;
 
 /** {@code maelstrom help}: commands, workloads, levels, and what else one must know to write a node. */
 @Command(name = "help", description = "Explains a command, a workload, a level, or one of terms, helper, "
-        + "protocol, services, journal, scenario, raft.")
+        + "protocol, services, faults, journal, scenario, raft.")
 public final class HelpCommand extends Subcommand {
 
     private static final List<String> PAGES =
-            List.of("terms", "helper", "protocol", "services", "journal", "scenario", "raft");
+            List.of("terms", "helper", "protocol", "services", "faults", "journal", "scenario", "raft");
 
     @Parameters(arity = "0..1", paramLabel = "TOPIC", completionCandidates = Topics.class,
             description = "A command (test), a workload (broadcast), a level (3d), terms, helper, protocol, "
-                    + "services, journal, scenario, or raft.")
+                    + "services, faults, journal, scenario, or raft.")
     private String topic;
 
     static final class Topics extends ArrayList<String> {
@@ -48,6 +49,8 @@ public final class HelpCommand extends Subcommand {
         } else if (commands.containsKey(topic)) {
             commands.get(topic).usage(out);
             Capability.refusalOfCommand(topic).ifPresent(out::println);
+        } else if (Set.of("faults", "nemesis").contains(topic) || FaultType.NAMES.contains(topic)) {
+            out.print(FaultsPage.text());
         } else if (PAGES.contains(topic)) {
             out.print(Resource.text("bench/cli/help/" + topic + ".txt"));
         } else if (WorkloadPage.of(topic).isPresent()) {

@@ -103,7 +103,8 @@ public final class Cli extends RootCommand {
                     .setExpandAtFiles(false)
                     .setUsageHelpWidth(Math.clamp(context.out().columns(), MIN_HELP_COLUMNS, MAX_HELP_COLUMNS))
                     .setParameterExceptionHandler((error, _) ->
-                            refuse(context, words, words.length == 0 ? HOW_TO_BEGIN : ParseErrors.explain(error, words)))
+                            refuse(context, words,
+                                    words.length == 0 ? HOW_TO_BEGIN : ParseErrors.explain(error, words)))
                     .setExecutionExceptionHandler((error, _, _) -> error instanceof UsageException
                             ? refuse(context, words, error.getMessage()) : fail(context, error))
                     .execute(SeedText.expand(List.of(words)).toArray(String[]::new));

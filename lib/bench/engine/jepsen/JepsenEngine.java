@@ -11,10 +11,10 @@ import bench.check.Status;
 import bench.check.Verdict;
 import bench.check.liveness.Recovery;
 import bench.engine.Engine;
+import bench.engine.EngineKind;
 import bench.engine.RunFlag;
 import bench.finding.Code;
 import bench.finding.Finding;
-import bench.history.FaultType;
 import bench.history.History;
 import bench.history.Journal;
 import bench.history.Recording;
@@ -45,8 +45,6 @@ import bench.scenario.CommandWriter;
  */
 public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements Engine {
 
-    /** Every version has this one. Version 0.2.4 has no other; since July 2026, its main branch has kill and pause. */
-    private static final FaultType EVERY_VERSIONS_FAULT = FaultType.PARTITION;
     public static final String LOG = "maelstrom.log";
     /** Why a test broke, in its log: {@code Expected node n0 to respond to an init message, but …}. */
     private static final Pattern REASON = Pattern.compile(".*ExceptionInfo: ((?:Expected node|Node) \\w+ .*?)"
@@ -77,7 +75,7 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
                     .map(option -> Arguments.invalid("--engine", name(), option + " needs sim or live"));
         }
         return request.options().nemesis().stream()
-                .filter(fault -> maelstrom.isEmpty() && fault != EVERY_VERSIONS_FAULT).findFirst()
+                .filter(fault -> maelstrom.isEmpty() && !EngineKind.JEPSEN.injects(fault)).findFirst()
                 .map(fault -> Arguments.invalid("--nemesis", fault,
                         "Upstream Maelstrom 0.2.4 has only the fault partition; --engine sim has all faults"));
     }

@@ -93,6 +93,26 @@ public final class Faults {
         }));
     }
 
+    /** What a fault does, for {@code maelstrom help faults}. */
+    public static String describe(FaultType fault) {
+        return switch (fault) {
+            case PARTITION -> "Splits off one node, under a third or half of the nodes, or lets each node hear another "
+                    + "majority. Messages across the partition are dropped.";
+            case KILL -> "Kills one node, and starts it again when the fault ends. It loses its memory and the "
+                    + "messages sent to it meanwhile, but keeps its disk.";
+            case PAUSE -> "Stops one node. Its messages wait, and time passes.";
+            case LOSS -> "Drops each message with a probability of %.0f %%.".formatted(100 * LOSS);
+            case DUPLICATE -> "Delivers each message twice with a probability of %.0f %%.".formatted(100 * DUPLICATES);
+            case REORDER -> "Delays each message by up to %d ms, so others may overtake it.".formatted(REORDER_MILLIS);
+            case SLOW -> "Multiplies --latency by %d, so it does nothing without that option.".formatted(SLOWER);
+            case CLOCK -> "Lets one node's clock leap up to %d s ahead, and then run up to %d %% fast or slow."
+                    .formatted(MAX_LEAP_MILLIS / 1000, MAX_ERROR_PERCENT) + " It never goes back.";
+            case CLOCK_BACK -> "Sets one node's wall clock back by up to %d ms.".formatted(MAX_BACK_MILLIS)
+                    + " Its timers and its monotonic clock do not change.";
+            case HOLD, DROP -> throw new IllegalArgumentException("only the test kit injects " + fault);
+        };
+    }
+
     private static Consumer<FaultTarget> onNodes(Consumer<String> action) {
         return target -> target.nodes().forEach(action);
     }
