@@ -67,7 +67,7 @@ public sealed interface Event {
      * A node has restarted after a power failure, and a file on its disk has lost its end.
      *
      * @param file        relative to the disk
-     * @param syncedNanos when it was last synced, or had been there at a start. Empty if it never was
+     * @param syncedNanos when it was last synced. Empty if it was not since the node started
      */
     record PowerLoss(String node, String file, long lostBytes, long keptBytes, OptionalLong syncedNanos)
             implements Event {

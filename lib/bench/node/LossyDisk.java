@@ -46,7 +46,8 @@ public final class LossyDisk {
     private boolean isTrusted = true;
     private boolean hasGuessed;
 
-    private record Sync(long length, long nanos) { }
+    /** @param nanos empty if the node has found the file like this at its start */
+    private record Sync(long length, OptionalLong nanos) { }
 
     private interface Action {
         void run() throws IOException;
@@ -65,12 +66,19 @@ public final class LossyDisk {
         });
     }
 
-    /** A name for a file that outlasts a move. Empty unless it is a regular file on this disk. */
+    /** A name for a regular file that outlasts a move, also one from a temporary folder onto this disk. */
     public Optional<Path> find(Path file) throws IOException {
-        if (!Files.isRegularFile(file) || !file.toRealPath().startsWith(folder.toRealPath())) {
+        if (!Files.isRegularFile(file)) {
             return Optional.empty();
         }
-        return Optional.of(pin(file.toRealPath()));
+        try {
+            return Optional.of(pin(file.toRealPath()));
+        } catch (FileSystemException e) {
+            if (file.toRealPath().startsWith(folder.toRealPath())) {
+                throw e;
+            }
+            return Optional.empty(); // it is another user's, or on another file system, so only a copy can get here
+        }
     }
 
     private Path pin(Path file) throws IOException {
@@ -91,14 +99,15 @@ public final class LossyDisk {
     }
 
     private void note(Path pin, long length) {
-        syncs.merge(pin, new Sync(length, clock.getAsLong()), (old, next) -> old.length == ALWAYS ? old : next);
+        syncs.merge(pin, new Sync(length, OptionalLong.of(clock.getAsLong())),
+                (old, next) -> old.length == ALWAYS ? old : next);
     }
 
-    /** For the bench's own changes, which no power failure undoes. */
-    public void syncAll() {
+    /** Before a start: no power failure takes what the node finds on its disk. */
+    public void keepAll() {
         unchecked(() -> {
             for (Path file : files()) {
-                sync(pin(file));
+                syncs.put(pin(file), new Sync(Files.size(file), OptionalLong.empty()));
             }
         });
     }
@@ -106,7 +115,11 @@ public final class LossyDisk {
     /** The node may have synced any file just now. */
     public void syncUnknownFile() {
         hasGuessed = true;
-        syncAll();
+        unchecked(() -> {
+            for (Path file : files()) {
+                sync(pin(file));
+            }
+        });
     }
 
     /** The node may sync any file at any time, until its next start. */
@@ -160,7 +173,7 @@ public final class LossyDisk {
         pinned.clear();
         syncs.clear();
         isTrusted = true;
-        syncAll();
+        keepAll();
         return losses;
     }
 
@@ -181,8 +194,8 @@ public final class LossyDisk {
             channel.truncate(kept);
         }
         Files.setPosixFilePermissions(file, permissions);
-        return Optional.of(new Event.PowerLoss(node, name, size - kept, kept,
-                last.stream().mapToLong(Sync::nanos).findAny()));
+        OptionalLong syncedNanos = last.map(Sync::nanos).orElse(OptionalLong.empty());
+        return Optional.of(new Event.PowerLoss(node, name, size - kept, kept, syncedNanos));
     }
 
     /** It does not depend on the time or the number of the kill, so a shrunk run loses what the whole one has lost. */

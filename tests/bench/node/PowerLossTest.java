@@ -77,6 +77,11 @@ class PowerLossTest {
                         case "map" -> FileChannel.open(file, READ, WRITE).map(FileChannel.MapMode.READ_WRITE, 0, 1)
                                 .force();
                         case "provider" -> file.getFileSystem().provider().newFileChannel(file, Set.of(APPEND, DSYNC));
+                        case "moved-in" -> {
+                            Path other = file.getParent().resolveSibling("other");
+                            Files.write(other, new byte[1], CREATE, DSYNC);
+                            Files.move(other, file, StandardCopyOption.ATOMIC_MOVE);
+                        }
                         case "not-the-folder" -> FileChannel.open(file.getParent()).force(true);
                         case "not-afterwards" -> { out.getFD().sync(); out.write(1); }
                         default -> out.close();
@@ -95,7 +100,7 @@ class PowerLossTest {
                 }
                 """.formatted(Shell.home(), ownThread));
         assertSeesSyncs("node.java", "fd none channel reference reflection handle dsync writer rwd set input map "
-                + "provider not-the-folder not-afterwards");
+                + "provider moved-in not-the-folder not-afterwards");
     }
 
     @Test
@@ -138,6 +143,7 @@ class PowerLossTest {
                     case "fsync": file.Sync()
                     case "fdatasync": syscall.Fdatasync(int(file.Fd()))
                     case "raw": syscall.Syscall(syscall.SYS_FSYNC, file.Fd(), 0, 0)
+                    case "rawest": syscall.RawSyscall(syscall.SYS_FSYNC, file.Fd(), 0, 0)
                     case "osync": os.OpenFile(path, flags|os.O_SYNC, 0600)
                     case "sync": syscall.Sync()
                     case "msync":
@@ -163,7 +169,24 @@ class PowerLossTest {
                     }
                 }
                 """);
-        assertSeesSyncs("node.go", "fsync none fdatasync raw osync sync msync child not-the-folder not-afterwards");
+        assertSeesSyncs("node.go",
+                "fsync none fdatasync raw rawest osync sync msync child not-the-folder not-afterwards");
+    }
+
+    @Test
+    void aGoProgramWithASyncInAssemblyIsRefused() throws IOException {
+        Shell.assumeThereIs("go");
+        Path unix = Files.createDirectories(folder.resolve("unix"));
+        Files.writeString(folder.resolve("go.mod"), "module golang.org/x/sys\ngo 1.21\n");
+        Files.writeString(unix.resolve("unix.go"), "package unix\nfunc Sync() { println() }\n");
+        Files.writeString(folder.resolve("main.go"), """
+                package main
+                import ("io"; "os"; "golang.org/x/sys/unix")
+                func main() { io.ReadAll(os.Stdin); unix.Sync() }
+                """);
+        Shell.Result result = run("test -w echo --nemesis kill --power-loss --seed 1v5 --bin .");
+        assertEquals(254, result.status(), result::toString);
+        assertTrue(result.err().contains("calls unix.Sync"), result::toString);
     }
 
     @Test

@@ -115,9 +115,23 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         });
     }
 
-    /** Builds a program for {@code --power-loss}. */
+    /**
+     * Builds a program for {@code --power-loss}. The patch sees the calls that pass through the package syscall. The
+     * module x/sys makes those that cannot fail in its own assembly code, and one of them is a sync.
+     *
+     * @throws GoPatchException if the program has that function
+     */
     public Path buildReportingSyncs(Program.GoPackage source) {
-        return buildRewritten(source, "clock", Map.of(), true);
+        Path program = buildRewritten(source, "clock", Map.of(), true);
+        try {
+            if (Files.readString(program, StandardCharsets.ISO_8859_1).contains("golang.org/x/sys/unix.Sync\0")) {
+                throw new GoPatchException("the program calls unix.Sync, which bypasses Go's runtime. Call "
+                        + "syscall.Sync instead");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return program;
     }
 
     /**

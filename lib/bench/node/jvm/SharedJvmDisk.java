@@ -28,7 +28,7 @@ public final class SharedJvmDisk {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        around.lossyDisk().ifPresent(LossyDisk::syncAll); // the copies are new files
+        around.lossyDisk().ifPresent(LossyDisk::keepAll); // the copies are new files
         return disk;
     }
 

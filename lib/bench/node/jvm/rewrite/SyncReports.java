@@ -18,7 +18,7 @@ public final class SyncReports {
     private static final ClassDesc SELF = Redirects.describe(SyncReports.class);
 
     private final LossyDisk disk;
-    /** By channel or descriptor. Empty for a folder, or for a file outside the disk. */
+    /** By channel or descriptor. Empty for a folder, or for a file that cannot get onto the disk. */
     private final Map<Object, Optional<Path>> openFiles = new WeakHashMap<>();
     /** The file that the current call opens with SYNC or DSYNC, as the program has named it. */
     private Optional<Object> syncsEachWrite = Optional.empty();

@@ -81,9 +81,9 @@ final class StepText {
     }
 
     private static String describe(Event.PowerLoss loss) {
-        String synced = loss.syncedNanos().isEmpty() ? "never synced"
+        String synced = loss.syncedNanos().isEmpty() ? "no sync since the start"
                 : "last synced at " + Times.exact(loss.syncedNanos().getAsLong());
-        return "power loss: the file %s has lost %d of %s (%s)".formatted(Printable.brief(loss.file()),
+        return "power loss: the file %s has lost %,d of %s (%s)".formatted(Printable.brief(loss.file()),
                 loss.lostBytes(), Nouns.count(loss.lostBytes() + loss.keptBytes(), "byte"), synced);
     }
 
