@@ -94,7 +94,6 @@ record BuildFolder(Path lib, Path folder) {
     private void build(UserOptions user, boolean mustBeFull, Consumer<String> notes)
             throws IOException, InterruptedException {
         siblings("building-").forEach(FileTree::delete); // of commands that were killed
-        FileTree.delete(folder);
         if (!FileTree.hasRoom(folder.getParent(), BUILD_MEGABYTES)) {
             throw new IOException("%s needs %d MB; set XDG_CACHE_HOME to a folder with more space"
                     .formatted(folder.getParent(), BUILD_MEGABYTES));
@@ -110,6 +109,7 @@ record BuildFolder(Path lib, Path folder) {
             FileTree.delete(work.resolve("classes"));
             sources.saveIn(work);
             Files.writeString(work.resolve("state"), checksum(work));
+            FileTree.delete(folder); // only now, because a command may be using an incremental build
             Platform.move(work, folder);
         } finally {
             FileTree.delete(work);
