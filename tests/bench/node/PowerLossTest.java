@@ -130,6 +130,7 @@ class PowerLossTest {
     }
 
     @Test
+    @Tag("go")
     void goWithThePatchedRuntime() throws IOException {
         Shell.assumeThereIs("go");
         Files.writeString(folder.resolve("node.go"), """
@@ -174,6 +175,7 @@ class PowerLossTest {
     }
 
     @Test
+    @Tag("go")
     void aGoProgramWithASyncInAssemblyIsRefused() throws IOException {
         Shell.assumeThereIs("go");
         Path unix = Files.createDirectories(folder.resolve("unix"));
