@@ -59,11 +59,11 @@ final class TestInput {
     String complete(Validation validation) throws IOException {
         List<String> stray = nodeArgs.subList(0, nodeArgs.size() - typed.args().size());
         UsageException.refuse(validation.refusal(bin, stray, typed));
-        String doubts = new ArgumentNotes(validation).lines(bin, flags.test.rangeOfNodes(), stray, typed);
+        String notes = new ArgumentNotes(validation).lines(bin, flags.test.rangeOfNodes(), stray, typed);
         Program program = BinParser.parse(bin, validation.context());
         String sources = addDefaults(program, validation);
         validation.context().err().print(noteOnBareSeed()); // scripts that have such seeds read the other stream
-        return doubts + sources + flags.ignored.note()
+        return notes + sources + flags.ignored.note()
                 + StaleBinary.warning(program.file(), validation.context()).map("Note: %s\n"::formatted).orElse("");
     }
 

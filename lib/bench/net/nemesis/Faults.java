@@ -96,8 +96,8 @@ public final class Faults {
     /** What a fault does, for {@code maelstrom help faults}. */
     public static String describe(FaultType fault) {
         return switch (fault) {
-            case PARTITION -> "Splits off one node, under a third or half of the nodes, or lets each node hear another "
-                    + "majority. Messages across the partition are dropped.";
+            case PARTITION -> "Drops the messages between two groups. One group is a single node, fewer than a third "
+                    + "of the nodes (perhaps none), or half of them. Or each node hears a different majority.";
             case KILL -> "Kills one node, and starts it again when the fault ends. It loses its memory and the "
                     + "messages sent to it meanwhile, but keeps its disk.";
             case PAUSE -> "Stops one node. Its messages wait, and time passes.";
@@ -108,7 +108,7 @@ public final class Faults {
             case CLOCK -> "Lets one node's clock leap up to %d s ahead, and then run up to %d %% fast or slow."
                     .formatted(MAX_LEAP_MILLIS / 1000, MAX_ERROR_PERCENT) + " It never goes back.";
             case CLOCK_BACK -> "Sets one node's wall clock back by up to %d ms.".formatted(MAX_BACK_MILLIS)
-                    + " Its timers and its monotonic clock do not change.";
+                    + " It is right again when the fault ends. Timers and the monotonic clock do not change.";
             case HOLD, DROP -> throw new IllegalArgumentException("only the test kit injects " + fault);
         };
     }
