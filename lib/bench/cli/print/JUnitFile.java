@@ -7,8 +7,10 @@ import bench.base.UsageException;
 import bench.base.io.AtomicFile;
 import bench.base.text.Printable;
 import bench.check.Status;
-import bench.run.storage.Store;
+import bench.report.explain.Explanation;
+import bench.report.explain.trace.print.ExplanationLayout;
 import bench.report.explain.trace.print.TraceFile;
+import bench.run.storage.Store;
 import bench.verify.TestResult;
 
 /**
@@ -85,10 +87,20 @@ public record JUnitFile(Path file) {
                 kind(test), escape(first), escape(String.join("\n", test.story()) + traceLine(test)));
     }
 
-    /** The sentences may name steps. The file exists if the console has left some of them out. */
+    /** The sentences may name steps that the console leaves out. It prints them only after this file is written. */
     private static String traceLine(TestResult test) {
-        return test.store().map(folder -> TraceFile.in(folder).file()).filter(Files::exists)
-                .map(trace -> "\nTrace: " + trace).orElse("");
+        Optional<Explanation> longFailure = test.findings().errors().stream().findFirst()
+                .filter(error -> ExplanationLayout.ofFailure(error).isAbridged());
+        if (longFailure.isEmpty() || test.store().isEmpty()) {
+            return "";
+        }
+        TraceFile trace = TraceFile.in(test.store().get());
+        try {
+            trace.write(longFailure.get());
+        } catch (IOException e) {
+            return "\nThe trace could not be stored: " + Store.reason(e);
+        }
+        return "\nTrace: " + trace.file();
     }
 
     private static String seconds(Duration time) {

@@ -23,16 +23,20 @@ public record TraceFile(Path file) {
         return new TraceFile(folder.resolve("shrunk-trace.txt"));
     }
 
-    /** Writes the file, and returns what to tell the reader about it. */
-    public String keep(Explanation explanation, Context context) {
+    public void write(Explanation explanation) throws IOException {
         ExplanationLayout whole = ExplanationLayout.whole(explanation);
         List<String> lines = new ArrayList<>(List.of(Printable.lines(explanation.title())));
         lines.addAll(whole.details());
         lines.add("");
         lines.addAll(whole.table(COLUMNS));
+        Files.write(file, lines);
+        OwnedRun.writeManifest(file.getParent());
+    }
+
+    /** Writes the file, and returns what to tell the reader about it. */
+    public String keep(Explanation explanation, Context context) {
         try {
-            Files.write(file, lines);
-            OwnedRun.writeManifest(file.getParent());
+            write(explanation);
         } catch (IOException e) {
             return "what is left out could not be stored: " + Store.reason(e);
         }
