@@ -129,6 +129,36 @@ class PowerLossTest {
                 "fsync none fdatasync dsync sync syncfs msync pwritev openat child not-the-folder not-afterwards");
     }
 
+    /** Rust gives each thread such a stack, to report an overflow of its usual one. */
+    @Test
+    void aProgramWithASmallStackForSignals() throws IOException {
+        Shell.assumeThereIs("cc");
+        Files.writeString(folder.resolve("stack.c"), """
+                #include <signal.h>
+                #include <sys/auxv.h>
+                #include <sys/mman.h>
+                enum { GUARD = 1 << 16 };
+                void shrink(void) {
+                    size_t frame = getauxval(AT_MINSIGSTKSZ), size = (frame ? frame : 4096) + 2048;
+                    char *memory = mmap(0, GUARD + size, PROT_READ | PROT_WRITE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+                    mprotect(memory, GUARD, PROT_NONE);
+                    sigaltstack(&(stack_t) {.ss_sp = memory + GUARD, .ss_size = size}, 0);
+                }
+                """);
+        Shell.Result built = Shell.in(folder).run("", "cc", "-shared", "-fPIC", "-o", "stack.so", "stack.c");
+        assertEquals(0, built.status(), built::toString);
+        Files.writeString(folder.resolve("node.py"), """
+                import ctypes, os
+                ctypes.CDLL(os.path.dirname(os.path.abspath(__file__)) + "/stack.so").shrink()
+                def save(way):
+                    fd = os.open(os.environ["MAELSTROM_DISK"] + "/n1", os.O_RDWR | os.O_CREAT | os.O_APPEND)
+                    os.write(fd, b"x")
+                    if way == "fdatasync": os.fdatasync(fd)
+                    if way == "sync": os.sync()
+                """ + Python.ECHO.replace("    print(", "    if 'echo' in body: save(body['echo'])\n    print("));
+        assertSeesSyncs("python3 node.py", "fdatasync none sync");
+    }
+
     @Test
     @Tag("go")
     void goWithThePatchedRuntime() throws IOException {

@@ -14,27 +14,39 @@
 
 enum { SYNCS_THIS_WRITE = 0x2 | 0x4 }; /* RWF_DSYNC, RWF_SYNC */
 
-static char reports[PATH_MAX / 2];
+static char reports[PATH_MAX / 2], reportOfAll[PATH_MAX];
 
 /* Comes before the program, which may change its environment. */
 static void findReports(void) {
     const char *folder = getenv("VIRTUAL_TIME_SYNCS");
     snprintf(reports, sizeof reports, "%s", folder ? folder : "");
+    snprintf(reportOfAll, sizeof reportOfAll, "%s/all", reports);
 }
 
 static void reportAll(void) {
-    char path[PATH_MAX];
-    snprintf(path, sizeof path, "%s/all", reports);
-    if (*reports) raw(SYS_mkdirat, AT_FDCWD, (long) path, 0700, 0, 0, 0);
+    if (*reports) raw(SYS_mkdirat, AT_FDCWD, (long) reportOfAll, 0700, 0, 0, 0);
 }
 
+/* Like stpcpy, for a number. */
+static char *appendNumber(char *end, unsigned long number) {
+    if (number >= 10) end = appendNumber(end, number / 10);
+    *end++ = '0' + number % 10;
+    *end = 0;
+    return end;
+}
+
+/* The filter calls this on the program's stack for signals, where Rust leaves no room for a whole path or snprintf. */
 static void reportSync(int fd, int isAlways) {
     struct stat file;
-    char from[32], to[PATH_MAX];
+    char from[32], name[48];
     if (!*reports || raw(SYS_fstat, fd, (long) &file, 0, 0, 0, 0) || !S_ISREG(file.st_mode)) return;
-    snprintf(from, sizeof from, "/proc/self/fd/%d", fd);
-    snprintf(to, sizeof to, isAlways ? "%s/%lu-always" : "%s/%lu-%ld", reports, file.st_ino, file.st_size);
-    long error = -raw(SYS_linkat, AT_FDCWD, (long) from, AT_FDCWD, (long) to, AT_SYMLINK_FOLLOW, 0);
+    appendNumber(stpcpy(from, "/proc/self/fd/"), fd);
+    char *length = stpcpy(appendNumber(name, file.st_ino), "-");
+    if (isAlways) strcpy(length, "always");
+    else appendNumber(length, file.st_size);
+    long folder = raw(SYS_openat, AT_FDCWD, (long) reports, O_PATH | O_CLOEXEC, 0, 0, 0);
+    long error = -raw(SYS_linkat, AT_FDCWD, (long) from, folder, (long) name, AT_SYMLINK_FOLLOW, 0);
+    raw(SYS_close, folder, 0, 0, 0, 0, 0);
     if (error && error != EEXIST && error != EXDEV && file.st_nlink) reportAll();
 }
 
