@@ -1,6 +1,5 @@
 import module java.base;
 import bench.base.io.FileTree;
-import bench.engine.jepsen.RealMaelstrom;
 import tools.jackson.databind.JsonNode;
 
 /** A folder in which the commands of the table run one after the other, the same way on every machine. */
@@ -29,19 +28,8 @@ final class CommandSandbox {
         for (String program : List.of("upstream/maelstrom", "bin/dot", "bin/git", "bin/gnuplot")) {
             Shell.program(folder.resolve(program), "exit 0");
         }
-        this.shell = withoutUpstream(Shell.in(this.folder).with("CI", "false")
-                .with("JAVA_HOME", System.getProperty("java.home")));
-    }
-
-    /** Hides upstream Maelstrom in all three places where the bench looks for it. */
-    private Shell withoutUpstream(Shell base) {
-        String path = Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .filter(entry -> !Files.isRegularFile(Path.of(entry, "maelstrom")))
-                .collect(Collectors.joining(File.pathSeparator));
-        Shell hidden = base.with("MAELSTROM_HOME", folder.resolve("bin"))
-                .with("PATH", folder.resolve("bin") + File.pathSeparator + path);
-        boolean isInCache = RealMaelstrom.inCache(Contexts.cache(Contexts.installation().cache())).isPresent();
-        return isInCache ? hidden.with("XDG_CACHE_HOME", folder.resolve("cache")) : hidden;
+        this.shell = Shell.in(this.folder).with("CI", "false").with("JAVA_HOME", System.getProperty("java.home"))
+                .with("PATH", this.folder.resolve("bin") + File.pathSeparator + Shell.path());
     }
 
     /** Runs a command as if it were the first in this folder, and returns what programs can read of it. */

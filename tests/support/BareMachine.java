@@ -10,7 +10,7 @@ record BareMachine(Path folder) {
     static final Path BIN = Shell.home().resolve("lib/bin");
 
     Shell shell() {
-        String path = Stream.of(System.getenv("PATH").split(":"))
+        String path = Stream.of(Shell.path().split(":"))
                 .filter(entry -> !Files.exists(Path.of(entry, "jbang")))
                 .collect(Collectors.joining(":"));
         return Shell.in(folder).with("PATH", folder.resolve("bin") + ":" + path);

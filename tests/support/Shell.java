@@ -99,7 +99,14 @@ record Shell(Path folder, Map<String, String> environment) {
     }
 
     static Shell in(Path folder) {
-        return new Shell(folder, DEFAULTS);
+        Map<String, String> variables = new HashMap<>(DEFAULTS);
+        variables.putAll(InstalledUpstream.HIDING_VARIABLES);
+        return new Shell(folder, variables);
+    }
+
+    /** The PATH that a command gets, unless a test sets another. */
+    static String path() {
+        return InstalledUpstream.HIDING_VARIABLES.getOrDefault("PATH", System.getenv("PATH"));
     }
 
     Shell with(String name, Object value) {

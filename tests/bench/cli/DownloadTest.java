@@ -210,7 +210,7 @@ class DownloadTest {
     private void install(String... tools) throws IOException {
         Shell.assumeThereIs(tools);
         for (String tool : tools) {
-            machine.program("bin/" + tool, "PATH='" + System.getenv("PATH") + "'; exec " + tool + " \"$@\"");
+            machine.program("bin/" + tool, "PATH='" + Shell.path() + "'; exec " + tool + " \"$@\"");
         }
     }
 

@@ -54,7 +54,7 @@ class ExpectedOutputTest {
 
     private final Path folder = WORKPLACE.folder();
     private final Shell shell = Shell.in(folder).with("MAELSTROM_HOME", folder.resolve("jepsen"))
-            .with("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"))
+            .with("PATH", folder.resolve("bin") + ":" + Shell.path())
             .with("BROWSER", folder.resolve("bin/browser"));
 
     private static List<String> files(boolean isSlow) {

@@ -16,7 +16,7 @@ class LocksTest {
 
     private Shell with(String ps) throws IOException {
         Shell.program(folder.resolve("bin/ps"), ps);
-        return Shell.in(folder).with("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+        return Shell.in(folder).with("PATH", folder.resolve("bin") + ":" + Shell.path());
     }
 
     /** As if there were no /proc, which only Linux has. */

@@ -97,7 +97,7 @@ class MachinesTest {
         Path jdk = machine.jdk("jdk", 26);
         machine.program("jdk/bin/java", "echo \"$JAVA_HOME [${MAELSTROM_USER_JAVA_HOME-unset}]\"");
         assertEquals(jdk + " []\n", shell.with("JAVA_HOME", "").with("JAVA_HOME_26_X64", jdk)
-                .with("PATH", old.resolve("bin") + ":" + System.getenv("PATH"))
+                .with("PATH", old.resolve("bin") + ":" + Shell.path())
                 .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", launcher(), "version").out());
     }
 

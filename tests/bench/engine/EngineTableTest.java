@@ -222,7 +222,7 @@ class EngineTableTest {
     /** Runs a command, checks its exit status and its fallbacks, and returns all that it printed. */
     private String run(Cell cell, String command) {
         Shell shell = Shell.in(folder).with("MAELSTROM_OTHER_RUNS", 1)
-                .with("PATH", JDK_TOOLS + File.pathSeparator + System.getenv("PATH"));
+                .with("PATH", JDK_TOOLS + File.pathSeparator + Shell.path());
         String[] arguments = command.split(" ");
         // The bench trusts the libraries on its own class path, and that of the tests may have Guava. A Cluster takes
         // the folder and the streams of its process. All other commands save the start of a JVM.

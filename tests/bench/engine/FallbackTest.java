@@ -30,7 +30,7 @@ class FallbackTest {
     private static final Path TOOLS = WORKPLACE.folder().resolveSibling(WORKPLACE.folder().getFileName() + "-tools");
 
     private final Path folder = WORKPLACE.folder();
-    private final Shell shell = Shell.in(folder).with("PATH", TOOLS + File.pathSeparator + System.getenv("PATH"));
+    private final Shell shell = Shell.in(folder).with("PATH", TOOLS + File.pathSeparator + Shell.path());
     /** A machine for which there is no preloaded library, as on macOS. */
     private final Shell withoutLibrary = shell.with("JAVA_TOOL_OPTIONS", "-Dos.arch=riscv64");
 

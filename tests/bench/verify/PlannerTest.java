@@ -165,7 +165,7 @@ class PlannerTest {
         for (String program : List.of("dot", "git", "gnuplot")) {
             Shell.program(folder.resolve("bin").resolve(program), "exit 1");
         }
-        return Contexts.in(folder).with("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+        return Contexts.in(folder).with("PATH", folder.resolve("bin") + ":" + Shell.path());
     }
 
     /** What each command asks of the service. */

@@ -53,7 +53,7 @@ class JBangCatalogTest {
     void appInstallMakesACommandThatHasAllItNeeds() {
         Path home = folder.resolve("jbang");
         Shell shell = Shell.in(folder).with("JBANG_DIR", home).with("PATH", String.join(":",
-                home.resolve("bin").toString(), Shell.home().resolve("lib/bin").toString(), System.getenv("PATH")));
+                home.resolve("bin").toString(), Shell.home().resolve("lib/bin").toString(), Shell.path()));
         Shell.Result installed = shell.run("", Shell.home().resolve("lib/bin/jbang"), "app", "install",
                 "maelstrom@" + CATALOG);
         assertEquals(0, installed.status(), installed.err());

@@ -35,7 +35,7 @@ class PackageTest {
         this.folder = folder.toRealPath();
         Shell here = Shell.in(this.folder);
         Path fastGzip = Shell.program(this.folder.resolve("fast/gzip"), "PATH=${PATH#*:} exec gzip -1 \"$@\"");
-        Shell.Result packed = here.with("PATH", fastGzip.getParent() + ":" + System.getenv("PATH")).run("",
+        Shell.Result packed = here.with("PATH", fastGzip.getParent() + ":" + Shell.path()).run("",
                 Shell.home().resolve("lib/bin/maelstrom"), "package", "--to", "made",
                 HAS_JLINK ? "--with-java" : "--to=made");
         assertEquals(0, packed.status(), packed.err());
@@ -53,7 +53,7 @@ class PackageTest {
         }
         noRoom = Shell.program(this.folder.resolve("no room/nice"), "exit 1").getParent();
         offline = here.with("HOME", this.folder).with("XDG_CACHE_HOME", this.folder.resolve("cache"))
-                .with("JAVA_HOME", JDK).with("PATH", none + ":" + noRoom + ":" + System.getenv("PATH"));
+                .with("JAVA_HOME", JDK).with("PATH", none + ":" + noRoom + ":" + Shell.path());
         borrowStartupArchive();
     }
 
@@ -128,7 +128,7 @@ class PackageTest {
     /** The README's commands are for a package, too. Only JUnit needs the network. */
     @Test
     void itsOwnTestsRun() {
-        Shell.Result run = Shell.in(home).with("PATH", noRoom + ":" + System.getenv("PATH"))
+        Shell.Result run = Shell.in(home).with("PATH", noRoom + ":" + Shell.path())
                 .run("", "lib/bin/jbang", "tests/AllTests.java", "ReleasedSignaturesTest");
         assertEquals(0, run.status(), run.out() + run.err());
         assertTrue(run.out().endsWith(" passed, 0 failed\n"), run.out());

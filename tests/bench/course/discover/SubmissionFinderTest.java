@@ -63,7 +63,7 @@ class SubmissionFinderTest {
 
     /** Fake tools belong into {@code .bin}. */
     private String find() throws Exception {
-        Shell shell = Shell.in(folder).with("PATH", folder.resolve(".bin") + ":" + System.getenv("PATH"))
+        Shell shell = Shell.in(folder).with("PATH", folder.resolve(".bin") + ":" + Shell.path())
                 .with("JAVA_HOME", "/other/jdk").with("MAELSTROM_USER_JAVA_HOME", "/users/jdk");
         Context context = Contexts.of(shell, OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), 1,
                 Context.NodeLimits.DEFAULT);

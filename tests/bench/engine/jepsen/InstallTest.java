@@ -124,7 +124,7 @@ class InstallTest {
         Files.copy(script, home.resolve("tests/AllTests.java"));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Context withoutGo = Contexts.withHome(home).with("PATH", Shell.program(folder.resolve("bin/go"), "exit 1")
-                .getParent() + ":" + System.getenv("PATH")); // compiling Go's library twice takes half a minute
+                .getParent() + ":" + Shell.path()); // compiling Go's library twice takes half a minute
         Builder online = new Builder(Contexts.printingTo(out, withoutGo), cache, Shell.home().resolve("lib/bin/jbang"));
         assertEquals(List.of(broken), new Prefetch(online, maelstrom("/nothing")).run());
         assertTrue(out.toString().matches("(?s).*nowhere.java.* 404 .*not need.*: a_broken.java [^\n]*ready.\\R"),

@@ -25,7 +25,7 @@ class JepsenEngineTest {
             Shell.program(folder.resolve("calls").resolve(program), "");
         }
         shell = Shell.in(folder).with("MAELSTROM_HOME", folder.resolve("home"))
-                .with("PATH", folder.resolve("calls") + ":" + System.getenv("PATH"));
+                .with("PATH", folder.resolve("calls") + ":" + Shell.path());
     }
 
     /** Maelstrom with this behaviour; {@code store 3} leaves results with 3 messages for each operation. */

@@ -22,7 +22,7 @@ class JavaStandInTest {
 
     private static final String JDK = System.getProperty("java.home");
     private static final Map<String, String> ENVIRONMENT =
-            Map.of("PATH", System.getenv("PATH"), "JAVA_HOME", JDK, "OWN_JDK", JDK);
+            Map.of("PATH", Shell.path(), "JAVA_HOME", JDK, "OWN_JDK", JDK);
 
     @TempDir
     Path folder;

@@ -80,7 +80,7 @@ class JvmProbeTest {
 
     private Shell shell() {
         return Shell.in(folder).with("PATH", String.join(File.pathSeparator, folder.resolve("path").toString(),
-                Path.of(JAVA).getParent().toString(), System.getenv("PATH")));
+                Path.of(JAVA).getParent().toString(), Shell.path()));
     }
 
     /** What a test prints, without its line breaks. */

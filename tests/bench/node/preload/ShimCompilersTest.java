@@ -76,7 +76,7 @@ class ShimCompilersTest {
 
     /** Has this test's compilers, and a cache folder of its own. */
     private Shell shell() {
-        return Shell.in(folder).with("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"))
+        return Shell.in(folder).with("PATH", folder.resolve("bin") + ":" + Shell.path())
                 .with("XDG_CACHE_HOME", folder.resolve("cache"));
     }
 

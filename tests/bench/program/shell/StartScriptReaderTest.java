@@ -127,7 +127,7 @@ class StartScriptReaderTest {
     Path folder;
 
     private final Map<String, String> environment =
-            new HashMap<>(Map.of("PATH", System.getenv("PATH"), "JAVA_HOME", System.getProperty("java.home")));
+            new HashMap<>(Map.of("PATH", Shell.path(), "JAVA_HOME", System.getProperty("java.home")));
 
     static Stream<String> admitted() {
         return ADMITTED.lines();

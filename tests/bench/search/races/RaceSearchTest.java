@@ -183,7 +183,7 @@ class RaceSearchTest {
                 esac
                 exec '%s' "$@"
                 """.formatted(builds, hold, realGo()));
-        return shell.with("PATH", tools + File.pathSeparator + System.getenv("PATH")).with("CI", "")
+        return shell.with("PATH", tools + File.pathSeparator + Shell.path()).with("CI", "")
                 .with("XDG_CACHE_HOME", folder.resolve("cache"))
                 .with("GOCACHE", shell.run("", "go", "env", "GOCACHE").out().strip());
     }
