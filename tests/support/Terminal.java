@@ -20,7 +20,7 @@ final class Terminal implements AutoCloseable {
     static Terminal open(Path folder, int columns, int rows) {
         Shell.assumeThereIs("tmux");
         Terminal terminal = new Terminal(folder);
-        terminal.tmux("-f", "/dev/null", "new-session", "-d", "-x", columns, "-y", rows, "sh");
+        terminal.tmux("-f", "/dev/null", "new-session", "-d", "-x", columns, "-y", rows, "exec sh");
         return terminal;
     }
 
