@@ -102,6 +102,45 @@ class SkippedSyncsTest {
         assertSavesWithoutSync("node.go");
     }
 
+    /** Programs that flush a logger commonly ignore EINVAL, which is what fsync(2) gives for a pipe or a device. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "--power-loss"})
+    void goGetsTheErrorsOfTheRealCall(String option) throws IOException {
+        Shell.assumeThereIs("go");
+        Files.writeString(folder.resolve("node.go"), """
+                package main
+                import ("encoding/json"; "errors"; "log"; "os"; "syscall")
+                func expect(what string, got, expected error) {
+                    if !errors.Is(got, expected) { log.Fatal(what, ": ", got) }
+                }
+                func checkSyncs() {
+                    device, _ := os.Open(os.DevNull)
+                    disk, _ := os.Open(os.Getenv("MAELSTROM_DISK"))
+                    _, _, direct := syscall.Syscall(syscall.SYS_FSYNC, 1, 0, 0)
+                    expect("stdout", os.Stdout.Sync(), syscall.EINVAL)
+                    expect("stderr", syscall.Fdatasync(2), syscall.EINVAL)
+                    expect("a direct call", direct, syscall.EINVAL)
+                    expect("a device", device.Sync(), syscall.EINVAL)
+                    expect("a closed file", syscall.Fsync(999), syscall.EBADF)
+                    expect("a folder", disk.Sync(), nil)
+                }
+                func main() {
+                    var message map[string]any
+                    for in := json.NewDecoder(os.Stdin); in.Decode(&message) == nil; {
+                        body := message["body"].(map[string]any)
+                        if body["type"] == "echo" { checkSyncs() }
+                        body["type"], body["in_reply_to"] = body["type"].(string)+"_ok", body["msg_id"]
+                        message["src"], message["dest"] = message["dest"], message["src"]
+                        json.NewEncoder(os.Stdout).Encode(message)
+                    }
+                }
+                """);
+        String command = "test -w echo --node-count 1 --concurrency 10 --time-limit 10 --nemesis kill"
+                + " --nemesis-interval 3 --engine sim --seed 1v5 --bin node.go " + option;
+        Shell.Result run = MaelstromCommand.run(folder, command.split(" "));
+        assertEquals(0, run.status(), run::toString);
+    }
+
     private void assertSavesWithoutSync(String bin) throws IOException {
         Shell.assumeThereIs("strace");
         MaelstromCommand.install(folder.resolve("maelstrom"));
