@@ -16,6 +16,8 @@ import bench.history.OpError;
 import bench.history.format.Json;
 import bench.report.cost.Profile;
 import bench.report.cost.Sample;
+import bench.report.explain.log.CrashExplainer;
+import bench.report.explain.trace.Crash;
 import bench.report.explain.trace.RaftTables;
 import bench.report.explain.trace.Replay;
 import bench.report.explain.trace.Trace;
@@ -204,11 +206,16 @@ public final class RunExplainer {
 
     /** The steps that led to a finding, with what a replay of the run has recorded. */
     public Trace trace(Finding finding, Replay replay) {
+        return trace(finding, replay, CrashExplainer.crashOf(finding, run));
+    }
+
+    private Trace trace(Finding finding, Replay replay, Optional<Crash> crash) {
         if (finding.detail() instanceof Detail.CauseOf(Finding violation)) {
-            return trace(explain(violation, true).finding(), replay); // its explanation adds messages to the proof
+            // Its explanation adds messages to the proof.
+            return trace(explain(violation, true).finding(), replay, crash);
         }
         Trace trace = tracers.computeIfAbsent(List.of(finding.code(), finding.operations(), finding.messages()),
-                _ -> new Tracer(run, finding)).trace(replay);
+                _ -> new Tracer(run, finding)).trace(replay, crash);
         return raftNodes.isEmpty() ? trace : RaftTables.addTo(trace, run, raftNodes);
     }
 

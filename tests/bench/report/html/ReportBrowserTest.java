@@ -240,7 +240,7 @@ class ReportBrowserTest {
                 .mapToObj(i -> new RaftTable.Row("n0", "leader", i, "", 1, List.of("1", "3"), 1))
                 .map(row -> new RaftTable(List.of("1", "2-9"), List.of(row))).toList();
         open(new Trace(plain.steps(), 10, Extent.WHOLE, List.of(), Map.of(), plain.coverage(), Optional.empty(),
-                tables));
+                tables, OptionalInt.empty()));
         browser.findElement(By.id("step-1")).click();
         assertEquals(List.of("n0", "leader", "0", "–", "1", "", "1", "3"), texts("#step-raft td"));
         assertEquals(List.of("1"), texts("#step-raft .committed"));

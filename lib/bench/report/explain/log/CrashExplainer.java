@@ -17,6 +17,7 @@ import bench.node.NodeFailure;
 import bench.report.explain.Explanation;
 import bench.report.explain.Run;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.trace.Crash;
 import bench.report.explain.trace.Trace;
 import bench.run.log.LogReader;
 import bench.run.log.LoggedMistakes;
@@ -57,6 +58,46 @@ public final class CrashExplainer implements Journal {
     public static Explanation withCode(Explanation story, List<SourceExcerpt> code) {
         return story.withSource(code).withHint(
                 story.hint().stream().filter(hint -> code.isEmpty() || !hint.startsWith(BEGIN_WITH)).toList());
+    }
+
+    /** Returns when a node threw or exited, if that is what a finding reports. */
+    public static Optional<Crash> crashOf(Finding finding, Run run) {
+        if (finding.detail() instanceof NodeFailure broken) {
+            boolean mayHaveThrown = hasExited(broken) || broken.kind() == NodeFailure.Kind.PROTOCOL;
+            return mayHaveThrown ? new CrashExplainer(broken, run).crash() : Optional.empty();
+        }
+        boolean isLogged = finding.kind() == Finding.Kind.EXCEPTION || finding.kind() == Finding.Kind.MISUSE;
+        if (!isLogged || finding.nanos().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Crash(finding.nodes().getFirst(), finding.nanos().getAsLong(), true));
+    }
+
+    private Optional<Crash> crash() {
+        Optional<Crash> logged = thrown.map(printed -> new Crash(broken.node(), printed.nanos(), true));
+        if (broken.exit().isEmpty()) {
+            boolean hasThrown = printedInstead().isPresent()
+                    || broken.mistake().type() == Mistake.Type.THREW_BEFORE_ANSWER;
+            return hasThrown ? logged : Optional.empty();
+        }
+        boolean isExplainedByLog = logged.isPresent() && broken.exit().get().cause().isEmpty();
+        return isExplainedByLog ? logged : Optional.of(new Crash(broken.node(), exitNanos(), false));
+    }
+
+    /** In real time, the exit and the journal both tell only by when the node had ended, so the earlier one counts. */
+    private long exitNanos() {
+        return Math.min(broken.exit().orElseThrow().nanos(), ended.orElse(Long.MAX_VALUE));
+    }
+
+    /** Another thread can keep a process alive long after its exception. */
+    private String describeExit() {
+        String how = broken.exit().orElseThrow().how();
+        String crashedAt = Times.seconds(crash().orElseThrow().nanos());
+        String exitedAt = Times.seconds(exitNanos());
+        if (crashedAt.equals(exitedAt)) {
+            return "It %s at %s.".formatted(how, exitedAt);
+        }
+        return "It logged that at %s, and %s at %s.".formatted(crashedAt, how, exitedAt);
     }
 
     /** Whether the node has ended by itself. */
@@ -132,8 +173,7 @@ public final class CrashExplainer implements Journal {
         boolean hasCrashed = ended.isPresent() && hasExited(broken);
         if (hasCrashed && cause.isPresent()) {
             lines.add("%s crashed: %s".formatted(broken.node(), cause.get()));
-            lines.add("It %s at %s.".formatted(broken.exit().orElseThrow().how(),
-                    Times.seconds(thrown.map(LoggedMistakes.Printed::nanos).orElse(ended.getAsLong()))));
+            lines.add(describeExit());
         } else if (printedInstead().orElse(null) instanceof Thrown exception) {
             lines.add("%s threw an exception, and did not answer %s: %s".formatted(broken.node(), unanswered(),
                     Phrases.plain(exception.text())));

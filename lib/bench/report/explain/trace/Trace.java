@@ -18,10 +18,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
  * @param coverage     which lines were recorded
  * @param trail        empty unless the steps follow a write that the failing operation has missed
  * @param raft         with {@code --invariants raft}, the state of the nodes after each step
+ * @param crashStep    if the finding is a {@link Crash}, the index of the step in which that happened
  */
 public record Trace(List<Step> steps, long messageCount, Extent extent, List<Code> listing,
                     Map<Integer, String> clients, Coverage coverage, Optional<Trail> trail,
-                    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RaftTable> raft) {
+                    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RaftTable> raft,
+                    @JsonInclude(JsonInclude.Include.NON_ABSENT) OptionalInt crashStep) {
     public static final Trace NONE = new Trace(List.of(), 0, Extent.SELECTION, List.of(), Map.of(), Coverage.SENDS);
     /** The most steps of a {@link Extent#WHOLE} trace. Enough for a few operations of a quorum protocol. */
     public static final int MAX_WHOLE_STEPS = 80;
@@ -33,15 +35,17 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
         coverage = Objects.requireNonNullElse(coverage, Coverage.SENDS);
         trail = Objects.requireNonNullElse(trail, Optional.empty());
         raft = Objects.requireNonNullElse(raft, List.of());
+        crashStep = Objects.requireNonNullElse(crashStep, OptionalInt.empty());
     }
 
     public Trace(List<Step> steps, long messageCount, Extent extent, List<Code> listing, Map<Integer, String> clients,
                  Coverage coverage) {
-        this(steps, messageCount, extent, listing, clients, coverage, Optional.empty(), List.of());
+        this(steps, messageCount, extent, listing, clients, coverage, Optional.empty(), List.of(),
+                OptionalInt.empty());
     }
 
     Trace with(List<RaftTable> tables) {
-        return new Trace(steps, messageCount, extent, listing, clients, coverage, trail, tables);
+        return new Trace(steps, messageCount, extent, listing, clients, coverage, trail, tables, crashStep);
     }
 
     /**

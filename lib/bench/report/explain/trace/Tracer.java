@@ -41,8 +41,12 @@ public final class Tracer {
         return invocations.stream().mapToLong(timeline::shortfallOf).sum();
     }
 
-    /** Call this first without a replay, which needs to know the messages of the trace, and then once with it. */
-    public Trace trace(Replay replay) {
+    /**
+     * Call this first without a replay, which needs to know the messages of the trace, and then once with it.
+     *
+     * @param crash present if that is the failure which the trace is to explain
+     */
+    public Trace trace(Replay replay, Optional<Crash> crash) {
         Choice choice = new Choice(timeline, proof, slice, route, new TurnEntries(timeline, replay));
         List<Fold> folds = Folding.of(choice);
         Ranking ranking = new Ranking(choice, folds);
@@ -53,8 +57,10 @@ public final class Tracer {
         StepBuilder builder = new StepBuilder(choice, kept, nodes, replay);
         List<Trace.Step> steps = kept.stream().map(fold -> builder.step(fold, ranking.rankOf(fold))).toList();
         List<Trace.Code> listing = replay.code(steps.stream().flatMap(Trace.Step::allLines).toList());
+        OptionalInt crashStep = crash.isPresent() ? crash.get().indexAmong(kept) : OptionalInt.empty();
         return new Trace(steps, timeline.messageCount(), extent, listing, builder.clientNames(),
-                coverage(choice, replay), choice.trail.map(trail -> describe(trail, kept, extent)), List.of());
+                coverage(choice, replay), choice.trail.map(trail -> describe(trail, kept, extent)), List.of(),
+                crashStep);
     }
 
     private static Trace.Coverage coverage(Choice choice, Replay replay) {

@@ -49,7 +49,8 @@ class CrashExplainerTest {
     void theExceptionIsTheTitleAndTheLastMessageBeforeItIsMarked() {
         Explanation story = story(exit(1), "Traceback (most recent call last):",
                 "  File \"node.py\", line 20, in <module>", "KeyError: 'value'");
-        assertEquals(List.of("n1 crashed: KeyError: 'value'", "It exited with status 1 at 0.002 s.",
+        assertEquals(List.of("n1 crashed: KeyError: 'value'",
+                "It logged that at 0.002 s, and exited with status 1 at 0.005 s.",
                 "The last message before the crash came from n0 at 0.001 s: {\"type\":\"news\"}",
                 "n2 crashed, too."), story.text());
         assertEquals(List.of(0L), story.finding().messages());
@@ -71,6 +72,13 @@ class CrashExplainerTest {
                 "It exited with status 1 at 0.005 s."),
                 story(exit(1, "IllegalStateException: boom at node.java:9"))
                         .text().subList(0, 2));
+    }
+
+    @Test
+    void anEarlierExceptionDoesNotDateAnExitThatHasItsOwnCause() {
+        Explanation story = story(exit(1, "IllegalStateException: boom"), "Traceback (most recent call last):",
+                "KeyError: 'value'");
+        assertEquals("It exited with status 1 at 0.005 s.", story.text().get(1));
     }
 
     @Test

@@ -48,21 +48,21 @@ record StepSelection(Set<Step> steps, boolean marksGaps) {
     }
 
     /**
-     * For a long failure: the steps of its proof, every fault and restart, and the last ten up to the failing one. The
-     * proof includes the steps that its sentences name. Of a very long proof, only the last steps rank high enough.
+     * For a long failure: the steps of its proof, every fault and restart, and the last ten up to the failure. The
+     * proof includes the failing step, and those that its sentences name. Of a very long proof, only the last steps
+     * rank high enough.
      */
     static StepSelection ofProof(Trace trace) {
-        Set<Step> steps = new HashSet<>(lastSteps(trace.steps()));
+        Set<Step> steps = new HashSet<>(lastSteps(trace));
         byRank(trace).steps.stream().filter(step -> step.role().isProof() || step.rank() <= Rank.TRAIL)
                 .forEach(steps::add);
         trace.steps().stream().filter(step -> step.kind() == Kind.FAULT).forEach(steps::add);
         return new StepSelection(steps, true);
     }
 
-    /** A failed assertion may have no failing step. Then it is about the end of the trace. */
-    private static List<Step> lastSteps(List<Step> steps) {
-        int failing = steps.stream().map(Step::role).toList().lastIndexOf(Role.FAILURE);
-        int end = failing < 0 ? steps.size() : failing + 1;
+    private static List<Step> lastSteps(Trace trace) {
+        List<Step> steps = trace.steps();
+        int end = indexOfFailure(trace) + 1;
         int first = end;
         int counted = 0;
         while (first > 0 && counted < LAST_STEPS) {
@@ -70,5 +70,17 @@ record StepSelection(Set<Step> steps, boolean marksGaps) {
             counted += UNCOUNTED.contains(steps.get(first).kind()) ? 0 : 1;
         }
         return steps.subList(first, end);
+    }
+
+    /**
+     * Returns the index of the step in which the reported failure happened. After a crash or a logged exception, the
+     * failing step only shows who noticed. A failed assertion may have no failing step, and is about the last one.
+     */
+    private static int indexOfFailure(Trace trace) {
+        if (trace.crashStep().isPresent()) {
+            return trace.crashStep().getAsInt();
+        }
+        int failing = trace.steps().stream().map(Step::role).toList().lastIndexOf(Role.FAILURE);
+        return failing < 0 ? trace.steps().size() - 1 : failing;
     }
 }
