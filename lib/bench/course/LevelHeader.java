@@ -13,9 +13,10 @@ import bench.verify.TestSpec;
  * option there but that one and {@code --power-loss} is ignored,
  * because a program must not change the test of its level.
  *
- * @param args the arguments of the nodes
+ * @param args           the arguments of the nodes
+ * @param powerLossPlace the file and line that have {@code --power-loss}, if the header was read from a program
  */
-public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> args) {
+public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> args, Optional<String> powerLossPlace) {
 
     public static final LevelHeader NONE = new LevelHeader(false, false, List.of());
 
@@ -28,6 +29,10 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
     private static final Pattern WITH_OPTION =
             Pattern.compile("(?:(?!--\\s)\\S++\\s++)*?(?:" + OPTION + "|" + POWER_LOSS + ")(?:[=\\s].*)?");
 
+    public LevelHeader(boolean checksRaft, boolean losesPower, List<String> args) {
+        this(checksRaft, losesPower, args, Optional.empty());
+    }
+
     /** The header that would ask for what this test has. */
     public static LevelHeader of(TestOptions test, List<String> args) {
         return new LevelHeader(test.checksRaft(), test.has(TestOption.POWER_LOSS), args);
@@ -38,7 +43,7 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
             return NONE;
         }
         boolean checksRaft = false;
-        boolean losesPower = false;
+        Optional<String> powerLossPlace = Optional.empty();
         List<String> args = new ArrayList<>();
         for (OwnTest.Line line : OwnTest.linesInHead(program, pattern(level, OPTIONS_FIRST))) {
             if (!WITH_OPTION.matcher(line.text()).matches()) {
@@ -48,12 +53,14 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
             boolean namesPowerLoss = words.options().contains(POWER_LOSS);
             if (checksRaft(line) || namesPowerLoss) {
                 checksRaft |= checksRaft(line);
-                losesPower |= namesPowerLoss;
                 args.addAll(words.args());
+            }
+            if (namesPowerLoss) {
+                powerLossPlace = Optional.of(line.place());
             }
         }
         args.addAll(new Arguments(OwnTest.argumentsInHead(program, pattern(level, ONLY_ARGS))).args());
-        return new LevelHeader(checksRaft, losesPower, List.copyOf(args));
+        return new LevelHeader(checksRaft, powerLossPlace.isPresent(), List.copyOf(args), powerLossPlace);
     }
 
     private static Pattern pattern(String level, String content) {
@@ -86,8 +93,20 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
     }
 
     public TestSpec addTo(TestSpec spec) {
-        TestOptions options = addTo(spec.options());
-        options.requireKillsForPowerLoss();
-        return spec.withOptions(options).withArgs(args);
+        requireKillsForPowerLoss(spec.options());
+        return spec.withOptions(addTo(spec.options())).withArgs(args);
+    }
+
+    /**
+     * Refuses a line that sets {@code --power-loss} for a test without kills. That is a mistake in the program, and not
+     * in the command, so a command that tests several levels or programs goes on with the others.
+     *
+     * @throws BuildException with the file and line
+     */
+    public void requireKillsForPowerLoss(TestOptions test) {
+        if (powerLossPlace.isPresent() && !test.allowsPowerLoss()) {
+            throw new BuildException(powerLossPlace.get() + ": " + POWER_LOSS + " needs kills, and this level has "
+                    + "none. Remove the option here, and set it for level 7d or 8");
+        }
     }
 }

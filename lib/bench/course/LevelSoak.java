@@ -64,9 +64,17 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
         return new LevelSoak(level, bin, faults, seed, version, checksRaft, losesPower);
     }
 
-    /** Whether any of its runs can have a kill. */
-    public boolean killsNodes() {
-        return faults.isEmpty() || official().killsNodes() || furtherFaults().contains(FaultType.KILL);
+    /** How many runs it takes until one kills nodes. Empty if none ever does. */
+    public OptionalInt runsUntilKills() {
+        if (official().killsNodes()) {
+            return OptionalInt.of(1); // the official run is checked first
+        }
+        if (searchSeed.isEmpty()) {
+            return variants().firstRunWithKills();
+        }
+        // The level's own search adds no kills, and the further faults get the runs with even numbers.
+        OptionalInt further = new Variants(runsWithFurtherFaults()).firstRunWithKills();
+        return further.isPresent() ? OptionalInt.of(2 * further.getAsInt()) : OptionalInt.empty();
     }
 
     /** What a table calls it. */
@@ -91,8 +99,11 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
     }
 
     public Series series(SeriesPlanner planner) throws IOException {
-        return searchSeed.isEmpty() ? planner.soak(variants())
-                : planner.search(Variants.withFaults(official(), furtherFaults()));
+        return searchSeed.isEmpty() ? planner.soak(variants()) : planner.search(runsWithFurtherFaults());
+    }
+
+    private List<TestOptions> runsWithFurtherFaults() {
+        return Variants.withFaults(official(), furtherFaults());
     }
 
     /** The runs of a soak without a search. They go beyond the level's conditions, where its requirements only warn. */

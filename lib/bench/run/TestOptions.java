@@ -28,7 +28,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
  *
  * @param values only those that differ from their defaults, so that equal tests have equal maps
  * @param plan   the steps of the run, or null if clients and the nemesis draw them
- * @param waived the rules that an internal probe does without. No command can name such a run
+ * @param waived the rules that an internal probe or the test kit does without. No command can name such a run
  */
 public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule> waived) {
 
@@ -220,9 +220,14 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
                 ? plan.faults().stream().anyMatch(change -> change.fault().has(Property.LOSES_MEMORY)) : killsNodes());
     }
 
+    /** Whether {@code --power-loss} may be added. A scenario may have it without a kill, as after shrinking. */
+    public boolean allowsPowerLoss() {
+        return hasPlan() || killsNodes();
+    }
+
     /** @throws UsageException if a test that somebody has asked for would never lose power */
     public void requireKillsForPowerLoss() {
-        UsageException.require(!has(TestOption.POWER_LOSS) || hasPlan() || killsNodes(),
+        UsageException.require(!has(TestOption.POWER_LOSS) || allowsPowerLoss(),
                 "--power-loss needs a test that kills nodes: --nemesis kill, or level 7d or 8");
     }
 

@@ -49,8 +49,9 @@ class LevelHeaderTest {
 
     @Test
     void powerLossCountsAloneOrBesideTheOtherOption() throws IOException {
-        assertEquals(new LevelHeader(false, true, List.of("a")), read("# test 7c: --power-loss -- a"));
-        assertEquals(new LevelHeader(true, true, List.of()), read("# test 7c: --power-loss --invariants raft"));
+        Optional<String> place = Optional.of("node.py, line 1");
+        assertEquals(new LevelHeader(false, true, List.of("a"), place), read("# test 7c: --power-loss -- a"));
+        assertEquals(new LevelHeader(true, true, List.of(), place), read("# test 7c: --power-loss --invariants raft"));
         assertEquals(new LevelHeader(false, false, List.of("--power-loss")), read("# test 7c: -- --power-loss"));
     }
 
@@ -60,6 +61,15 @@ class LevelHeaderTest {
     void aBadValueIsRefusedWithItsPlace(String options) {
         String message = assertThrows(BuildException.class, () -> read(";// test 7c: " + options)).getMessage();
         assertTrue(message.startsWith("node.py, line 2") && !message.contains("\n"), message);
+    }
+
+    @Test
+    void powerLossWithoutKillsIsRefusedWithItsPlace() throws IOException {
+        LevelHeader header = read(";# test 7c: --power-loss");
+        BuildException refusal = assertThrows(BuildException.class,
+                () -> header.addTo(Catalogue.require("7c").spec("node.py")));
+        assertTrue(refusal.getMessage().startsWith("node.py, line 2: --power-loss"), refusal::getMessage);
+        assertTrue(header.addTo(Catalogue.require("7d").spec("node.py")).options().losesPower());
     }
 
     private static LevelSoak soak(Optional<String> faults, boolean checksRaft) {

@@ -247,6 +247,9 @@ class PowerLossTest {
             needs a test that kills | test -w broadcast --nemesis partition --seed 1v5 --bin
             needs a test that kills | challenge 3c
             level 3c has none       | soak 3c --bin
+            level 3c has none       | soak 3c --nemesis all --bin
+            Raise --runs            | soak 2 --nemesis all --runs 5 --bin
+            they begin with run 4   | soak 3c --nemesis pause,kill --runs 3 --bin
             in real time            | challenge 8 --engine live --bin
             upstream Maelstrom      | test -w broadcast --nemesis kill --engine jepsen --bin
             """)

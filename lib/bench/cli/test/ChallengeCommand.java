@@ -77,8 +77,7 @@ public final class ChallengeCommand extends Subcommand {
         Arguments official = challenge.optionsWith(header).with(challenge.requireOption());
         List<String> args = Stream.concat(flags.args.stream().skip(operands),
                 own.all().contains("--") ? Stream.empty() : official.args().stream()).toList();
-        return new TestInput(flags, bin, own.after(official.all()).startingWith("--bin", bin), header.addTo(defaults),
-                args);
+        return new TestInput(flags, bin, own.after(official.all()).startingWith("--bin", bin), defaults, header, args);
     }
 
     /** Commands that repeat a run are printed as {@code test} or {@code why}, which have no LEVEL and FILE. */

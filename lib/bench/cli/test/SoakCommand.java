@@ -187,14 +187,28 @@ public final class SoakCommand extends Subcommand {
         List<LevelSoak> soaks = new ArrayList<>();
         for (Challenge level : asked) {
             LevelHeader header = bin == null ? LevelHeader.NONE : level.headerOf(context(), bin);
+            header.requireKillsForPowerLoss(level.test());
             LevelSoak soak = new LevelSoak(level, Optional.ofNullable(bin), faults,
                     faults.map(_ -> Long.toString(searchSeed)), version, invariants != null || header.checksRaft(),
                     powerLoss || header.losesPower());
-            require(!soak.losesPower() || soak.killsNodes(), "--power-loss needs kills, and level "
-                    + level.level() + " has none. Add --nemesis kill, or choose level 7d or 8");
+            if (soak.losesPower()) {
+                requireKills(soak);
+            }
             soaks.add(soak);
         }
         return soaks;
+    }
+
+    /** Refuses a soak that would pass "with power loss" although none of its runs kills a node. */
+    private void requireKills(LevelSoak soak) {
+        String level = soak.level().level();
+        OptionalInt needed = soak.runsUntilKills();
+        String advice = soak.faults().isEmpty() ? "Write --nemesis kill in place of --nemesis all"
+                : "Add --nemesis kill";
+        require(needed.isPresent(),
+                "--power-loss needs kills, and level " + level + " has none. " + advice + ", or choose level 7d or 8");
+        require(needed.getAsInt() <= runs, ("--power-loss needs kills, and at level %s they begin with run %d. "
+                + "Raise --runs to at least %2$d").formatted(level, needed.getAsInt()));
     }
 
     /**

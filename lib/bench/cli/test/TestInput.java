@@ -8,6 +8,7 @@ import bench.base.UsageException;
 import bench.base.shell.Arguments;
 import bench.cli.options.ArgumentNotes;
 import bench.cli.options.Validation;
+import bench.course.LevelHeader;
 import bench.course.OwnTest;
 import bench.engine.EngineKind;
 import bench.engine.RunFlag;
@@ -30,20 +31,23 @@ final class TestInput {
     final String bin;
     /** The arguments with which {@code maelstrom test} does the same, for the commands that the output suggests. */
     final Arguments typed;
+    private final LevelHeader header;
     private TestOptions defaults;
     private List<String> nodeArgs;
     /** The options that a scenario or a test line gives, even with their default values. */
     private List<TestOption<?>> givenInFile = List.of();
 
     TestInput(TestFlags flags, String bin, Arguments typed) {
-        this(flags, bin, typed, TestOptions.DEFAULTS, flags.args);
+        this(flags, bin, typed, TestOptions.DEFAULTS, LevelHeader.NONE, flags.args);
     }
 
-    TestInput(TestFlags flags, String bin, Arguments typed, TestOptions defaults, List<String> nodeArgs) {
+    TestInput(TestFlags flags, String bin, Arguments typed, TestOptions defaults, LevelHeader header,
+              List<String> nodeArgs) {
         this.flags = flags;
         this.bin = bin;
         this.typed = typed;
-        this.defaults = defaults;
+        this.header = header;
+        this.defaults = header.addTo(defaults);
         this.nodeArgs = nodeArgs;
     }
 
@@ -154,6 +158,7 @@ final class TestInput {
         Plan unchecked = flags.search.scenario(null).map(Scenario::plan).orElse(null);
         TestOptions given = flags.test.over(base).withPlan(unchecked).validated().withPlan(null);
         TestOptions options = flags.search.scenario(given).map(each -> given.withPlan(each.plan())).orElse(given);
+        header.requireKillsForPowerLoss(options);
         options.requireKillsForPowerLoss();
         TestSpec spec = TestSpec.of(bin, options).withArgs(nodeArgs).withTestCount(flags.testCount)
                 .withFlags(flags.output.flags());

@@ -166,6 +166,11 @@ public record Variants(List<TestOptions> all) {
         return faults.stream().anyMatch(fault -> fault.has(Property.STOPS_NODE));
     }
 
+    /** The number of the first run that kills nodes, or empty if no variant does. */
+    public OptionalInt firstRunWithKills() {
+        return IntStream.rangeClosed(1, all.size()).filter(run -> test(run).killsNodes()).findFirst();
+    }
+
     public TestOptions test(long run) {
         return all.get((int) ((run - 1) % all.size())).withSeed((run - 1) / all.size() + 1);
     }
