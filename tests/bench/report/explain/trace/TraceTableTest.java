@@ -111,7 +111,7 @@ class TraceTableTest {
         add(Kind.MESSAGE, Role.CAUSE, "vote");
         add(Kind.MESSAGE, Role.CAUSE, "vote");
         add(Kind.FAULT, Role.CONTEXT, "kill");
-        add(Kind.LOG, Role.CONTEXT, "logs");
+        add(Kind.LOG, Role.CONTEXT, "needs several rows ".repeat(10));
         IntStream.range(0, 8).forEach(_ -> add(Kind.MESSAGE, Role.CONTEXT, "append"));
         add(Kind.LOG, Role.CONTEXT, "logs");
         add(Kind.PERIODIC, Role.CONTEXT, "beats");
@@ -119,7 +119,7 @@ class TraceTableTest {
         add(Kind.MESSAGE, Role.FAILURE, "read");
         add(Kind.MESSAGE, Role.CONTEXT, "late");
         assertEquals("""
-                   ⋮  1 step left out
+                   1  0.000  n0  early ⇒ ok
                    2  0.000  n0  write ⇒ ok
                    ⋮  2 steps left out
                    5  0.000  n0  kill ⇒ ok
@@ -136,7 +136,7 @@ class TraceTableTest {
                   16  0.000  n0  beats ⇒ ok
                   17  0.000  n0  timer ⇒ ok
                 ✗ 18  0.000  n0  read ⇒ ok
-                   ⋮  1 step left out
+                  19  0.000  n0  late ⇒ ok
 
                   a.py (steps on the left, also some left out)
                      19 | v19 = f(v1)

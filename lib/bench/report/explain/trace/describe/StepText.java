@@ -34,6 +34,8 @@ final class StepText {
     private static final int MAX_NESTED_LENGTH = 300;
     private static final int MAX_FIELDS = 10;
     private static final int MAX_LOG_LINES = 5;
+    /** Enough for a log, a state file and a snapshot. If more files lose bytes in one restart, they are summed up. */
+    private static final int MAX_DESCRIBED_FILES = 3;
 
     private final List<String> nodes;
     private final ValueText values;
@@ -73,17 +75,28 @@ final class StepText {
                 case DEAF -> "goes deaf";
                 default -> "aborts the test";
             };
-            case Entry.PowerLoss loss -> describe(loss.event);
+            case Entry.PowerLoss loss -> describe(loss);
             case Entry.Operation end when end.isTimeout() -> "gives up: no reply from " + end.dest;
             case Entry.Operation it -> "%s on %s: %s %s%s".formatted(it.op.type().label(), it.dest, it.op.f(),
                     Phrases.brief(it.op.value()), Phrases.because(it.op));
         });
     }
 
+    private static String describe(Entry.PowerLoss restart) {
+        List<Event.PowerLoss> losses = restart.events;
+        if (losses.size() <= MAX_DESCRIBED_FILES) {
+            return "power loss: " + losses.stream().map(StepText::describe).collect(Collectors.joining("; "));
+        }
+        List<String> files = losses.stream().map(loss -> Printable.brief(loss.file())).toList();
+        long lostBytes = losses.stream().mapToLong(Event.PowerLoss::lostBytes).sum();
+        return "power loss: %s have lost %s in all (%s)".formatted(Nouns.count(files.size(), "file"),
+                Nouns.count(lostBytes, "byte"), Nouns.list(files));
+    }
+
     private static String describe(Event.PowerLoss loss) {
         String synced = loss.syncedNanos().isEmpty() ? "no sync since the start"
                 : "last synced at " + Times.exact(loss.syncedNanos().getAsLong());
-        return "power loss: the file %s has lost %,d of %s (%s)".formatted(Printable.brief(loss.file()),
+        return "the file %s has lost %,d of %s (%s)".formatted(Printable.brief(loss.file()),
                 loss.lostBytes(), Nouns.count(loss.lostBytes() + loss.keptBytes(), "byte"), synced);
     }
 

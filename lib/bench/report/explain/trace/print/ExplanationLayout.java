@@ -11,8 +11,6 @@ public final class ExplanationLayout {
 
     /** About three screens. In a longer text, a reader no longer finds the cause. */
     private static final int MAX_LINES = 100;
-    /** Lines are counted at the width of a pipe, so a failure has the same steps in every terminal. */
-    private static final int COUNTED_COLUMNS = 100;
 
     private final Explanation explanation;
     private final TraceTable table;
@@ -21,7 +19,8 @@ public final class ExplanationLayout {
     private ExplanationLayout(Explanation explanation, StepSelection steps, int maxListingLines) {
         this.explanation = explanation;
         this.table = new TraceTable(explanation.trace(), explanation.sourceBesideTrace(), steps);
-        this.hasListing = !steps.steps().isEmpty() && table.listing(COUNTED_COLUMNS).size() <= maxListingLines;
+        this.hasListing = !steps.steps().isEmpty()
+                && table.listing(TraceTable.COUNTED_COLUMNS).size() <= maxListingLines;
     }
 
     public static ExplanationLayout ofFailure(Explanation failure) {
@@ -56,7 +55,7 @@ public final class ExplanationLayout {
 
     /** The title, the details, an empty line, and the table. */
     private int lineCount() {
-        return 1 + details().size() + 1 + table(COUNTED_COLUMNS).size();
+        return 1 + details().size() + 1 + table(TraceTable.COUNTED_COLUMNS).size();
     }
 
     /** The lines below the title. Beside a trace, the rule that a violation breaks is left to the report. */

@@ -16,6 +16,9 @@ import bench.report.explain.trace.Trace.Step;
  */
 record TraceTable(Trace trace, List<SourceExcerpt> ofFinding, StepSelection selection) {
 
+    /** Lines are counted at the width of a pipe, so a failure has the same steps in every terminal. */
+    static final int COUNTED_COLUMNS = 100;
+
     boolean hasAllSteps() {
         return selection.steps().containsAll(trace.steps());
     }
@@ -49,9 +52,10 @@ record TraceTable(Trace trace, List<SourceExcerpt> ofFinding, StepSelection sele
         StepRows withFiles = new StepRows(trace, columns, true);
         StepRows withoutFiles = hasOneFile() ? new StepRows(trace, columns, false) : withFiles;
         List<String> rows = new ArrayList<>();
+        Set<Step> fillers = stepsInPlaceOfGaps();
         int gap = 0;
         for (Step step : trace.steps()) {
-            if (!selection.steps().contains(step)) {
+            if (!selection.steps().contains(step) && !fillers.contains(step)) {
                 gap++;
                 continue;
             }
@@ -69,6 +73,30 @@ record TraceTable(Trace trace, List<SourceExcerpt> ofFinding, StepSelection sele
             rows.addAll(RowBreaker.rows(note, columns, columns));
         }
         return rows;
+    }
+
+    /**
+     * Returns the unselected steps that are printed anyway, because "1 step left out" would take as much room. They add
+     * no lines to the listing.
+     */
+    private Set<Step> stepsInPlaceOfGaps() {
+        if (!selection.marksGaps()) {
+            return Set.of();
+        }
+        StepRows layout = new StepRows(trace, COUNTED_COLUMNS, !hasOneFile());
+        Set<Step> fillers = new HashSet<>();
+        for (int i = 0; i < trace.steps().size(); i++) {
+            Step step = trace.steps().get(i);
+            boolean isWholeGap = isUnselected(i) && !isUnselected(i - 1) && !isUnselected(i + 1);
+            if (isWholeGap && layout.of(step).size() == 1) {
+                fillers.add(step);
+            }
+        }
+        return fillers;
+    }
+
+    private boolean isUnselected(int index) {
+        return index >= 0 && index < trace.steps().size() && !selection.steps().contains(trace.steps().get(index));
     }
 
     private List<String> gapRow(StepRows layout, int steps) {

@@ -66,7 +66,7 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
             case Log log -> String.join("\n", log.lines);
             case Fault fault -> fault.event.toString();
             case NodeChange change -> change.event.toString();
-            case PowerLoss loss -> loss.event.toString();
+            case PowerLoss loss -> loss.events.toString();
             case Operation operation -> operation.op.toString();
             case Replayed replayed -> switch (replayed.activity) {
                 case Runs(Turn turn) -> List.of(turn.cause(), turn.lines(), turn.timeout()).toString();
@@ -84,7 +84,7 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
             case Log _, Operation _ -> new Shape(getClass(), isError() ? "error" : "");
             case Fault fault -> new Shape(getClass(), fault.event.name());
             case NodeChange change -> new Shape(getClass(), change.event.state().name());
-            case PowerLoss loss -> new Shape(getClass(), loss.event.file());
+            case PowerLoss loss -> new Shape(getClass(), loss.events.getFirst().file());
             case Replayed replayed -> new Shape(getClass(), replayed.activity.getClass().getName());
         };
     }
@@ -216,13 +216,19 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
         }
     }
 
-    /** A file of a restarted node has lost its end. */
+    /** Files of a node have lost their ends in one restart. */
     public static final class PowerLoss extends Entry {
-        public final Event.PowerLoss event;
+        /** One for each file. They follow each other in the journal. */
+        public final List<Event.PowerLoss> events = new ArrayList<>();
 
-        PowerLoss(Event.PowerLoss event, Moment moment) {
-            super(event.node(), event.node(), moment, Owner.NONE);
-            this.event = event;
+        PowerLoss(Event.PowerLoss first, Moment moment) {
+            super(first.node(), first.node(), moment, Owner.NONE);
+            events.add(first);
+        }
+
+        /** Whether a loss at this moment belongs to the same restart. */
+        boolean isContinuedBy(Event.PowerLoss loss, Moment moment) {
+            return loss.node().equals(src) && moment.position == begin.position + events.size();
         }
     }
 

@@ -149,7 +149,7 @@ public final class Timeline {
             case Event.Operation operation -> operate(operation);
             case Event.Fault fault -> fault(fault);
             case Event.NodeChange change -> change(change);
-            case Event.PowerLoss loss -> add(new Entry.PowerLoss(loss, now));
+            case Event.PowerLoss loss -> losePower(loss);
         }
     }
 
@@ -245,6 +245,15 @@ public final class Timeline {
             }
             case DEAF, CRASHED -> add(entry);
             case KILLED, PAUSED, RESUMED -> { }
+        }
+    }
+
+    /** The journal has an event for each file, but a node may have thousands. One restart gets one entry. */
+    private void losePower(Event.PowerLoss loss) {
+        if (!entries.isEmpty() && entries.getLast() instanceof Entry.PowerLoss last && last.isContinuedBy(loss, now)) {
+            last.events.add(loss);
+        } else {
+            add(new Entry.PowerLoss(loss, now));
         }
     }
 
