@@ -9,15 +9,16 @@ import bench.net.nemesis.Fates.Dice;
  * A node's disk under {@code --power-loss}, where each kill is a power failure. The runtimes only report syncs.
  *
  * <p><b>The model.</b> A file keeps the length that it had at its last sync, and a seeded part of the rest. That part
- * is nothing for half of all files. Names, truncation and overwritten bytes are durable at once. A file that was opened
- * with {@code O_SYNC} or {@code O_DSYNC} loses nothing. If it is unknown which file a call syncs, it syncs all files.
+ * is drawn once from the seed and the file's name. It is nothing for half of all names. A tenth of them are spared, and
+ * keep everything, except in the test kit. Names, truncation and overwritten bytes are durable at once. A file that was
+ * opened with {@code O_SYNC} or {@code O_DSYNC} loses nothing. If it is unknown which file a call syncs, it syncs all
+ * files.
  *
  * <p><b>What it misses.</b> A missing sync of a folder, overwrites without a sync, garbage in the tail of a file, and
  * a torn write to a file that syncs each write. A process is killed only while it waits, so never between a write and
- * the sync that follows it.
+ * the sync that follows it. {@link PowerLossCoverage} notes what a run has missed.
  *
- * <p><b>Bookkeeping.</b> A file is known by its inode, so it can be renamed. A hard link outside the disk pins each
- * known inode, or a new file could get the number, and with it the syncs, of a deleted one.
+ * <p><b>Bookkeeping.</b> A file is known by its inode, so it can be renamed: see {@link FilePins}.
  */
 public final class LossyDisk {
 
@@ -35,16 +36,15 @@ public final class LossyDisk {
     private static final double MAX_SHARE = 1.25;
 
     private final Path folder;
-    private final Path pins;
+    private final FilePins pins;
     private final Path reports;
     private final long seed;
+    private final boolean sparesNames;
     private final LongSupplier clock;
-    /** By inode. */
-    private final Map<Object, Path> pinned = new HashMap<>();
+    private final PowerLossCoverage coverage;
     /** By pin. */
     private final Map<Path, Sync> syncs = new HashMap<>();
     private boolean isTrusted = true;
-    private boolean hasGuessed;
 
     /** @param nanos empty if the node has found the file like this at its start */
     private record Sync(long length, OptionalLong nanos) { }
@@ -53,17 +53,24 @@ public final class LossyDisk {
         void run() throws IOException;
     }
 
-    public LossyDisk(Path folder, long seed, LongSupplier clock) {
+    /**
+     * @param sparesNames false if a file that would keep all its unsynced bytes loses them all instead
+     * @param coverage    is shared by all disks of a run
+     */
+    public LossyDisk(Path folder, long seed, boolean sparesNames, LongSupplier clock, PowerLossCoverage coverage) {
         Path own = folder.resolveSibling(BOOKKEEPING).resolve(folder.getFileName());
         this.folder = folder;
-        this.pins = own.resolve("pins");
         this.reports = own.resolve("reports");
         this.seed = seed;
+        this.sparesNames = sparesNames;
         this.clock = clock;
-        unchecked(() -> {
-            Files.createDirectories(pins);
+        this.coverage = coverage;
+        try {
+            this.pins = new FilePins(own.resolve("pins"));
             Files.createDirectories(reports);
-        });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** A name for a regular file that outlasts a move, also one from a temporary folder onto this disk. */
@@ -72,7 +79,7 @@ public final class LossyDisk {
             return Optional.empty();
         }
         try {
-            return Optional.of(pin(file.toRealPath()));
+            return Optional.of(pins.pin(file.toRealPath()));
         } catch (FileSystemException e) {
             if (file.toRealPath().startsWith(folder.toRealPath())) {
                 throw e;
@@ -81,17 +88,20 @@ public final class LossyDisk {
         }
     }
 
-    private Path pin(Path file) throws IOException {
-        Object inode = Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-        if (!pinned.containsKey(inode)) {
-            pinned.put(inode, Files.createLink(pins.resolve(Integer.toString(pinned.size())), file));
-        }
-        return pinned.get(inode);
+    /**
+     * Frees the space of files that the node has deleted or replaced. A runtime calls this after it has reported files.
+     *
+     * @param owner the node's process, or empty if the node runs in this JVM
+     */
+    public void releaseDeletedFiles(Optional<ProcessHandle> owner) {
+        unchecked(() -> pins.release(owner).forEach(syncs::remove));
     }
 
-    /** @param pin from {@link #find} */
+    /** @param pin from {@link #find}. A node may sync a deleted file that it still has open, which has no effect */
     public void sync(Path pin) {
-        unchecked(() -> note(pin, Files.size(pin)));
+        if (Files.exists(pin)) {
+            unchecked(() -> note(pin, Files.size(pin)));
+        }
     }
 
     public void syncEachWrite(Path pin) {
@@ -99,6 +109,9 @@ public final class LossyDisk {
     }
 
     private void note(Path pin, long length) {
+        if (length == ALWAYS) {
+            coverage.noteSyncOfEachWrite();
+        }
         syncs.merge(pin, new Sync(length, OptionalLong.of(clock.getAsLong())),
                 (old, next) -> old.length == ALWAYS ? old : next);
     }
@@ -107,30 +120,25 @@ public final class LossyDisk {
     public void keepAll() {
         unchecked(() -> {
             for (Path file : files()) {
-                syncs.put(pin(file), new Sync(Files.size(file), OptionalLong.empty()));
+                syncs.put(pins.pin(file), new Sync(Files.size(file), OptionalLong.empty()));
             }
         });
     }
 
     /** The node may have synced any file just now. */
     public void syncUnknownFile() {
-        hasGuessed = true;
+        coverage.noteGuess();
         unchecked(() -> {
             for (Path file : files()) {
-                sync(pin(file));
+                sync(pins.pin(file));
             }
         });
     }
 
     /** The node may sync any file at any time, until its next start. */
     public void distrust() {
-        hasGuessed = true;
+        coverage.noteGuess();
         isTrusted = false;
-    }
-
-    /** Whether files have counted as synced that may not have been. */
-    public boolean hasGuessed() {
-        return hasGuessed;
     }
 
     public Path reports() {
@@ -147,8 +155,10 @@ public final class LossyDisk {
                 if (length.equals("all")) {
                     syncsAll = true;
                 } else {
-                    lengths.merge(pin(report), length.equals("always") ? ALWAYS : Long.parseLong(length), Math::max);
+                    long synced = length.equals("always") ? ALWAYS : Long.parseLong(length);
+                    lengths.merge(pins.pin(report), synced, Math::max);
                 }
+                coverage.noteSyncOfProcess();
                 Files.delete(report);
             }
             lengths.forEach(this::note);
@@ -166,11 +176,8 @@ public final class LossyDisk {
             for (Path file : isTrusted ? files() : List.<Path>of()) {
                 shorten(node, file).ifPresent(losses::add);
             }
-            for (Path pin : pinned.values()) {
-                Files.delete(pin);
-            }
+            pins.releaseAll();
         });
-        pinned.clear();
         syncs.clear();
         isTrusted = true;
         keepAll();
@@ -178,15 +185,23 @@ public final class LossyDisk {
     }
 
     private Optional<Event.PowerLoss> shorten(String node, Path file) throws IOException {
-        Path pin = pin(file);
+        Path pin = pins.pin(file);
         Optional<Sync> last = Optional.ofNullable(syncs.get(pin));
         long size = Files.size(file);
         long synced = Math.min(size, last.map(Sync::length).orElse(0L));
         String name = folder.relativize(file).toString();
         long kept = Math.min(size, synced + (long) (keptShare(name) * (size - synced)));
-        syncEachWrite(pin); // so that it loses nothing more under another of its names
-        if (kept == size) {
+        OptionalLong syncedNanos = last.map(Sync::nanos).orElse(OptionalLong.empty());
+        syncs.put(pin, new Sync(kept, syncedNanos)); // so that it loses nothing more under another of its names
+        if (synced == size) {
             return Optional.empty();
+        }
+        if (kept == size) {
+            coverage.noteSparedFile(name);
+            return Optional.empty();
+        }
+        if (kept > synced) {
+            coverage.noteTornFile(syncedNanos.isPresent());
         }
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
         Files.setPosixFilePermissions(file, Set.of(PosixFilePermission.OWNER_WRITE));
@@ -194,14 +209,14 @@ public final class LossyDisk {
             channel.truncate(kept);
         }
         Files.setPosixFilePermissions(file, permissions);
-        OptionalLong syncedNanos = last.map(Sync::nanos).orElse(OptionalLong.empty());
         return Optional.of(new Event.PowerLoss(node, name, size - kept, kept, syncedNanos));
     }
 
     /** It does not depend on the time or the number of the kill, so a shrunk run loses what the whole one has lost. */
     private double keptShare(String file) {
         Dice dice = Dice.of(seed, "disk " + file);
-        return dice.nextBoolean() ? 0 : dice.nextDouble(MAX_SHARE);
+        double share = dice.nextBoolean() ? 0 : dice.nextDouble(MAX_SHARE);
+        return share >= 1 && !sparesNames ? 0 : share;
     }
 
     private List<Path> files() throws IOException {

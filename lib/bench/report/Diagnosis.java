@@ -36,6 +36,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         }
         all.addAll(run.findings(Kind.EXCEPTION));
         all.addAll(run.findings(Kind.CAVEAT));
+        all.removeIf(each -> each.is(Code.NOTHING_LOST) && run.ending().isFailure()); // it only weakens a pass
         all.sort(Finding.BY_RANK);
         if (!all.isEmpty()) {
             all.set(0, explainer.checkForStaleRead(all.getFirst()));

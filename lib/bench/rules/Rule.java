@@ -19,6 +19,11 @@ public enum Rule {
     SERVICE_JITTER,
     /** A kill can land inside a {@code Files.move} that is not atomic. */
     KILL_INSIDE_MOVE,
+    /**
+     * Under {@code --power-loss}, the seed spares a tenth of all file names, so that one file can be ahead of another.
+     * The test kit waives this: a test has only one seed, so it would never lose a byte of such a file.
+     */
+    SPARE_SOME_FILE_NAMES,
 
     // ---- Java's threads in the bench's JVM ----
 

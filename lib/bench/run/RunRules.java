@@ -41,6 +41,9 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
         if (options.get(TestOption.ALLOW_STARVATION)) {
             rules.add(Rule.TOLERATE_STARVATION);
         }
+        if (options.has(TestOption.POWER_LOSS)) {
+            rules.add(Rule.SPARE_SOME_FILE_NAMES);
+        }
         if (!options.required().contains(Requirement.LIVENESS) && Collections.disjoint(rules, RELY_ON_RECOVERY)) {
             rules.remove(Rule.RECOVERY_PHASE);
         }

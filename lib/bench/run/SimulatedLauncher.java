@@ -13,6 +13,7 @@ import bench.net.nemesis.WallClocks;
 import bench.node.LossyDisk;
 import bench.node.NodeContext;
 import bench.node.NodeFactory;
+import bench.node.PowerLossCoverage;
 import bench.node.SimulatedNode;
 import bench.rules.Rule;
 import bench.run.budget.RunBudget;
@@ -41,6 +42,7 @@ public final class SimulatedLauncher implements Node.Launcher {
     private final Map<String, Dice> firstDice = new HashMap<>();
     private final Map<String, Prepared> prepared = new HashMap<>();
     private final Map<String, LossyDisk> lossyDisks = new HashMap<>();
+    private final PowerLossCoverage powerLossCoverage = new PowerLossCoverage();
     private Optional<Node.KillSwitch> killSwitch = Optional.empty();
 
     /** A node that waits for its launch. It has no turn before that, and so prints nothing. */
@@ -106,7 +108,8 @@ public final class SimulatedLauncher implements Node.Launcher {
     }
 
     private LossyDisk powerOn(String id) {
-        LossyDisk disk = lossyDisks.computeIfAbsent(id, _ -> new LossyDisk(disks.apply(id), options.seed(), loop::now));
+        LossyDisk disk = lossyDisks.computeIfAbsent(id, _ -> new LossyDisk(disks.apply(id), options.seed(),
+                options.follows(Rule.SPARE_SOME_FILE_NAMES), loop::now, powerLossCoverage));
         disk.powerOn(id).forEach(loss -> logs.record(loop.now(), loss));
         return disk;
     }
@@ -135,9 +138,8 @@ public final class SimulatedLauncher implements Node.Launcher {
         RunResult checked = invariants.violation().or(() -> handlers.violation().filter(_ -> run.failure().isEmpty()))
                 .map(run::failedBy).or(() -> handlers.warning().map(run::with)).orElse(run);
         Stream<Code> races = nodes.values().stream().flatMap(node -> node.unseenRaces().stream()).limit(1);
-        Stream<Code> syncs = lossyDisks.values().stream().filter(LossyDisk::hasGuessed).limit(1)
-                .map(_ -> Code.SYNCS_GUESSED);
-        return checked.with(Stream.concat(races, syncs).map(Finding::of).toArray(Finding[]::new));
+        List<Finding> ofDisks = options.losesPower() ? powerLossCoverage.findings() : List.of();
+        return checked.with(Stream.concat(races.map(Finding::of), ofDisks.stream()).toArray(Finding[]::new));
     }
 
     /** Leaves a start out. The later ones get the same random numbers as if it had happened. */

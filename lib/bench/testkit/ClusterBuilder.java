@@ -9,6 +9,7 @@ import bench.node.NodeFactory;
 import bench.node.jvm.NodeConsole;
 import bench.report.explain.FindingText;
 import bench.report.explain.source.SourceLocator;
+import bench.rules.Rule;
 import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
@@ -62,7 +63,10 @@ public final class ClusterBuilder {
         return this;
     }
 
-    /** As {@code --power-loss}: when a killed node restarts, its files may lack what it has not synced. */
+    /**
+     * As {@code --power-loss}: when a killed node restarts, its files may lack what it has not synced. The seed and a
+     * file's name decide how much of that the file keeps. Unlike in a command, it never keeps all.
+     */
     public ClusterBuilder powerLoss() {
         options = options.with(TestOption.POWER_LOSS, true).with(TestOption.NEMESIS, List.of(FaultType.KILL));
         return this;
@@ -87,8 +91,8 @@ public final class ClusterBuilder {
     public Cluster start() {
         NodeConsole.install();
         Context context = Context.ofProcess();
-        TestSpec spec = TestSpec.of(program, options.build()).withArgs(args).withEngine(EngineKind.SIM)
-                .with(TestSpec.Policy.ONCE);
+        TestOptions test = options.build().waiving(Rule.SPARE_SOME_FILE_NAMES);
+        TestSpec spec = TestSpec.of(program, test).withArgs(args).withEngine(EngineKind.SIM).with(TestSpec.Policy.ONCE);
         return new Cluster(loaded.map(nodes -> new ClusterRun(context, spec, nodes, Optional.empty(), invariants))
                 .orElseGet(() -> build(context, spec)));
     }

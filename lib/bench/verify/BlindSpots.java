@@ -61,6 +61,9 @@ final class BlindSpots {
             found.add(Finding.of(Code.NO_QUIET_RUN));
         }
         passed.result().run().ifPresent(run -> found.addAll(run.findings(Finding.Kind.UNCHECKED)));
+        if (search.swarm().isPresent() && search.swarm().get().hasTornWrites()) {
+            found.removeIf(note -> note.is(Code.TORN_WRITES)); // that note is only about the official run
+        }
         search.swarm().ifPresent(swarm -> swarm.raftFindings().stream()
                 .filter(finding -> finding.kind() == Finding.Kind.UNCHECKED).forEach(found::add));
         if (ChaosRuns.needsConsensus(test) && test.required().contains(Requirement.NO_SERVICES)

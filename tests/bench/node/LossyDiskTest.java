@@ -1,12 +1,13 @@
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
+import bench.finding.Code;
 import bench.history.Event;
 import bench.node.LossyDisk;
+import bench.node.PowerLossCoverage;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,16 @@ class LossyDiskTest {
     @TempDir
     private Path root;
     private Path folder;
+    private boolean sparesNames = true;
+    /** For each seed of the last {@link #lengthsAfter}, the length of the file and what the run has covered. */
+    private final List<Outcome> outcomes = new ArrayList<>();
+
+    private record Outcome(long length, PowerLossCoverage coverage) {
+
+        boolean hasNote(Code code) {
+            return coverage.findings().stream().anyMatch(note -> note.is(code));
+        }
+    }
 
     private interface Life {
         void live(LossyDisk disk) throws IOException;
@@ -30,12 +41,15 @@ class LossyDiskTest {
     /** The lengths that the file {@code log} can have after a life and a power failure. */
     private SortedSet<Long> lengthsAfter(Life life) throws IOException {
         SortedSet<Long> lengths = new TreeSet<>();
+        outcomes.clear();
         for (int seed = 0; seed < SEEDS; seed++) {
             folder = Files.createTempDirectory(root, "n");
-            LossyDisk disk = new LossyDisk(folder, seed, () -> 0);
+            PowerLossCoverage coverage = new PowerLossCoverage();
+            LossyDisk disk = new LossyDisk(folder, seed, sparesNames, () -> 0, coverage);
             life.live(disk);
             disk.powerOn("n0");
-            lengths.add(Files.size(folder.resolve("log")));
+            outcomes.add(new Outcome(Files.size(folder.resolve("log")), coverage));
+            lengths.add(outcomes.getLast().length);
             assertEquals(List.of(), disk.powerOn("n0"), "what has survived once is on the disk");
         }
         return lengths;
@@ -78,12 +92,77 @@ class LossyDiskTest {
     @Test
     void aFileLosesItsEndOnceWhateverItsNamesAndRights() throws IOException {
         folder = Files.createDirectory(root.resolve("n0"));
-        LossyDisk disk = new LossyDisk(folder, 1, () -> 7);
+        PowerLossCoverage coverage = new PowerLossCoverage();
+        LossyDisk disk = new LossyDisk(folder, 1, true, () -> 7, coverage);
         disk.sync(disk.find(append("n1", 10)).orElseThrow());
         Path log = Files.createLink(folder.resolve("other"), append("n1", 90));
         Files.setPosixFilePermissions(log, Set.of(PosixFilePermission.OWNER_READ));
         assertEquals(List.of(new Event.PowerLoss("n0", "n1", 90, 10, OptionalLong.of(7))), disk.powerOn("n0"));
         assertEquals(Set.of(PosixFilePermission.OWNER_READ), Files.getPosixFilePermissions(log));
-        assertFalse(disk.hasGuessed());
+        assertEquals(List.of("torn-writes"), coverage.findings().stream().map(note -> note.code()).toList());
+    }
+
+    @Test
+    void aRunNotesThatItHasSparedAFileOrTornNone() throws IOException {
+        lengthsAfter(_ -> append("log", 100));
+        for (Outcome run : outcomes) {
+            assertEquals(run.length == 100, run.hasNote(Code.NOTHING_LOST), run::toString);
+            assertEquals(run.length == 0 || run.length == 100, run.hasNote(Code.TORN_WRITES), run::toString);
+        }
+    }
+
+    @Test
+    void withoutSparingOnlyTheSparedNamesChange() throws IOException {
+        assertEquals(100, lengthsAfter(_ -> append("log", 100)).last());
+        List<Long> expected = outcomes.stream().map(run -> run.length == 100 ? 0 : run.length).toList();
+        sparesNames = false;
+        lengthsAfter(_ -> append("log", 100));
+        assertEquals(expected, outcomes.stream().map(Outcome::length).toList());
+    }
+
+    @Test
+    void aTornLogSaysNothingAboutAFileThatCannotBeTorn() throws IOException {
+        Life withDsync = disk -> disk.syncEachWrite(disk.find(append("state", 10)).orElseThrow());
+        Life syncingProcess = disk -> Files.createLink(disk.reports().resolve("1-10"), append("state", 10));
+        for (Life life : List.of(withDsync, syncingProcess)) {
+            SortedSet<Long> lengths = lengthsAfter(disk -> {
+                life.live(disk);
+                append("log", 100);
+            });
+            assertTrue(lengths.size() > 2, lengths::toString);
+            assertTrue(outcomes.stream().allMatch(run -> run.hasNote(Code.TORN_WRITES)));
+        }
+    }
+
+    @Test
+    void aProcessThatSyncsLateCanBeTorn() throws IOException {
+        lengthsAfter(disk -> {
+            Files.createLink(disk.reports().resolve("1-10"), append("log", 10));
+            append("log", 90);
+        });
+        for (Outcome run : outcomes) {
+            assertEquals(run.length == 10 || run.length == 100, run.hasNote(Code.TORN_WRITES), run::toString);
+        }
+    }
+
+    @Test
+    void replacedFilesAreReleasedAndMayStillBeSynced() throws IOException {
+        folder = Files.createDirectory(root.resolve("n0"));
+        LossyDisk disk = new LossyDisk(folder, 1, true, () -> 0, new PowerLossCoverage());
+        disk.sync(disk.find(append("kept", 10)).orElseThrow());
+        List<Path> pins = new ArrayList<>();
+        for (int save = 0; save < 100; save++) {
+            pins.add(disk.find(append("new", 10)).orElseThrow());
+            disk.releaseDeletedFiles(Optional.empty());
+            disk.sync(pins.getLast());
+            Files.move(folder.resolve("new"), folder.resolve("state"), StandardCopyOption.ATOMIC_MOVE);
+        }
+        assertEquals(pins.subList(98, 100), pins.stream().filter(Files::exists).toList());
+        assertEquals(List.of(), disk.powerOn("n0"), "the files that still exist have kept their syncs");
+
+        append("n1", 10); // with this seed, a file of that name loses all that is not synced
+        disk.find(folder.resolve("n1"));
+        pins.forEach(disk::sync);
+        assertEquals(List.of(new Event.PowerLoss("n0", "n1", 10, 0, OptionalLong.empty())), disk.powerOn("n0"));
     }
 }

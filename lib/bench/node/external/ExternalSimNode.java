@@ -198,6 +198,9 @@ public final class ExternalSimNode extends SimulatedNode {
             disk.syncUnknownFile();
         }
         hadChildren = question != null && question.hasChildren();
+        if (question != null) { // otherwise the process has ended
+            disk.releaseDeletedFiles(Optional.of(process.program()));
+        }
     }
 
     /** The next message for the program; null if there is none. */

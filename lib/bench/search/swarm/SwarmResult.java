@@ -21,12 +21,14 @@ import bench.workload.larger.Sizes;
  * @param warnings the {@link LargerRuns} that failed, if they do not decide the test
  * @param excused  the first valid run with an exception that only its wording excuses
  * @param raftFindings the rules of Raft that valid runs have stopped checking, and their needless elections
+ * @param hasTornWrites whether a valid run with {@code --power-loss} has tested torn writes
  * @param isChance whether a correct node can fail that often, too
  * @param shortIds evidence against the node that needs no failing run
  */
 public record SwarmResult(int played, int unjudged, int givenUp, int cutShort, int remade, int leftOut, Sizes reached,
                           List<Failure> failures, List<Failure> warnings, Optional<RunResult> excused,
-                          List<Finding> raftFindings, boolean isChance, Optional<IdEntropyEstimator> shortIds) {
+                          List<Finding> raftFindings, boolean hasTornWrites, boolean isChance,
+                          Optional<IdEntropyEstimator> shortIds) {
 
     /**
      * @param number which run it was, from 1

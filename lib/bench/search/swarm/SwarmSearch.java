@@ -52,6 +52,7 @@ public final class SwarmSearch {
     private Sizes reached = Sizes.NONE;
     private Optional<RunResult> excused = Optional.empty();
     private final Set<Finding> raftFindings = new LinkedHashSet<>();
+    private boolean hasTornWrites;
 
     /** What ends a search before its last run. */
     public enum Until {
@@ -66,7 +67,7 @@ public final class SwarmSearch {
 
     /**
      * @param gaveUp also if only a first attempt did, and the status is that of processes
-     * @param run    is kept only if it failed, or is valid with an excused exception or a finding on Raft
+     * @param run    is kept only if it failed, or is valid with an excused exception, a finding on Raft or a torn write
      */
     private record Ended(Status status, boolean gaveUp, boolean isCutShort, Cost cost, Sizes sizes,
                          Optional<RecordedRun> run) {
@@ -199,6 +200,7 @@ public final class SwarmSearch {
             reached = reached.max(ended.sizes());
             excused = excused.or(() -> ended.run().map(RecordedRun::result).filter(SwarmSearch::isExcused));
             ended.run().ifPresent(run -> raftFindings.addAll(raftFindingsIn(run.result())));
+            hasTornWrites |= ended.run().isPresent() && hasTornWrites(ended.run().get().result());
             return;
         }
         if (kind.isLarger() && plan.official().required().isEmpty()) { // such a test keeps upstream's verdict
@@ -213,7 +215,7 @@ public final class SwarmSearch {
         boolean isChance = failures.size() == 1 && shortIds.isEmpty()
                 && canBeChance(failures.getFirst().run().result());
         return new SwarmResult(played, unjudged, givenUp, cutShort, remade, leftOut, reached, List.copyOf(failures),
-                List.copyOf(warnings), excused, List.copyOf(raftFindings), isChance, shortIds);
+                List.copyOf(warnings), excused, List.copyOf(raftFindings), hasTornWrites, isChance, shortIds);
     }
 
     private Ended playOne(int index, Player player) {
@@ -257,13 +259,18 @@ public final class SwarmSearch {
     private Ended ended(RecordedRun run, Cost cost, Sizes sizes) {
         Status status = status(run.result(), plan.official());
         boolean hasNotes = status == Status.VALID
-                && (isExcused(run.result()) || !raftFindingsIn(run.result()).isEmpty());
+                && (isExcused(run.result()) || !raftFindingsIn(run.result()).isEmpty() || hasTornWrites(run.result()));
         return new Ended(status, status == Status.UNKNOWN && run.result().failure().isPresent(), false, cost, sizes,
                 status.isFailure() || hasNotes ? Optional.of(run) : Optional.empty());
     }
 
     private static boolean isExcused(RunResult valid) {
         return !valid.findings(Finding.Kind.EXCEPTION).isEmpty();
+    }
+
+    /** A run with power failures has a note on torn writes unless it has tested them. */
+    private static boolean hasTornWrites(RunResult run) {
+        return run.test().losesPower() && run.findings().stream().noneMatch(note -> note.is(Code.TORN_WRITES));
     }
 
     private static List<Finding> raftFindingsIn(RunResult run) {

@@ -50,7 +50,7 @@ public final class SyncReports {
 
     /** @param callee a method, or a method handle, which has no name */
     public static void reflects(Object callee) {
-        Machine.current().syncs().filter(_ -> maySync(callee)).ifPresent(reports -> reports.disk.syncUnknownFile());
+        Machine.current().syncs().filter(_ -> maySync(callee)).ifPresent(SyncReports::syncUnknownFile);
     }
 
     private static boolean maySync(Object callee) {
@@ -87,6 +87,7 @@ public final class SyncReports {
             Optional<Path> pin = disk.find(named.get().toPath());
             handles.forEach(handle -> openFiles.put(handle, pin));
             pin.filter(_ -> isSyncing).ifPresent(disk::syncEachWrite);
+            disk.releaseDeletedFiles(Optional.empty());
         }
     }
 
@@ -107,9 +108,14 @@ public final class SyncReports {
 
     private void noteSync(Object handle) {
         if (handle instanceof Buffer || !openFiles.containsKey(handle)) { // a buffer's hash code reads all its bytes
-            disk.syncUnknownFile();
+            syncUnknownFile();
         } else {
             openFiles.get(handle).ifPresent(disk::sync);
         }
+    }
+
+    private void syncUnknownFile() {
+        disk.syncUnknownFile();
+        disk.releaseDeletedFiles(Optional.empty());
     }
 }
