@@ -30,6 +30,7 @@ class ReleasedFilesTest {
     private static final Path FIRST = Shell.home().resolve("tests/released/8bc5668");
     private static final Path SECOND = Shell.home().resolve("tests/released/cb090b7");
     private static final Path WITH_TRACES = Shell.home().resolve("tests/released/61818b76");
+    private static final Path WITH_POWER_LOSS = Shell.home().resolve("tests/released/3a1580cd");
 
     @TempDir
     private Path folder;
@@ -111,15 +112,35 @@ class ReleasedFilesTest {
         assertTrue(page.contains("new News(request.message())"), "the listing is in the page");
     }
 
+    @Test
+    void aRunKeepsItsPowerFailure() throws IOException {
+        StoredRun run = runs(WITH_POWER_LOSS).getFirst();
+        assertEquals(Optional.of(Status.INVALID), run.ending());
+        assertEquals(7, run.findings().trace().steps().size());
+        String page = Files.readString(run.report(Contexts.installation()));
+        assertTrue(page.contains("the file wal has lost 3 of 3 bytes"), "the loss is in the page");
+    }
+
     @Tag("slow")
     @Test
     void aRememberedFailureIsStillReplayed() throws IOException {
+        assertReplaysRememberedFailure(WITH_TRACES, "flooding.java", "challenge", "3c", "flooding.java");
+    }
+
+    @Tag("slow")
+    @Test
+    void aRememberedPowerFailureIsStillReplayed() throws IOException {
+        assertReplaysRememberedFailure(WITH_POWER_LOSS, "disk.java",
+                "test", "--bin", "disk.java", "--power-loss", "--", "buggy");
+    }
+
+    private void assertReplaysRememberedFailure(Path release, String script, String... command) throws IOException {
         Files.createDirectory(folder.resolve(".maelstrom-failures"));
-        Shell.in(folder).run("", "cp", "-r", WITH_TRACES.resolve("failures"), ".maelstrom-failures/flooding.java");
-        Files.copy(WITH_TRACES.resolve("stored/flooding.java"), folder.resolve("flooding.java"));
+        Shell.in(folder).run("", "cp", "-r", release.resolve("failures"), ".maelstrom-failures/" + script);
+        Files.copy(release.resolve("stored").resolve(script), folder.resolve(script));
         Files.copy(Shell.home().resolve("lib/Maelstrom.java"),
                 Files.createDirectory(folder.resolve("lib")).resolve("Maelstrom.java"));
-        Shell.Result result = MaelstromCommand.run(folder, "challenge", "3c", "flooding.java");
+        Shell.Result result = MaelstromCommand.run(folder, command);
         assertEquals(1, result.status(), result::toString);
         assertTrue(result.out().contains("remembered run still fails"), result::toString);
     }

@@ -20,7 +20,8 @@ final class Releases {
             new Release("db319b3d", 2),
             new Release("ec4c7c62", 3),
             new Release("f79d5ab8", 4),
-            new Release("61818b76", 4));
+            new Release("61818b76", 4),
+            new Release("3a1580cd", 5));
 
     private Releases() {
     }

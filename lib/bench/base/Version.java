@@ -4,7 +4,7 @@ package bench.base;
 public final class Version {
 
     /** Counts the releases: it is one more than the earlier ones in {@code tests/support/Releases.java}. */
-    public static final String PROJECT = "14";
+    public static final String PROJECT = "15";
 
     /** What files and lines of JSON name as their {@value #FIELD}. Without one, they are of the oldest shape. */
     public static final int FILES = 1;
