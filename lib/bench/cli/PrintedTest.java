@@ -34,7 +34,7 @@ public record PrintedTest(TestService service, TestSpec spec, Arguments why, Opt
         publisher.publish(result);
         expected.ifPresent(verdict ->
                 new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
-        if (spec.shrinkTime().isPresent() && !result.isValid()) {
+        if (spec.asksForShrink() && !result.isValid()) {
             if (Judge.exceedsOnlyLimits(result.results())) {
                 printer.printFailure(); // only the whole run has a profile that explains its cost
             }

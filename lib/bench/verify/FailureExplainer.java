@@ -7,6 +7,7 @@ import bench.finding.Finding;
 import bench.report.RunReport;
 import bench.rules.Rule;
 import bench.run.result.RunResult;
+import bench.search.Deadline;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.StallRemover;
@@ -19,7 +20,10 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
     After explain(TestState state) throws IOException, InterruptedException {
         Optional<RecordedRun> ofSearch = state.search().failure();
         RecordedRun failed = ofSearch.orElseGet(() -> recorded(state.result().run().orElseThrow()));
-        TestResult shown = show(shrink(failed), failed).withFiguresOf(state.result()).foundBy(state.search());
+        Optional<Deadline> deadline = runs.test.spec().shrinkTime().map(Deadline::in);
+        BooleanSupplier isLate = () -> deadline.isPresent() && deadline.get().isOver();
+        TestResult shown = show(shrink(failed, isLate), failed, isLate).withFiguresOf(state.result())
+                .foundBy(state.search());
         boolean followsWholeRun = !state.result().isValid() && !state.result().run().orElseThrow().test().hasPlan();
         TestResult result = !followsWholeRun ? shown
                 : shown.after(ofSearch.isEmpty() ? state.result() : state.result().ledBy(shown.findings()));
@@ -34,21 +38,22 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
                 : RecordedRun.of(stored.test(), runs.player(stored.test()));
     }
 
-    private Counterexample shrink(RecordedRun run) {
+    private Counterexample shrink(RecordedRun run, BooleanSupplier isLate) {
         if (!Counterexample.getsShrunk(runs.test.spec(), run.result())) {
-            return new Counterexample(run.result(), Optional.empty(), false);
+            return new Counterexample(run.result(), Optional.empty(), false, false);
         }
         runs.listener.on(new TestEvent.ShrinkingBegan(run.result()));
         Counterexample small = Counterexample.of(runs.test.spec(), run.result(), CounterexampleSearch.withWork(run,
                 runs.player(run.test()), runs.shrinkListener(run.result()),
-                CostModel.of(runs.engines.sim(), runs.test.request().withOptions(run.test()))));
+                CostModel.of(runs.engines.sim(), runs.test.request().withOptions(run.test())), isLate));
         runs.listener.on(new TestEvent.Idle());
         return small;
     }
 
     /** Stores and explains the run of a counterexample, and gives the verdict on it. */
-    private TestResult show(Counterexample small, RecordedRun failed) throws IOException, InterruptedException {
-        RunResult replay = replay(small);
+    private TestResult show(Counterexample small, RecordedRun failed, BooleanSupplier isLate)
+            throws IOException, InterruptedException {
+        RunResult replay = replay(small, isLate);
         if (small.isShownBy(replay)) {
             remembered.keepScenario(small);
             replay = neededSizes(small, replay).map(replay::with).orElse(replay);
@@ -70,10 +75,10 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
         return replay.describeSizes().map(sizes -> Finding.of(Code.NEEDED_SIZES).with(certainty, sizes));
     }
 
-    private RunResult replay(Counterexample small) throws IOException, InterruptedException {
+    private RunResult replay(Counterexample small, BooleanSupplier isLate) throws IOException, InterruptedException {
         if (small.shrunk().isPresent()) {
-            return runs.simulate(
-                    StallRemover.withFewStalls(runs.engines.sim(), runs.test.request().withOptions(small.test())));
+            return runs.simulate(StallRemover.withFewStalls(runs.engines.sim(),
+                    runs.test.request().withOptions(small.test()), isLate));
         } else if (small.original().store().isEmpty()) {
             return runs.simulate(small.test());
         }

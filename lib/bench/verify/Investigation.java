@@ -24,8 +24,6 @@ import bench.search.why.RaceDiagnosis.Race;
 /** The steps with which a command looks into one failing run on the simulator. */
 public final class Investigation {
 
-    private static final Duration DEFAULT_SHRINK_TIME = Duration.ofSeconds(30);
-
     /** The step of a run after which it is bound to fail. */
     public record DecisiveStep(NoReturn.Answer answer, Steps steps) { }
 
@@ -50,9 +48,9 @@ public final class Investigation {
      * @param isStored whether its run will be stored. A seed promises that history, so its keys and values stay
      */
     public ShrinkResult shrink(RecordedRun large, boolean isStored) {
+        Duration time = runs.test.spec().shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
         CounterexampleSearch search = CounterexampleSearch.until(large, player(),
-                runs.shrinkListener(large.result()),
-                Deadline.in(runs.test.spec().shrinkTime().orElse(DEFAULT_SHRINK_TIME)));
+                runs.shrinkListener(large.result()), Deadline.in(time));
         Optional<ShrinkResult> result = isStored ? search.shrink() : search.shrink().map(search::withSmallNumbers);
         runs.listener.on(new TestEvent.Idle());
         return result.orElseGet(() -> new ShrinkResult(large.scenario(), large.scenario(), 0, 0));

@@ -126,7 +126,7 @@ final class Planner {
     }
 
     private static boolean needsSimulator(TestSpec spec) {
-        return spec.options().hasPlan() || spec.options().stress() || spec.shrinkTime().isPresent();
+        return spec.options().hasPlan() || spec.options().stress() || spec.asksForShrink();
     }
 
     private boolean isOneGivenRun() {

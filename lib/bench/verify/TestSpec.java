@@ -12,13 +12,18 @@ import bench.search.pool.NodeProgram;
 /**
  * What to test, and how. Begin with {@link #of}; each {@code with} method returns a changed copy.
  *
- * @param bin     the node: a script, an executable, or a command
- * @param options workload, cluster and faults. Their seed decides the official run and the search
+ * @param bin           the node: a script, an executable, or a command
+ * @param options       workload, cluster and faults. Their seed decides the official run and the search
+ * @param asksForShrink whether the user has asked to shrink one run, with {@code --shrink} or {@code why}
+ * @param shrinkTime    the user's limit for any shrinking, also for that which a test starts by itself
  */
 public record TestSpec(String bin, TestOptions options, List<String> args, String name, Optional<String> level,
                        Optional<EngineKind> engine, int testCount, OptionalInt randomizedRuns,
-                       Optional<Duration> shrinkTime, Set<RunFlag> flags, Policy policy, boolean isGraded,
-                       boolean avoidsUpstream, Optional<ProcessDifference> difference) {
+                       boolean asksForShrink, Optional<Duration> shrinkTime, Set<RunFlag> flags, Policy policy,
+                       boolean isGraded, boolean avoidsUpstream, Optional<ProcessDifference> difference) {
+
+    /** How long {@code --shrink} and {@code why} shrink without a {@link #shrinkTime}. The user is waiting. */
+    public static final int DEFAULT_SHRINK_SECONDS = 30;
 
     /** Which runs a test makes besides the official one. */
     public enum Policy {
@@ -51,7 +56,7 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
     /** One official run and a search, on the default engine. */
     public static TestSpec of(String bin, TestOptions options) {
         return new TestSpec(bin, options, List.of(), options.workload(), Optional.empty(), Optional.empty(), 1,
-                OptionalInt.empty(), Optional.empty(), Set.of(), Policy.QUICK, false, false, Optional.empty());
+                OptionalInt.empty(), false, Optional.empty(), Set.of(), Policy.QUICK, false, false, Optional.empty());
     }
 
     public NodeProgram program() {
@@ -96,7 +101,12 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         return withOptions(options.withSeed(seed));
     }
 
-    /** Shrinks a failing official run of the simulator, for at most this long. */
+    /** Makes only the official run, on the simulator, and leaves its failure to an {@link Investigation}. */
+    public TestSpec askingForShrink() {
+        return changed(draft -> draft.asksForShrink = true);
+    }
+
+    /** Limits the real time that shrinking takes. It changes neither the steps of the test nor their engines. */
     public TestSpec withShrinkTime(Duration time) {
         return changed(draft -> draft.shrinkTime = Optional.of(time));
     }
@@ -133,7 +143,7 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         Draft draft = new Draft();
         change.accept(draft);
         return new TestSpec(bin, draft.options, draft.args, draft.name, draft.level, draft.engine, draft.testCount,
-                draft.randomizedRuns, draft.shrinkTime, draft.flags, draft.policy, draft.isGraded,
+                draft.randomizedRuns, draft.asksForShrink, draft.shrinkTime, draft.flags, draft.policy, draft.isGraded,
                 draft.avoidsUpstream, draft.difference);
     }
 
@@ -146,6 +156,7 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         Optional<EngineKind> engine = engine();
         int testCount = testCount();
         OptionalInt randomizedRuns = randomizedRuns();
+        boolean asksForShrink = asksForShrink();
         Optional<Duration> shrinkTime = shrinkTime();
         Set<RunFlag> flags = flags();
         Policy policy = policy();
@@ -156,7 +167,7 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
 
     /** Whether this run shows a Raft that does not serve clients yet, whose elections a level then tests alone. */
     public boolean testsElectionsAfter(RunResult run) {
-        if (level.isEmpty() || !options.checksRaft() || policy == Policy.DEBUG || shrinkTime.isPresent()) {
+        if (level.isEmpty() || !options.checksRaft() || policy == Policy.DEBUG || asksForShrink) {
             return false;
         }
         return run.cause().shownBy(run.verdicts()).values().stream().flatMap(verdict -> verdict.violations().stream())

@@ -49,6 +49,8 @@ class PlannerTest {
             test --seeds            | sim    | both | official
             test --exhaustive       | sim    | both | official
             test --shrink           | sim    | both | official
+            test --shrink-time      |        | no   | remembered early official search summary (quiet)
+            test --shrink-time      |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
             test --require          | sim    | both | official quiet
             test --without          |        | both | official
             why                     | sim    | both | official
@@ -177,7 +179,8 @@ class PlannerTest {
             case "" -> spec;
             case "--once", "--seeds", "--exhaustive" -> spec.with(Policy.ONCE);
             case "--seed" -> spec.with(Policy.SEEDED).avoidingUpstream();
-            case "--shrink", "why" -> spec.with(Policy.ONCE).withShrinkTime(Duration.ofSeconds(1));
+            case "--shrink", "why" -> spec.with(Policy.ONCE).askingForShrink();
+            case "--shrink-time" -> spec.withShrinkTime(Duration.ofSeconds(1));
             case "--require" -> spec.with(Policy.ONCE).withOptions(level.test().withLatestSimVersion());
             case "--without" -> spec.with(Policy.ONCE).withOptions(CommandReader.parse(
                     List.of("-w lin-kv --concurrency 2n --without cas --require liveness".split(" ")))

@@ -40,6 +40,19 @@ class ShrinkingTest {
         assertEquals(sentences.stream().distinct().toList(), sentences);
     }
 
+    /** A limit of 0 s is over at once on any machine. Without it, shrinking leaves two operations. */
+    @Test
+    void theTimeLimitAlsoEndsTheShrinkingThatATestStartsByItself() {
+        String command = "challenge 3c --engine sim --search-seed 1v5 --shrink-time ";
+        String hurried = run(1, command + "0", NEVER_RETRIES);
+        assertTrue(hurried.contains("✗ Invalid: lost") && hurried.contains("--shrink-time"), hurried);
+        assertFalse(hurried.contains("operations to 2)"), hurried);
+
+        String patient = run(1, command + "3600", NEVER_RETRIES);
+        assertTrue(patient.contains("operations to 2)"), patient);
+        assertFalse(patient.contains("--shrink-time"), patient);
+    }
+
     @Test
     void aSeedWithoutALevelShowsItsOwnRunAndSaysThatStepsAreSelected() throws IOException {
         String out = run(1, "test -w broadcast --nemesis partition --time-limit 20 --rate 10 --seed 1v5",

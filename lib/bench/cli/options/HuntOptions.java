@@ -72,9 +72,10 @@ public final class HuntOptions {
             + "the same reason (sim).")
     private boolean shrink;
 
-    @Option(names = "--shrink-time", paramLabel = "SECONDS", defaultValue = "30",
-            description = OURS + "The time limit for shrinking. Default: ${DEFAULT-VALUE}.")
-    private int shrinkSeconds;
+    @Option(names = "--shrink-time", paramLabel = "SECONDS", description = OURS + "The time limit for shrinking, also "
+            + "if a test shrinks a failure by itself.%nDefault: " + TestSpec.DEFAULT_SHRINK_SECONDS + " for --shrink "
+            + "and why, and otherwise a fixed amount of work.")
+    private Integer shrinkSeconds;
 
     @Option(names = "--exhaustive", description = OURS + "With --scenario, tries every way to drop or delay messages "
             + "between nodes and services: first one message, then two, and so on, until a run fails (sim). See "
@@ -124,7 +125,8 @@ public final class HuntOptions {
      */
     public TestSpec configure(TestSpec test, Optional<String> singleRun, Context context) {
         TestSpec all = grade ? test.graded().with(Policy.STATELESS) : test;
-        all = shrink ? all.withShrinkTime(shrinkTime()) : all;
+        all = shrink ? all.askingForShrink() : all;
+        all = shrinkSeconds != null ? all.withShrinkTime(Duration.ofSeconds(shrinkSeconds)) : all;
         if (once || singleRun.isPresent()) {
             return all.with(debug ? Policy.DEBUG : Policy.ONCE);
         }
@@ -147,10 +149,6 @@ public final class HuntOptions {
 
     public Set<String> names() {
         return spec.optionsMap().keySet();
-    }
-
-    public Duration shrinkTime() {
-        return Duration.ofSeconds(shrinkSeconds);
     }
 
     public boolean keepsGoing() {

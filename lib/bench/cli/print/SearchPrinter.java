@@ -127,6 +127,9 @@ record SearchPrinter(Context context, TestSpec spec) {
         if (!event.counterexample().isShownBy(event.replay().run())) {
             printer.notRepeated(original.cause(), "different");
         }
+        if (event.counterexample().isOutOfTime()) {
+            new Summary(context).note("shrinking has used up its --shrink-time, so a smaller run may fail, too");
+        }
         if (original.cause().isOnlyLimits() && !original.test().limits().equals(spec.options().limits())) {
             printer.metrics(original, spec.options().limits());
         }

@@ -139,7 +139,7 @@ public final class TestPrinter implements TestListener {
     private boolean hasOneVerdict() {
         TestSpec spec = test.spec();
         boolean showsUpstream = test.engine() instanceof JepsenEngine && !JepsenEngine.isQuiet(spec.options());
-        return (spec.level().isPresent() || test.has(Step.Kind.SEARCH)) && spec.shrinkTime().isEmpty()
+        return (spec.level().isPresent() || test.has(Step.Kind.SEARCH)) && !spec.asksForShrink()
                 && !test.request().isLogged() && !showsUpstream;
     }
 
@@ -198,7 +198,7 @@ public final class TestPrinter implements TestListener {
         if (Judge.exceedsOnlyLimits(result.results())
                 || result.run().flatMap(RunResult::failure).filter(NodeFailure::isAboutTraffic).isPresent()) {
             commands.add("maelstrom report has the whole profile");
-        } else if (endsWithTrace && spec.shrinkTime().isEmpty()) { // --shrink has printed another run since
+        } else if (endsWithTrace && !spec.asksForShrink()) { // --shrink has printed another run since
             commands.add(result.findings().trace().extent() == Trace.Extent.WHOLE ? "maelstrom report draws these steps"
                     : "maelstrom " + (result.ranOn(EngineKind.SIM) ? "why" : "report") + " shows more steps");
         }

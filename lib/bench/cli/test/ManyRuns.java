@@ -54,7 +54,7 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
                 .printAlone(planner(sample).raftCoverage().notes()); // the first seed reports a complaint itself
         Swept swept = sweep();
         Map.Entry<Long, Path> first = swept.stored.firstEntry();
-        if (first != null && test.spec().shrinkTime().isPresent()) {
+        if (first != null && test.spec().asksForShrink()) {
             investigate(swept.failing.orElseThrow()).shrink(first.getValue());
             printCommandAgain(swept);
         } else if (first != null && options.hasPlan() && !search.isShard()) {

@@ -114,7 +114,7 @@ final class TestInvocation {
         HuntOptions search = input.flags.search;
         search.check(input.singleRun(Optional.of("why")));
         require(!input.flags.watch, "--watch cannot be combined with why");
-        TestSpec spec = spec(Optional.of("why")).withShrinkTime(search.shrinkTime());
+        TestSpec spec = spec(Optional.of("why")).askingForShrink();
         TestPlan test = service.prepareSeries(spec);
         test = search.seeds().isPresent() ? test : service.planOfRun(test, spec.options());
         if (awaitsDebugger(test)) {

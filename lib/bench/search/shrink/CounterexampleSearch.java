@@ -72,12 +72,17 @@ public final class CounterexampleSearch {
 
     /** A search that ends after an estimated processor time, and so finds the same on every machine. */
     public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs) {
+        return withWork(large, player, listener, costs, () -> false);
+    }
+
+    /** A search that ends after an estimated processor time, or earlier if the user's time limit is over. */
+    public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs,
+                                                BooleanSupplier isLate) {
         double budgetMillis = !large.test().follows(Rule.SHRINK_SIZES) ? costs.shrinkMillis()
                 : Math.clamp(THRESHOLD_RUNS * costs.millis(large.result()), costs.shrinkMillis(),
                         MAX_BUDGETS * costs.shrinkMillis());
         return new CounterexampleSearch(large, player, listener,
-                run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / budgetMillis,
-                () -> false);
+                run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / budgetMillis, isLate);
     }
 
     private CounterexampleSearch(RecordedRun large, Player player, Listener listener,
@@ -200,7 +205,12 @@ public final class CounterexampleSearch {
 
     /** Whether the budget is used up. */
     public boolean isOver() {
-        return isLate.getAsBoolean() || tried.size() >= FIRST_GUESSES && spentShare > 1;
+        return isOutOfTime() || tried.size() >= FIRST_GUESSES && spentShare > 1;
+    }
+
+    /** Whether the limit in real time is over. False if there is none. */
+    public boolean isOutOfTime() {
+        return isLate.getAsBoolean();
     }
 
     private Optional<TestOptions> withCalmRequests(TestOptions candidate) {

@@ -33,26 +33,32 @@ public final class StallRemover {
     private final Request request;
     private final RecordedRun failing;
     private final CostModel costs;
+    private final BooleanSupplier isLate;
     private List<ExactStall> stalls = new ArrayList<>();
     private double spentMillis;
 
-    private StallRemover(SimEngine engine, Request request, ThreadedProgram program) {
+    private StallRemover(SimEngine engine, Request request, ThreadedProgram program, BooleanSupplier isLate) {
         this.engine = engine;
         this.request = request;
         this.costs = CostModel.of(engine, request);
+        this.isLate = isLate;
         NodeFactory watched = program.stallingAt(StallPlaces.watched(stalls::add));
         this.failing = RecordedRun.of(request.options(),
                 new Player(watched, engine.context().patience(), engine.invariants(), Optional.empty(),
                         engine.longTurns()));
     }
 
-    /** A test with {@code --stall-at} that fails like this one, or else this one. */
-    public static TestOptions withFewStalls(SimEngine engine, Request request) {
-        if (!(engine.runtime(request) instanceof NodeRuntime.ThreadedJvm jvm)
+    /**
+     * A test with {@code --stall-at} that fails like this one, or else this one.
+     *
+     * @param isLate whether the user's time limit for shrinking is over
+     */
+    public static TestOptions withFewStalls(SimEngine engine, Request request, BooleanSupplier isLate) {
+        if (isLate.getAsBoolean() || !(engine.runtime(request) instanceof NodeRuntime.ThreadedJvm jvm)
                 || !request.options().stallAt().isEmpty() || RaceDiagnosis.of(engine, request).isEmpty()) {
             return request.options();
         }
-        return new StallRemover(engine, request, jvm.program()).reduce();
+        return new StallRemover(engine, request, jvm.program(), isLate).reduce();
     }
 
     private TestOptions reduce() {
@@ -84,7 +90,7 @@ public final class StallRemover {
     }
 
     private boolean isOver() {
-        return spentMillis > EFFORT * costs.shrinkMillis();
+        return isLate.getAsBoolean() || spentMillis > EFFORT * costs.shrinkMillis();
     }
 
     private TestOptions testWith(List<ExactStall> some) {
