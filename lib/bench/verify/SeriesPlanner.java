@@ -82,6 +82,12 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
                 .flatMap(verdict -> verdict.complaints().stream().findFirst()));
     }
 
+    /** Makes the quiet run, if it can fail the plan's test. Returns that run if it does. */
+    public Optional<RunResult> failingQuietRun() {
+        return quietRun().map(run -> player().play(run.test(), Journal.NOBODY))
+                .filter(run -> run.ending().isFailure() && !run.gaveUp()).findFirst();
+    }
+
     /** A series cannot go on in real time. */
     private Optional<Tally.Failure> differenceAsProcess(long number) {
         return sim.unsimulatedDifference(plan.request()).map(ProcessDifference::asFailure)

@@ -18,6 +18,7 @@ import bench.engine.SimEngine;
 import bench.engine.sim.Player;
 import bench.node.jvm.AbandonedThreads;
 import bench.program.BuildMemo;
+import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.run.log.LogHead;
 import bench.search.pool.HeapTrimmer;
@@ -156,7 +157,8 @@ public final class WorkerServer {
         TestPlan run = service.planOfRun(program.plan, test);
         if (job.isToBeStored()) {
             Investigation investigation = service.investigate(run, TestListener.NONE);
-            return investigation.store(investigation.replay(test)).folder().toString();
+            RunReport report = investigation.store(investigation.replay(test));
+            return new SeedPool.Stored(report.folder(), report.run().reason()).toLine();
         }
         Player player = run.spec().program().equals(job.program()) ? program.player
                 : service.engines().sim().player(run.request());

@@ -48,7 +48,7 @@ public final class HuntOptions {
     private boolean grade;
 
     @Option(names = "--check-determinism", description = OURS + "Runs the same seed in two JVMs, and compares the "
-            + "events (sim).")
+            + "events (sim).%nIt also prints the verdict, but the exit status says only whether the runs agree.")
     private boolean checkDeterminism;
 
     @Option(names = "--seeds", paramLabel = "FROM..TO", description = OURS + "Runs these seeds on all cores, and stops "

@@ -44,10 +44,7 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
         if (search.exhaustive().isPresent()) {
             return exhaust(search.exhaustive().get());
         } else if (search.seeds().isEmpty()) {
-            DeterminismCheck check = DeterminismCheck.run(() -> pool(Series.of(Variants.only(options))),
-                    options.seed());
-            new DeterminismPrinter(cli.context.out()).print(check, options);
-            return check.status();
+            return checkDeterminism();
         }
         TestPlan sample = options.hasPlan() ? test : test.withOptions(options.withSeed(search.seeds().get().first()));
         new FindingPrinter(search.isShard() ? cli.context.err() : cli.context.out())
@@ -61,6 +58,16 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
             investigate(swept.failing.orElseThrow()).show(first.getValue());
         }
         return swept.tally.worst().ending();
+    }
+
+    private Status checkDeterminism() throws IOException, InterruptedException {
+        TestOptions options = test.spec().options();
+        DeterminismCheck check = DeterminismCheck.run(() -> pool(Series.of(Variants.only(options))), options.seed());
+        DeterminismPrinter printer = new DeterminismPrinter(cli.context, options);
+        printer.printComparison(check);
+        printer.printEngine(cli.engines.sim().sharesJvm(test.request()));
+        printer.printVerdict(check, planner(test).failingQuietRun());
+        return check.status();
     }
 
     /** The scenario and the trace of the first failure push its command off the screen. */

@@ -3,9 +3,11 @@ package bench.search.pool;
 import module java.base;
 import bench.base.Context;
 import bench.base.os.CommandLauncher;
+import bench.run.result.Reason;
 import bench.search.seeds.Seeds;
 import bench.search.seeds.Series;
 import bench.search.seeds.Tally;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Workers that make the runs of a {@link Series}. The simulator uses one core, so there is one process for
@@ -31,12 +33,26 @@ public final class SeedPool implements AutoCloseable {
     }
 
     /**
-     * One run. Its result is a {@link Tally}, or the folder of the stored run.
+     * One run. Its result is a {@link Tally}, or a {@link Stored} if it is to be stored.
      *
      * @param run its number, which is not always its seed
      */
     public record SeedJob(NodeProgram program, long run, PortableOptions test, Series.Origin origin,
                           boolean isToBeStored) implements WorkerMessage.Job {
+    }
+
+    /** A run that a worker has stored, with its verdict. */
+    public record Stored(Path folder, Reason reason) {
+
+        /** The form in which a worker answers. */
+        public String toLine() {
+            return JsonMapper.shared().writeValueAsString(List.of(folder.toString(), reason.toString()));
+        }
+
+        private static Stored parse(String line) {
+            String[] fields = JsonMapper.shared().readValue(line, String[].class);
+            return new Stored(Path.of(fields[0]), Reason.parse(fields[1]));
+        }
     }
 
     /** @param listener gets what the processes print */
@@ -120,14 +136,14 @@ public final class SeedPool implements AutoCloseable {
     public SequencedMap<Long, Path> storeFirst(List<Tally.Failure> failures) throws IOException, InterruptedException {
         SequencedMap<Long, Path> stored = new LinkedHashMap<>();
         for (Tally.Failure failure : failures.stream().limit(MAX_STORED).toList()) {
-            store(failure.seed()).ifPresent(folder -> stored.put(failure.seed(), folder));
+            store(failure.seed()).ifPresent(run -> stored.put(failure.seed(), run.folder()));
         }
         return stored;
     }
 
-    /** Repeats a run and stores all its files, while no process works. Returns their folder, if it came to one. */
-    public Optional<Path> store(long run) throws IOException, InterruptedException {
-        return ask(workers.getFirst(), run, shown(run), true).map(Path::of);
+    /** Repeats a run and stores all its files, while no process works. Empty if the run has ended the process. */
+    public Optional<Stored> store(long run) throws IOException, InterruptedException {
+        return ask(workers.getFirst(), run, shown(run), true).map(Stored::parse);
     }
 
     /** Empty if the run has ended the process. */

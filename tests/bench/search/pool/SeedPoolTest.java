@@ -7,6 +7,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.Children;
 import bench.run.result.Reason;
+import bench.run.result.Reason;
 import bench.search.pool.NodeProgram;
 import bench.search.pool.SeedPool;
 import bench.search.pool.WorkerMessage;
@@ -58,9 +59,10 @@ class SeedPoolTest {
     @Test
     void aProcessThatEndsHasStoredNothingAndTheNextRunHasANewOne() throws Exception {
         Path second = folder.resolve("second");
+        SeedPool.Stored stored = new SeedPool.Stored(second, Reason.parse("invalid: G1c, lost-update"));
         try (SeedPool pool = pool(("read -r order; printf %%s '%s'; if mkdir '%s'; then echo 'The test broke'; "
-                + "else printf %%s '%s'; cat; fi").formatted(READY, second, done(second.toString())))) {
-            assertEquals(List.of(Optional.empty(), Optional.of(second)), List.of(pool.store(1), pool.store(2)));
+                + "else printf %%s '%s'; cat; fi").formatted(READY, second, done(stored.toLine())))) {
+            assertEquals(List.of(Optional.empty(), Optional.of(stored)), List.of(pool.store(1), pool.store(2)));
         }
     }
 
