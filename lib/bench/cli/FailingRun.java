@@ -7,11 +7,16 @@ import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.FooterPrinter;
 import bench.cli.print.InvestigationPrinter;
+import bench.cli.print.Summary;
 import bench.cli.print.WhyPrinter;
+import bench.course.LevelCommand;
+import bench.course.Progress;
+import bench.course.ProgressFiles;
 import bench.report.RunReport;
 import bench.report.explain.trace.print.TraceFile;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
+import bench.run.result.RunResult;
 import bench.run.storage.OwnedRun;
 import bench.scenario.Scenario;
 import bench.search.RecordedRun;
@@ -78,7 +83,7 @@ public final class FailingRun {
     public TestResult explain() throws IOException, InterruptedException {
         RecordedRun run = investigation.record();
         Reason cause = run.result().cause();
-        WhyPrinter.replayed(context.out(), spec.options(), cause);
+        printVerdictOfReplay(run.result());
         Optional<RunReport> shown = Optional.empty();
         if (cause.isOnlyLimits()) {
             findings.printProfile(investigation.explain(spec.options()));
@@ -98,6 +103,23 @@ public final class FailingRun {
             shown = Optional.of(report);
         }
         return investigation.result(cause.ending(), shown);
+    }
+
+    /**
+     * A run of the election checklist has no requests, so the checkers accept it even if its item has failed. The
+     * items are judged by a level, from several such runs.
+     */
+    private void printVerdictOfReplay(RunResult replay) throws IOException {
+        boolean testsOnlyElections = spec.options().checksRaft() && replay.operations() == 0;
+        if (testsOnlyElections && replay.cause().isValid()) {
+            Progress levels = new ProgressFiles(context.folder(), new Summary(context)::note).read();
+            Optional<LevelCommand> challenge = LevelCommand.forElections(context, spec.options().workload(), levels);
+            if (challenge.isPresent()) {
+                WhyPrinter.electionsNotJudged(context.out(), challenge.get().arguments(spec, List.of()));
+                return;
+            }
+        }
+        WhyPrinter.replayed(context.out(), spec.options(), replay.cause());
     }
 
     private void printFooter(FindingPrinter.Printed failure, TraceFile file, Path scenario) {

@@ -53,6 +53,29 @@ class ElectionCheckTest {
         assertFalse(out.contains("needless elections"), out);
     }
 
+    static Stream<Arguments> failedItems() {
+        return Stream.of(
+                arguments("7c", "this::startElection", "() -> { }"),
+                arguments("7c", PlainRaft.RESET_BY_HEARTBEAT, ""),
+                arguments("7d", PlainRaft.RESET_BY_HEARTBEAT, "electionTimer.cancel();"));
+    }
+
+    /** No checker fails such a run, so its replay must not be called valid. */
+    @ParameterizedTest
+    @MethodSource("failedItems")
+    void whyGivesTheCommandThatJudgesAFailedItem(String level, String right, String wrong) throws IOException {
+        Files.writeString(folder.resolve("raft.java"), PlainRaft.edited(SERVE, SERVE + TODO, right, wrong));
+        String failure = MaelstromCommand.run(folder, "challenge", level, "raft.java", "--invariants", "raft", "--",
+                "word").out();
+        assertTrue(failure.matches("(?s).*failed-election.*Repeat +maelstrom challenge " + level + " .* -- word\n"),
+                failure);
+
+        String why = MaelstromCommand.run(folder, "why").out();
+        assertFalse(why.contains("is valid"), why);
+        String command = why.lines().toList().getLast().strip();
+        assertTrue(command.matches("maelstrom challenge " + level + " .*raft.java --invariants raft -- word"), why);
+    }
+
     @Test
     void votesThatCannotBeReadAreNotTakenForRefusals() throws IOException {
         String source = PlainRaft.edited(SERVE, SERVE + TODO, "        becomeLeader();", "");

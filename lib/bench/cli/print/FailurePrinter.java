@@ -6,7 +6,7 @@ import bench.base.term.TerminalStream;
 import bench.base.text.Nouns;
 import bench.cli.print.FindingPrinter.Printed;
 import bench.course.Catalogue;
-import bench.course.LevelHeader;
+import bench.course.LevelCommand;
 import bench.engine.EngineKind;
 import bench.finding.Code;
 import bench.finding.Detail;
@@ -172,10 +172,8 @@ public final class FailurePrinter {
 
     /** @param choice the options that choose among the runs of this test */
     private List<String> command(TestOptions test, List<String> choice) throws IOException {
-        if (isTestOfLevel(test)) {
-            List<String> check = LevelHeader.of(spec.options(), List.of()).options();
-            return Stream.of(List.of("challenge", spec.level().orElseThrow(), spec.bin()), check, choice)
-                    .flatMap(List::stream).toList();
+        if (unfinishedRun().isPresent() || isTestOfLevel(test)) { // only a level tests the elections alone
+            return new LevelCommand(context, Catalogue.require(spec.level().orElseThrow())).arguments(spec, choice);
         }
         return CommandWriter.write(test, false, Stream.concat(choice.stream(), Stream.of("--bin", spec.bin())).toList(),
                 spec.args());

@@ -2,6 +2,7 @@ package bench.cli.print;
 
 import module java.base;
 import bench.base.text.Times;
+import bench.program.ShellWords;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.scenario.SeedText;
@@ -41,6 +42,12 @@ public final class WhyPrinter {
         String last = Times.seconds(chances.getLast().nanos());
         out.println("        +" + "-".repeat(COLUMN * chances.size()));
         out.println("         0 s" + " ".repeat(Math.max(1, COLUMN * chances.size() - 3 - last.length())) + last);
+    }
+
+    /** Says that a run without clients may have failed for its elections, and which command tells. */
+    public static void electionsNotJudged(PrintStream out, List<String> challenge) {
+        out.println("This run has no clients, and tests only the elections. Only challenge judges the items of their "
+                + "checklist,\nand explains the first that fails:\n\n    maelstrom " + ShellWords.join(challenge));
     }
 
     /** Says how the run ended that is to be explained. */
