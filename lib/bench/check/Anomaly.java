@@ -11,11 +11,13 @@ import bench.history.format.Keyword;
  *
  * @param name    as the checkers call it: Jepsen's name if there is one, such as {@code lost} or {@code G1c}
  * @param noun    a few words for a list of many runs, such as {@code a value lost}; often the name again
+ * @param inWords a few words without jargon, for a line of progress; the noun, unless that is only the name
  * @param meaning what happened, where neither the name nor the checker says it; otherwise null
  * @param hint    the rule that it breaks, and which page explains it; may be empty
  * @param causes  others that explain it completely, so that its own words would mislead; mostly none
  */
-public record Anomaly(String name, String noun, String meaning, List<String> hint, Set<String> causes) {
+public record Anomaly(String name, String noun, String inWords, String meaning, List<String> hint,
+                      Set<String> causes) {
 
     /** The suffix of a cycle that needs more than the data: the order of each process. */
     public static final String PROCESS = "-process";
@@ -28,7 +30,8 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
             "incompatible-order", "inconsistent-offsets", "duplicate", "lost-write", "int-nonmonotonic-send",
             "nonmonotonic-send", "G0", "G1c", "lost-update", "fractured-read", "stale-initial-read", "stale-read");
 
-    private static final Pattern HEAD = Pattern.compile("(\\S+?)(?: \\((.*?)\\))?(?:: (.*))?");
+    private static final Pattern HEAD = Pattern.compile("(?<name>\\S+?)(?: \\((?<noun>.*?)\\))?"
+            + "(?: \\[(?<words>.*?)])?(?:: (?<meaning>.*))?");
     private static final String FOLLOWS_FROM = "follows from: ";
     private static final Map<String, Anomaly> BY_NAME = new HashMap<>();
 
@@ -45,8 +48,10 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
         Set<String> causes = !hint.isEmpty() && hint.getFirst().startsWith(FOLLOWS_FROM)
                 ? Set.of(hint.removeFirst().substring(FOLLOWS_FROM.length()).split(", ")) : Set.of();
         entry.headings().stream().map(HEAD::matcher).filter(Matcher::matches).forEach(head -> {
-            String name = head.group(1);
-            BY_NAME.put(name, new Anomaly(name, Objects.requireNonNullElse(head.group(2), name), head.group(3),
+            String name = head.group("name");
+            String noun = Objects.requireNonNullElse(head.group("noun"), name);
+            String inWords = Objects.requireNonNullElse(head.group("words"), noun);
+            BY_NAME.put(name, new Anomaly(name, noun, inWords, head.group("meaning"),
                     hint.stream().map(line -> line.replace("{name}", name)).toList(), causes));
         });
     }
@@ -58,9 +63,9 @@ public record Anomaly(String name, String noun, String meaning, List<String> hin
         if (known != null && name.equals(plain)) {
             return known;
         } else if (known == null || known.meaning == null) {
-            return new Anomaly(name, name, null, List.of(), Set.of());
+            return new Anomaly(name, name, name, null, List.of(), Set.of());
         }
-        return new Anomaly(name, name, known.meaning
+        return new Anomaly(name, name, known.inWords, known.meaning
                 + (name.endsWith(PROCESS) ? ", counting the order of each process" : ", counting real time"),
                 List.of("A transaction must take effect after those that ended before it began.",
                         "See jepsen.io/consistency/phenomena, " + name + "."), Set.of());

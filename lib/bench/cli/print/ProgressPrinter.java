@@ -57,8 +57,9 @@ public final class ProgressPrinter implements TestListener {
     }
 
     private void shrinking(String failure, String operations, int runs) {
-        show("Failed: %s. Shrinking: %s, %s".formatted(failure, operations, Nouns.count(runs, "run")),
-                "a run has failed (%s); shrinking is at run %d, with %s".formatted(failure, runs, operations));
+        show("Failed: %s. Shrinking: %s left, %s".formatted(failure, operations, Nouns.count(runs, "run")),
+                "a run has failed (%s); shrinking is at run %d, and the smallest failure has %s"
+                        .formatted(failure, runs, operations));
     }
 
     private void show(String status, String activity) {

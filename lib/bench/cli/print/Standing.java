@@ -44,7 +44,7 @@ public enum Standing {
     public static String describe(RunResult failed) {
         List<String> anomalies = failed.cause().anomalies();
         return Printable.text(failed.failure().map(Standing::describe).orElseGet(() ->
-                anomalies.isEmpty() ? failed.cause().toString() : Anomaly.named(anomalies.getFirst()).noun()));
+                anomalies.isEmpty() ? failed.cause().toString() : Anomaly.named(anomalies.getFirst()).inWords()));
     }
 
     private static String describe(NodeFailure failure) {

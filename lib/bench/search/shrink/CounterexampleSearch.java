@@ -48,12 +48,17 @@ public final class CounterexampleSearch {
     private final Map<TestOptions, Optional<Failure>> tried = new HashMap<>();
     /** Each candidate that was the smallest at some time, the latest last. */
     private final SequencedSet<TestOptions> smallestSoFar = new LinkedHashSet<>();
+    private int fewestOperations;
     private double spentShare;
 
     /** Follows the progress of a search, on the thread that searches. */
     public interface Listener {
-        /** Is told about each candidate before it runs. */
-        void trying(long operations, int run);
+        /**
+         * Is told about each candidate before it runs.
+         *
+         * @param fewestOperations those of the smallest run so far that fails. Most candidates do not fail
+         */
+        void trying(long fewestOperations, int run);
 
         /**
          * Is told about each new smallest candidate that fails. Its scenario can be stored, but only the result of
@@ -89,6 +94,7 @@ public final class CounterexampleSearch {
                                  ToDoubleFunction<RunResult> budgetShare, BooleanSupplier isLate) {
         this.large = large;
         this.whole = asScenario(large);
+        this.fewestOperations = new ShrinkResult(whole, whole, 0, 0).operationsBefore();
         this.staysFair = !large.test().hasPlan() || Fairness.isFair(whole, whole.settings().nodes());
         this.calmRequests = CalmRequests.forFailure(whole, large.result().cause(), staysFair);
         this.dependsOnElections = whole.newWorkload().coordination() == Coordination.CONSENSUS
@@ -184,7 +190,9 @@ public final class CounterexampleSearch {
     private void keep(TestOptions smaller) {
         Failure failure = attempt(smaller).orElseThrow(); // it has just failed, so it does not run again
         smallestSoFar.addLast(smaller);
-        listener.foundSmaller(result(numbered(completed(smaller).orElseThrow(), failure), failure), failure.run());
+        ShrinkResult soFar = result(numbered(completed(smaller).orElseThrow(), failure), failure);
+        fewestOperations = Math.min(fewestOperations, soFar.operationsAfter());
+        listener.foundSmaller(soFar, failure.run());
     }
 
     /** Empty unless a candidate also fails again, in the form in which it is stored. */
@@ -235,7 +243,7 @@ public final class CounterexampleSearch {
     }
 
     private Optional<Failure> play(TestOptions test, MishapRecorder recorder) {
-        listener.trying(test.plan().calls().size(), tried.size() + 1);
+        listener.trying(fewestOperations, tried.size() + 1);
         RoleRecorder roles = new RoleRecorder(test.settings().nodes());
         RecordedRun run = RecordedRun.of(test, player, Journal.all(List.of(recorder, roles)));
         spentShare += budgetShare.applyAsDouble(run.result()) / (dependsOnElections ? CONSENSUS_BUDGETS : 1);

@@ -3,6 +3,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.base.Context;
+import bench.base.io.Paragraph;
+import bench.check.Anomaly;
 import bench.cli.print.ProgressPrinter;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent;
@@ -19,8 +21,19 @@ class ProgressPrinterTest {
     void shrinkingSaysWhatHasFailed() throws InterruptedException {
         RunResult lost = Specimen.of(Shell.home().resolve("tests/broken/broadcast_sent_once.java")).conviction().run()
                 .outcome();
-        assertEquals("a run has failed (a value lost); shrinking is at run 7, with 30 operations",
-                lineFor(new TestEvent.Shrinking(lost, 30, 7)));
+        assertEquals("a run has failed (a value lost); shrinking is at run 7, and the smallest failure has "
+                + "30 operations", lineFor(new TestEvent.Shrinking(lost, 30, 7)));
+    }
+
+    @Test
+    void everyAnomalyHasWordsForALineOfProgress() {
+        List<String> names = Paragraph.read("bench/check/anomalies.txt").stream()
+                .flatMap(entry -> entry.headings().stream()).map(heading -> heading.split("[ :]")[0])
+                .filter(name -> !name.contains("@")).toList();
+        assertTrue(names.contains("G1c") && names.contains("poll-skip"), names::toString);
+        assertEquals(List.of(), names.stream().filter(name -> !Anomaly.named(name).inWords().contains(" ")).toList());
+        assertEquals(Anomaly.named("G1c").inWords(), Anomaly.named("G1c-realtime").inWords());
+        assertEquals("G1c", Anomaly.named("G1c").noun(), "warnings in results keep Jepsen's name");
     }
 
     private static String lineFor(TestEvent event) throws InterruptedException {

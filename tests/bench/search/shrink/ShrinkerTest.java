@@ -69,6 +69,17 @@ class ShrinkerTest {
         }
     }
 
+    @Test
+    void progressShowsTheSmallestFailureSoFarAndNotTheCandidate() {
+        Player player = Specimen.compiled().player("broadcast_sent_once");
+        List<Long> shown = new ArrayList<>();
+        ShrinkResult result = CounterexampleSearch.withWork(RecordedRun.of(oneOfTwentyIsLost(), player), player,
+                (operations, _) -> shown.add(operations), CostModel.IN_JVM).shrink().orElseThrow();
+        assertEquals(result.operationsBefore(), shown.getFirst());
+        assertEquals(result.operationsAfter(), shown.getLast());
+        assertEquals(shown.stream().sorted(Comparator.reverseOrder()).toList(), shown);
+    }
+
     /** The last run of a search is the one with numbered messages. Here a correct node stands in for that run. */
     @Test
     void anEarlierCandidateIsKeptIfTheLastDoesNotFailAgain() {
