@@ -7,7 +7,7 @@
 //     lib/bin/jbang tests/benchmarks/PlainJava.java [pairs, 3 by default]
 
 static final List<String> LEVELS = List.of("3c", "3d", "5c");
-static final Pattern RUNS = Pattern.compile("Search +(\\d+) randomized");
+static final Pattern RUNS = Pattern.compile("also in (\\d+) randomized");
 
 final Path here = Path.of("").toAbsolutePath();
 Path folder;

@@ -46,7 +46,7 @@ final class BlindSpots {
         if (search.swarm().isEmpty() && !search.showsBug()) {
             found.add(Finding.of(Code.NO_SEARCH));
         } else if (!search.showsBug() && search.swarm().get().valid() < FEW_RUNS && spec.randomizedRuns().isEmpty()) {
-            found.add(Finding.of(Code.FEW_RUNS).with("runs", search.swarm().get().valid()));
+            found.add(Finding.of(Code.FEW_RUNS));
         }
         found.addAll(runsLeftOut(search));
         int givenUp = search.swarm().map(swarm -> swarm.givenUp() + swarm.remade()).orElse(0);

@@ -87,7 +87,7 @@ final class FailureSearch {
         int count = runs.test.spec().randomizedRuns().orElse(swarm.get().plan().size());
         SearchResult found = play(state, (pool, progress) -> swarm.get().playEarlyRuns(count, pool, progress));
         return found.hasWrongAnswer() ? conclude(state, found)
-                : state.with(state.search().withRuns(found.runs())).after(Outcome.PASSED);
+                : state.with(state.search().withCounts(found.counts())).after(Outcome.PASSED);
     }
 
     /** It waits for the official run's nodes, because a node that starts has {@code System.out} to itself. */
@@ -135,7 +135,7 @@ final class FailureSearch {
     /** Each call closes its pool, also that of a head start, so that the threads give their cores back. */
     private SearchResult play(TestState state, Part part) throws InterruptedException {
         SearchProgress progress = (done, _) -> runs.listener.on(new TestEvent.Searching(done));
-        progress.update(state.search().runs(), 0);
+        progress.update(state.search().counts().judged(), 0);
         try (SimulationPool pool = headStart.flatMap(HeadStart::takePool).orElseGet(this::newPool)) {
             SwarmResult played = part.play(pool, progress);
             runs.noticeFallbacks(engine, request);

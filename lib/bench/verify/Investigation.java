@@ -83,7 +83,7 @@ public final class Investigation {
 
     public TestResult result(Status ending, Optional<RunReport> shown) {
         return runs.finish(shown.map(runs::resultOf).orElseGet(runs::withoutRun).withEnding(ending),
-                SearchResult.empty(runs.test.spec().options().seed(), 0));
+                SearchResult.empty(runs.test.spec().options().seed()));
     }
 
     /** Tries the runs of the scenario in which at most this many messages are lost or late. */

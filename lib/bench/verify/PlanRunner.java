@@ -41,7 +41,7 @@ final class PlanRunner {
         runs.listener.on(new TestEvent.Built(plan));
         plan.omissions(Finding.Kind.FALLBACK).forEach(runs::noticeOnceStarted);
         runs.noticeFallbacks(plan.steps().getFirst().engine(), plan.request());
-        TestState state = new TestState(runs.withoutRun(), SearchResult.empty(plan.seed(), 0), Optional.empty(),
+        TestState state = new TestState(runs.withoutRun(), SearchResult.empty(plan.seed()), Optional.empty(),
                 Optional.empty());
         try {
             for (List<Step> steps = plan.steps(); !steps.isEmpty();) {

@@ -17,48 +17,67 @@ import bench.search.swarm.SwarmResult;
  * @param remembered what has become of the remembered failures
  * @param failure    the run that shows a bug
  */
-public record SearchResult(long seed, int runs, Optional<SwarmResult> swarm, Optional<RaceResult> races,
+public record SearchResult(long seed, RunCounts counts, Optional<SwarmResult> swarm, Optional<RaceResult> races,
                            List<Finding> evidence, List<Finding> remembered, Optional<RecordedRun> failure) {
 
-    /** The result of a search that has found nothing so far. */
-    public static SearchResult empty(long seed, int runs) {
-        return new SearchResult(seed, runs, Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty());
+    /**
+     * How many randomized runs there have been.
+     *
+     * @param ended   all of them, also those that were cut short
+     * @param judged  those that got a verdict
+     * @param warning those of the latter that failed, but do not decide the test
+     */
+    public record RunCounts(int ended, int judged, int warning) {
+
+        static final RunCounts NONE = new RunCounts(0, 0, 0);
+
+        /** How many runs were checked and had no wrong answer, provided that the search shows no bug. */
+        public int withoutWrongAnswer() {
+            return judged - warning;
+        }
     }
 
-    SearchResult withRuns(int count) {
-        return new SearchResult(seed, count, swarm, races, evidence, remembered, failure);
+    /** The result of a search that has not begun. */
+    public static SearchResult empty(long seed) {
+        return new SearchResult(seed, RunCounts.NONE, Optional.empty(), Optional.empty(), List.of(), List.of(),
+                Optional.empty());
+    }
+
+    SearchResult withCounts(RunCounts other) {
+        return new SearchResult(seed, other, swarm, races, evidence, remembered, failure);
     }
 
     SearchResult withSwarm(SwarmResult result) {
-        return new SearchResult(seed, result.played(), Optional.of(result), races, result.evidence().stream().toList(),
+        RunCounts soFar = new RunCounts(result.played(), result.judged(), result.warnings().size());
+        return new SearchResult(seed, soFar, Optional.of(result), races, result.evidence().stream().toList(),
                 remembered, result.failure().map(SwarmResult.Failure::run));
     }
 
     SearchResult withRemembered(Optional<Finding> more) {
-        return new SearchResult(seed, runs, swarm, races, evidence,
+        return new SearchResult(seed, counts, swarm, races, evidence,
                 Stream.concat(remembered.stream(), more.stream()).distinct().toList(), failure);
     }
 
     /** Leaves out that a remembered failure is fixed, which would mislead beside another failure. */
     SearchResult withoutFixes() {
-        return new SearchResult(seed, runs, swarm, races, evidence,
+        return new SearchResult(seed, counts, swarm, races, evidence,
                 remembered.stream().filter(each -> !each.is(Code.REMEMBERED_FAILURE_FIXED)).toList(), failure);
     }
 
     SearchResult withFailure(RecordedRun run) {
-        return new SearchResult(seed, runs, swarm, races, evidence, remembered, Optional.of(run));
+        return new SearchResult(seed, counts, swarm, races, evidence, remembered, Optional.of(run));
     }
 
     SearchResult withRaces(RaceResult found, List<Finding> more, Optional<RecordedRun> failingRun) {
         SearchResult rest = more.stream().anyMatch(SearchResult::isError) ? withoutFailure() : this;
-        return new SearchResult(seed, runs, swarm, Optional.of(found), Stream.concat(rest.evidence.stream(),
+        return new SearchResult(seed, counts, swarm, Optional.of(found), Stream.concat(rest.evidence.stream(),
                 more.stream()).toList(), remembered, failingRun.or(rest::failure));
     }
 
     /** Leaves out a failure that has been shown, or that another one outranks. */
     SearchResult withoutFailure() {
-        return new SearchResult(seed, runs, swarm, races, evidence.stream().filter(each -> !isError(each)).toList(),
-                remembered, Optional.empty());
+        return new SearchResult(seed, counts, swarm, races,
+                evidence.stream().filter(each -> !isError(each)).toList(), remembered, Optional.empty());
     }
 
     private static boolean isError(Finding finding) {

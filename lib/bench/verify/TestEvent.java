@@ -75,8 +75,13 @@ public sealed interface TestEvent {
     /** The official run has passed, and its cost is counted before the search goes on. */
     record Profiling() implements Progress { }
 
+    /** @param runs how many randomized runs have got a verdict */
     record Searching(long runs) implements Progress { }
 
+    /**
+     * @param operations those of the smallest run so far that fails
+     * @param runs       how many candidates have been tried, with the one that is running
+     */
     record Shrinking(RunResult original, long operations, int runs) implements Progress { }
 
     /** The step that was under way has ended. */

@@ -280,8 +280,8 @@ final class TestRuns {
     CounterexampleSearch.Listener shrinkListener(RunResult original) {
         return new CounterexampleSearch.Listener() {
             @Override
-            public void trying(long operations, int run) {
-                listener.on(new TestEvent.Shrinking(original, operations, run));
+            public void trying(long fewestOperations, int run) {
+                listener.on(new TestEvent.Shrinking(original, fewestOperations, run));
             }
 
             @Override
@@ -383,6 +383,6 @@ final class TestRuns {
     /** Adds what belongs to the test as a whole. */
     TestResult finish(TestResult result, SearchResult search) {
         return result.and(List.copyOf(fallbacks)).finished(Duration.ofNanos(System.nanoTime() - beginNanos),
-                test.step(Step.Kind.SEARCH).map(_ -> new TestResult.Search(search.seed(), search.runs())));
+                test.step(Step.Kind.SEARCH).map(_ -> new TestResult.Search(search.seed(), search.counts().ended())));
     }
 }

@@ -52,7 +52,7 @@ class TestServiceTest {
         TestResult result = service.run(CORRECT, events::add);
         assertEquals(Status.VALID, result.ending());
         assertEquals(Optional.of(new TestResult.Search(1, 2)), result.search());
-        assertEquals(2, ((TestEvent.Searched) events.getLast()).result().runs());
+        assertEquals(2, ((TestEvent.Searched) events.getLast()).result().counts().ended());
     }
 
     @Test

@@ -114,8 +114,8 @@ public final class FailurePrinter {
                 .filter(small -> small.operationsAfter() < small.operationsBefore())
                 .map(FailurePrinter::sizes).ifPresent(facts::add);
         if (run.cause().isOnlyLimits()) {
-            runs.search().filter(each -> each.runs() > 0 && !each.showsBug())
-                    .ifPresent(each -> facts.add("no wrong answer in " + Nouns.count(each.runs(), "randomized run")));
+            runs.search().filter(search -> !search.showsBug()).flatMap(SearchPrinter::noWrongAnswer)
+                    .ifPresent(facts::add);
         }
         String verdict = error.finding().is(Code.FLOOD) ? out.bad("✗ Invalid: limits")
                 : runs.finder().isPresent() && !run.isRunaway() ? summary.verdict(run.cause()) : summary.verdict(run);

@@ -29,9 +29,8 @@ record SearchPrinter(Context context, TestSpec spec) {
         TerminalStream out = context.out();
         boolean isOverLimits = standing == Standing.OVER_LIMITS;
         if (result.swarm().isPresent()) {
-            out.println("Search      %s%s; --search-seed %s repeats it".formatted(
-                    isOverLimits && !result.showsBug() ? "no wrong answer in " : "",
-                    Nouns.count(result.runs(), "randomized run"), SeedText.ofSearch(result.seed(), spec.options())));
+            out.println("Search      " + countOfRuns(result, isOverLimits).map(count -> count + "; ").orElse("")
+                    + "--search-seed " + SeedText.ofSearch(result.seed(), spec.options()) + " repeats it");
             if (result.error().isPresent()) {
                 out.println(out.bad(switch (standing) {
                     case BEFORE_OFFICIAL_RUN -> "✗ Before the official run: ";
@@ -50,6 +49,25 @@ record SearchPrinter(Context context, TestSpec spec) {
             out.println();
         }
         result.remembered().forEach(finding -> remembered(finding, result.showsBug() || isOverLimits));
+    }
+
+    /** Empty if the search's verdict has a number of its own: that of the valid runs, or that of the failing run. */
+    private static Optional<String> countOfRuns(SearchResult result, boolean isOverLimits) {
+        if (isOverLimits && !result.showsBug()) {
+            return noWrongAnswer(result);
+        }
+        SwarmResult swarm = result.swarm().orElseThrow();
+        boolean passes = result.error().isEmpty() && swarm.evidence().isEmpty();
+        if (passes || swarm.failure().isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(Nouns.count(swarm.judged(), "randomized run"));
+    }
+
+    /** What a search that shows no bug says for a node that exceeds a limit. Empty if no run speaks for the node. */
+    static Optional<String> noWrongAnswer(SearchResult result) {
+        int runs = result.counts().withoutWrongAnswer();
+        return runs == 0 ? Optional.empty() : Optional.of("no wrong answer in " + Nouns.count(runs, "randomized run"));
     }
 
     private void passed(SwarmResult result, boolean afterOfficialRun) {

@@ -41,8 +41,13 @@ public record SwarmResult(int played, int unjudged, int givenUp, int cutShort, i
         }
     }
 
+    /** How many runs got a verdict. */
+    public int judged() {
+        return played - unjudged;
+    }
+
     public int valid() {
-        return played - unjudged - remade - failures.size() - warnings.size();
+        return judged() - remade - failures.size() - warnings.size();
     }
 
     public boolean showsBug() {

@@ -177,7 +177,7 @@ public final class SwarmSearch {
             }
             pending.remove(task);
             next++;
-            progress.update(played, failures.size());
+            progress.update(played - unjudged, failures.size());
         }
         pending.values().forEach(run -> run.cancel(false)); // a head start keeps its pool open
         pending.clear();

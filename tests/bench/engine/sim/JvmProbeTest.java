@@ -311,7 +311,7 @@ class JvmProbeTest {
     void aSearchDoesNotCountSuchARunAsValid() throws IOException {
         Shell.assumeThereIs("cc");
         build("if (count == 30) " + SOCKET);
-        assertOnce(test(0, "thin.jar", "--other-runs 1 --search-seed 1"), "Search 1 randomized run",
+        assertOnce(test(0, "thin.jar", "--other-runs 1 --search-seed 1"), "Search --search-seed",
                 " 0 randomized runs", CodeText.of(Finding.of(Code.RUNS_GIVEN_UP).with("runs", "1 randomized run")));
     }
 
