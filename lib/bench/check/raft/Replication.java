@@ -133,12 +133,23 @@ final class Replication {
         if (index == allowed + 1 && counting.mayCommitByLength(term.entryAt(index).isPresent())) {
             lines.add("Is leader_commit a length? It must count like prev_log_index.");
         }
-        if (!isOnMajority && !term.acks().isEmpty() && term.entryAt(index).isPresent()) {
-            lines.add("Does matchIndex come from the request? A reply to an older request confirms no newer entry.");
+        if (!isOnMajority) {
+            lines.add(adviceOnEarlyCommit(term, index));
         }
         breaches.add(RaftRule.COMMITMENT, send,
                 term.acks().values().stream().flatMap(ack -> ack.evidence().stream()).toList(),
                 String.join("\n", lines));
+    }
+
+    /**
+     * A leader that commits after a reply may have taken that reply for more than it confirms. One that commits an
+     * entry before it sends it, or right afterwards, has not waited at all.
+     */
+    private static String adviceOnEarlyCommit(Term term, long index) {
+        if (term.hasAckSinceSending(index)) {
+            return "Does matchIndex come from the request? A reply to an older request confirms no newer entry.";
+        }
+        return "A leader must send an entry, wait for a majority to acknowledge it, and only then commit it.";
     }
 
     private static String describeAcks(Term term) {

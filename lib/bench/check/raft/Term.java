@@ -14,6 +14,8 @@ final class Term {
     private final NavigableMap<Long, Long> log = new TreeMap<>();
     /** By follower, the highest index whose acknowledgement has reached the leader. */
     private final Map<String, Ack> acks = new TreeMap<>();
+    /** The highest index that it had named when the latest acknowledgement reached it. */
+    private long lastIndexAtLatestAck = Long.MIN_VALUE;
     private long leaderCommit;
 
     record Ack(long index, List<Send> evidence) { }
@@ -50,6 +52,14 @@ final class Term {
     /** Of two that reach equally far, the later one is kept, because it comes just before a commit. */
     void acknowledge(String follower, Ack ack) {
         acks.merge(follower, ack, (earlier, later) -> later.index >= earlier.index ? later : earlier);
+        if (!log.isEmpty()) {
+            lastIndexAtLatestAck = log.lastKey();
+        }
+    }
+
+    /** Whether any acknowledgement has reached the leader since it first sent this index, or a higher one. */
+    boolean hasAckSinceSending(long index) {
+        return lastIndexAtLatestAck >= index;
     }
 
     Map<String, Ack> acks() {

@@ -186,21 +186,24 @@ class RaftCheckerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            a length   | elected    | 0>1 append 1 0@0 1 1; 1>0 ack 1 yes
-            a length   | replicated | 0>1 append 1 2@1 3
-            matchIndex | replicated | 0>2 append 1 0@0 3 1 1 1
-            matchIndex | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 2@1 3 1
-            -          | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 2@1 3
-            differently| replicated | 0>1 ask 2 1@1; 1>0 vote 2 yes
-            differently| replicated | 0>2 ask 2 1@1; 0>1 ask 3 1@1; 1>0 vote 3 yes
-            -          | replicated | kill 0; 0>1 ask 2 1@1; 1>0 vote 2 yes
-            -          | replicated | 1>2 ask 2 2@1; 0>1 ask 3 1@1; 1>0 vote 3 yes
+            a length, wait | elected    | 0>1 append 1 0@0 1 1; 1>0 ack 1 yes
+            a length, wait | replicated | 0>1 append 1 2@1 3
+            wait           | elected    | 0>1 append 1 0@0 0; 1>0 ack 1 yes; 0>1 append 1 0@0 1 1
+            wait           | replicated | 0>2 append 1 0@0 3 1 1 1
+            wait           | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 2@1 3 1
+            wait           | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 2@1 3
+            wait           | replicated | 0-1 append 1 2@1 2 1; 0>2 append 1 2@1 3 1
+            matchIndex     | replicated | 0>1 append 1 2@1 2; 0-1 append 1 2@1 2 1; 1>0 ack 1 yes; 0>2 append 1 3@1 3
+            differently    | replicated | 0>1 ask 2 1@1; 1>0 vote 2 yes
+            differently    | replicated | 0>2 ask 2 1@1; 0>1 ask 3 1@1; 1>0 vote 3 yes
+            -              | replicated | kill 0; 0>1 ask 2 1@1; 1>0 vote 2 yes
+            -              | replicated | 1>2 ask 2 2@1; 0>1 ask 3 1@1; 1>0 vote 3 yes
             """)
     void adviceAgreesWithEarlierMessages(String advice, String start, String steps) {
         String proof = after(start, steps).violation().orElseThrow().proof().lines(Violation.Clients.BY_PROCESS)
                 .toString();
-        assertEquals(advice.equals("-") ? List.of() : List.of(advice),
-                Stream.of("a length", "matchIndex", "differently").filter(proof::contains).toList(), proof);
+        assertEquals(advice.equals("-") ? List.of() : List.of(advice.split(", ")),
+                Stream.of("a length", "wait", "matchIndex", "differently").filter(proof::contains).toList(), proof);
     }
 
     @ParameterizedTest
