@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.base.os.Platform;
 import bench.base.text.Misspelling;
+import bench.program.java.MavenOrGradleProject;
 import bench.program.java.Sources;
 
 /** Says why the program in {@code --bin} cannot run, and what to type instead. A check throws that advice. */
@@ -62,7 +63,9 @@ public final class BinAdvice {
         if (!Files.exists(file)) {
             throw new BuildException("--bin: there is no file " + file.normalize() + suggestFile(file));
         } else if (Files.isDirectory(file)) {
-            throw new BuildException("--bin: " + file.normalize() + " is a folder");
+            Optional<MavenOrGradleProject> project = MavenOrGradleProject.in(file.normalize());
+            String advice = project.isPresent() ? ". " + project.get().adviceOnFolder(context) : "";
+            throw new BuildException("--bin: " + file.normalize() + " is a folder" + advice);
         }
         ExecDiagnostics.mistake(file, context).or(() -> ExecDiagnostics.missingOnPath(file, context)).ifPresent(why -> {
             throw new BuildException("--bin: " + file.normalize() + why);

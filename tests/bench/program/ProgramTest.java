@@ -110,6 +110,19 @@ class ProgramTest {
         assertEquals(bare, BinParser.parse("./bare", Contexts.in(folder)).file());
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            pom.xml             | mvn package        | kv/target/NAME.jar
+            build.gradle        | gradle installDist | kv/build/install/NAME/bin/NAME
+            build.gradle.kts    | gradle installDist | kv/build/install/NAME/bin/NAME
+            settings.gradle.kts | gradle installDist | kv/NAME/build/install/NAME/bin/NAME
+            """)
+    void aFolderOfMavenOrGradleMustBeBuiltFirst(String buildFile, String build, String result) throws IOException {
+        Files.createFile(Files.createDirectory(folder.resolve("kv")).resolve(buildFile));
+        assertComplaint(build, "./kv");
+        assertComplaint("--bin '" + result + "'", "kv/ --verbose");
+    }
+
     /** Each level of a solution in Go is mostly a folder, with the level in its name. */
     @Test
     void aFolderInGoIsAProgramToo() throws IOException {
