@@ -152,12 +152,18 @@ public record JepsenEngine(Builder builder, Optional<Path> maelstrom) implements
         return command;
     }
 
-    /** Its own command takes the Java of the PATH, which may be missing or old; this JVM's is neither. */
+    /**
+     * Its own command takes the Java of the PATH, which may be missing or old; this JVM's is neither.
+     *
+     * <p>Upstream's checker of lin-kv uses {@code sun.misc.Unsafe}, of which the JVM warns unless an option allows it.
+     * This JVM has that option, because the bench needs JDK 25. A command without the jar beside it chooses its own
+     * Java, and gets no option: a JDK before 23 would refuse to start.
+     */
     private static List<String> starter(Path installed) throws IOException {
         Path jar = installed.toRealPath().resolveSibling("lib/maelstrom.jar");
         return Files.exists(jar)
-                ? List.of(System.getProperty("java.home") + "/bin/java", "-Djava.awt.headless=true", "-jar",
-                        jar.toString())
+                ? List.of(System.getProperty("java.home") + "/bin/java", "-Djava.awt.headless=true",
+                        "--sun-misc-unsafe-memory-access=allow", "-jar", jar.toString())
                 : List.of(installed.toString());
     }
 

@@ -68,21 +68,51 @@ class JepsenEngineTest {
     @Tag("slow")
     @Test
     void aReleaseIsStartedWithTheJavaThatWasFound() throws IOException {
-        maelstrom("exit 255");
-        Files.writeString(folder.resolve("Jar.java"), """
+        release("""
                 void main(String... args) {
                     IO.println("headless " + System.getProperty("java.awt.headless") + ", " + args[0]);
                 }
                 """);
+        Shell.Result result = test();
+        assertEquals(0, result.status(), result.err());
+        assertTrue(result.out().contains("headless true, test"), result.out());
+    }
+
+    @Tag("slow")
+    @Test
+    void aReleaseMayUseUnsafeWithoutAWarning() throws IOException {
+        release("""
+                void main() throws Exception {
+                    var field = sun.misc.Unsafe.class.getDeclaredField("theUnsafe");
+                    field.setAccessible(true);
+                    var unsafe = (sun.misc.Unsafe) field.get(null);
+                    IO.println("an int has " + unsafe.arrayIndexScale(int[].class) + " bytes");
+                }
+                """);
+        Shell.Result result = test();
+        assertTrue(result.out().contains("an int has 4 bytes"), result::toString);
+        assertFalse((result.out() + result.err()).contains("Unsafe"), result::toString);
+    }
+
+    /** Its Java may be too old for the option, and so may that of the nodes, which inherit its environment. */
+    @Test
+    void aCommandThatChoosesItsOwnJavaGetsNoOptionAboutUnsafe() throws IOException {
+        maelstrom("echo \"started with $* $JDK_JAVA_OPTIONS $JAVA_TOOL_OPTIONS $JAVA_OPTS\"");
+        String out = test().out();
+        assertTrue(out.contains("started with test"), out);
+        assertFalse(out.contains("unsafe"), out);
+    }
+
+    /** A release of Maelstrom whose jar has this source. Its own command only fails. */
+    private void release(String source) throws IOException {
+        maelstrom("exit 255");
+        Files.writeString(folder.resolve("Jar.java"), source);
         Path classes = folder.resolve("classes");
         String jdk = System.getProperty("java.home");
         assertEquals(0, shell.run("", jdk + "/bin/javac", "-d", classes, "Jar.java").status());
         Files.createDirectories(folder.resolve("home/lib"));
         assertEquals(0, shell.run("", jdk + "/bin/jar", "--create", "--file",
                 "home/lib/maelstrom.jar", "--main-class", "Jar", "-C", classes, ".").status());
-        Shell.Result result = test();
-        assertEquals(0, result.status(), result.err());
-        assertTrue(result.out().contains("headless true, test"), result.out());
     }
 
     @Tag("slow")
