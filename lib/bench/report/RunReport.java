@@ -24,6 +24,7 @@ import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
 import bench.report.explain.FindingText;
+import bench.report.explain.OldCommitNote;
 import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
@@ -83,6 +84,7 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
 
     private static Explanation explain(RunResult run, RunExplainer explainer, Finding violation, boolean getsTrace) {
         Explanation explained = explainer.explain(violation, getsTrace);
+        explained = OldCommitNote.addTo(explained, explainer.run);
         List<String> advice = Anomaly.named(violation.code()).advice(run.test().workload());
         return explained.withHint(Stream.concat(advice.stream(), explained.hint().stream()).toList());
     }
