@@ -28,6 +28,7 @@ import bench.report.explain.OldCommitNote;
 import bench.report.explain.Run;
 import bench.report.explain.RunExplainer;
 import bench.report.explain.SourceExcerpt;
+import bench.report.explain.StarvationNote;
 import bench.report.explain.ViolationDetail;
 import bench.report.explain.log.CrashExplainer;
 import bench.report.explain.log.LastWords;
@@ -85,6 +86,7 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
     private static Explanation explain(RunResult run, RunExplainer explainer, Finding violation, boolean getsTrace) {
         Explanation explained = explainer.explain(violation, getsTrace);
         explained = OldCommitNote.addTo(explained, explainer.run);
+        explained = StarvationNote.addTo(explained, run);
         List<String> advice = Anomaly.named(violation.code()).advice(run.test().workload());
         return explained.withHint(Stream.concat(advice.stream(), explained.hint().stream()).toList());
     }

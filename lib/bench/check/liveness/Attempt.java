@@ -45,6 +45,12 @@ record Attempt(String node, Op begin, Op end) {
         return attempts.collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values();
     }
 
+    /** Whether a correct node may cause this error during a fault, unlike that of a missing or a crashing handler. */
+    static boolean isSilenceOrRefusal(OpError error) {
+        return error instanceof OpError.Timeout
+                || error instanceof OpError.Reply(int code, _) && REFUSALS.contains(code);
+    }
+
     /** The kind of request, as a noun. A node that commits only read-only transactions serves only one of two kinds. */
     String kind() {
         return switch (begin.f()) {

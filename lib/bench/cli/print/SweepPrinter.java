@@ -11,8 +11,10 @@ import bench.finding.Finding;
 import bench.program.ShellWords;
 import bench.report.RunReport;
 import bench.report.StoredRun;
+import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.FindingText;
+import bench.report.explain.StarvationNote;
 import bench.scenario.SeedText;
 import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
@@ -76,6 +78,7 @@ public record SweepPrinter(Context context, boolean isShard) {
         });
         tally.failures().stream().filter(failure -> stored.containsKey(failure.seed()))
                 .forEach(failure -> printIfNotRepeated(out, failure, stored.get(failure.seed())));
+        printStarvation(tally, stored);
         tally.stricterChecks().forEach(note ->
                     out.println("Note        " + String.join(" ", FindingText.of(note).text())));
         printCommand(tally);
@@ -87,6 +90,20 @@ public record SweepPrinter(Context context, boolean isShard) {
             Finding finding = Finding.of(Code.VALID_REPLAY).with("cause", failure.reason())
                     .with("exception", failure.exception());
             out.println("Note        " + Printable.text(String.join(" ", FindingText.of(finding).text())));
+        }
+    }
+
+    /** Prints the note of the first stored run in which every request of one kind fell into a fault. */
+    private void printStarvation(Tally tally, Map<Long, Path> stored) {
+        for (long seed : new TreeSet<>(stored.keySet())) {
+            for (Explanation error : errorsIn(stored.get(seed))) {
+                List<String> note = StarvationNote.linesIn(error);
+                if (!note.isEmpty()) {
+                    context.out().println("Note        " + error.title() + " (seed " + tally.name(seed) + ")");
+                    note.forEach(line -> context.out().println("            " + line));
+                    return;
+                }
+            }
         }
     }
 
@@ -105,10 +122,14 @@ public record SweepPrinter(Context context, boolean isShard) {
 
     /** What the node that broke a stored run has logged at its end. */
     private static Stream<String> lastWords(Path folder) {
+        return errorsIn(folder).stream().flatMap(error -> error.log().stream());
+    }
+
+    private static List<Explanation> errorsIn(Path folder) {
         try {
-            return ExplanationFile.read(folder).errors().stream().flatMap(error -> error.log().stream());
+            return ExplanationFile.read(folder).errors();
         } catch (IOException | IllegalArgumentException e) {
-            return Stream.empty(); // a full disk leaves half a file, and the verdict is known
+            return List.of(); // a full disk leaves half a file, and the verdict is known
         }
     }
 }

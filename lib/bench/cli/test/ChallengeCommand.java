@@ -105,7 +105,7 @@ public final class ChallengeCommand extends Subcommand {
 
     /** The first option that makes the test differ from the level's. Seed, version and added requirements do not. */
     private Optional<String> change(TestOptions official) {
-        TestOptions test = flags.test.over(official).validated();
+        TestOptions test = flags.test.over(official.withLatestSimVersion()).validated();
         if (!test.required().containsAll(official.required())) {
             return Optional.of("--require");
         }
