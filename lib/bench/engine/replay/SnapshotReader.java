@@ -39,6 +39,19 @@ public final class SnapshotReader {
         }
     };
 
+    /** By class, the field that matches {@link #JSON_CONTENT}. Matching takes too long to repeat it for each copy. */
+    private static final ClassValue<Optional<Field>> JSON_CONTENT_FIELD = new ClassValue<>() {
+        @Override
+        protected Optional<Field> computeValue(Class<?> type) {
+            return FIELDS.get(type).stream().filter(field ->
+                    JSON_CONTENT.matcher(field.getDeclaringClass().getName() + "#" + field.getName()).find())
+                    .findFirst();
+        }
+    };
+
+    /** Scala prefixes a private field that an inner class uses with the name of its owner: {@code a$Ids$$counter}. */
+    private static final Pattern OWNER_PREFIX = Pattern.compile("^.+\\$\\$(?=[^$])");
+
     private final ClassLoader script;
     private final Runnable onOmission;
     /** The objects that are copied under a name of their own. */
@@ -99,7 +112,7 @@ public final class SnapshotReader {
             boolean isConstant = Modifier.isFinal(field.getModifiers()) && field.getType().isPrimitive();
             boolean isNew = isStatic(field) ? !isConstant && seenStatics.add(field) : !(root instanceof Class<?>);
             if (isNew && admit(field, root)) {
-                add(field.getName(), valueOf(field, root));
+                add(nameOf(field), valueOf(field, root));
             }
         }
     }
@@ -135,7 +148,7 @@ public final class SnapshotReader {
             } else if (valueOf(field, null) instanceof Object lambda && lambda.getClass().isHidden()) {
                 onOmission.run();
             } else if (seenStatics.add(field) && admit(field, null)) {
-                add(field.getDeclaringClass().getSimpleName() + "." + field.getName(), valueOf(field, null));
+                add(field.getDeclaringClass().getSimpleName() + "." + nameOf(field), valueOf(field, null));
             }
         }
     }
@@ -268,7 +281,7 @@ public final class SnapshotReader {
         Map<String, Snapshot> fields = new LinkedHashMap<>();
         omitIf(extendsLibrary(value.getClass()));
         FIELDS.get(value.getClass()).stream().filter(field -> !isStatic(field) && admit(field, value))
-                .forEach(field -> put(fields, field.getName(), read(valueOf(field, value))));
+                .forEach(field -> put(fields, nameOf(field), read(valueOf(field, value))));
         return new Parts(fields, false);
     }
 
@@ -301,8 +314,13 @@ public final class SnapshotReader {
     }
 
     private static Optional<Field> jsonContent(Object value) {
-        return FIELDS.get(value.getClass()).stream().filter(field ->
-                JSON_CONTENT.matcher(field.getDeclaringClass().getName() + "#" + field.getName()).find()).findFirst();
+        return JSON_CONTENT_FIELD.get(value.getClass());
+    }
+
+    /** The name that a field has in the source. */
+    private static String nameOf(Field field) {
+        String name = field.getName();
+        return name.contains("$$") ? OWNER_PREFIX.matcher(name).replaceFirst("") : name;
     }
 
     /** A lambda is named after its interface. */

@@ -15,6 +15,9 @@ public final class LineProbes implements CodeTransform {
     private static final MethodTypeDesc AT_LINE = MethodTypeDesc.ofDescriptor("(Ljava/lang/String;I)V");
     private static final MethodTypeDesc OF_EXCEPTION = MethodTypeDesc.ofDescriptor("(Ljava/lang/Throwable;)V");
 
+    /** What javac and scalac call the body of a lambda. Scala's {@code $adapted} only boxes the arguments of one. */
+    private static final Pattern LAMBDA_BODY = Pattern.compile("(lambda|\\$anonfun)\\$.*(?<!\\$adapted)");
+
     private final String file;
     private final Set<Label> handlers;
     private final Set<Integer> loopHeads;
@@ -52,13 +55,27 @@ public final class LineProbes implements CodeTransform {
     static boolean isHandwritten(ClassModel type, MethodModel method) {
         String name = method.methodName().stringValue();
         if (name.equals(ConstantDescs.CLASS_INIT_NAME) || method.flags().has(AccessFlag.SYNTHETIC)) {
-            return name.startsWith("lambda$");
+            return LAMBDA_BODY.matcher(name).matches();
+        } else if (isScalaAccessor(type, method)) {
+            return false;
         }
         boolean mayBeImplicit = type.findAttribute(Attributes.record()).filter(record ->
                 Set.of(ConstantDescs.INIT_NAME, "equals", "hashCode", "toString").contains(name)
                         || record.components().stream().anyMatch(part -> part.name().equalsString(name))).isPresent();
         return !mayBeImplicit || method.code().stream().flatMap(CodeModel::elementStream)
                 .filter(LineNumber.class::isInstance).count() > 1;
+    }
+
+    /** Scala reads a field {@code x} through a method {@code x}, and assigns it through {@code x_$eq}. */
+    private static boolean isScalaAccessor(ClassModel type, MethodModel method) {
+        Optional<SourceFileAttribute> source = type.findAttribute(Attributes.sourceFile());
+        if (source.isEmpty() || !source.get().sourceFile().stringValue().endsWith(".scala")) {
+            return false;
+        }
+        String name = method.methodName().stringValue();
+        boolean mayBeGetter = method.methodTypeSymbol().parameterCount() == 0;
+        return type.fields().stream().map(field -> field.fieldName().stringValue())
+                .anyMatch(field -> name.equals(mayBeGetter ? field : field + "_$eq"));
     }
 
     /** The lines that backward jumps lead to. */
