@@ -16,12 +16,20 @@ public final class ProcessReasons {
     /** A longer command was put together by a tool, and nobody wants to type it. */
     private static final int MAX_ARGUMENTS = 6;
 
+    /** No other command or version helps such a program, so it gets this reason in place of any advice. */
+    private static final String CLOJURE_REASON =
+            "Clojure's launcher, clojure.main, has classes that the simulator cannot rewrite";
+    private static final Pattern CLOJURE_MAIN = Pattern.compile("\\bclojure\\.main\\b");
+
     private ProcessReasons() {
     }
 
     /** Empty for a program in another language. */
     public static Optional<String> of(JvmProbe.Result probed, NodeRuntime runtime, Request request, Context context) {
-        if (ofScript(request, context).orElse(null) instanceof String reason) {
+        if (runtime instanceof NodeRuntime.Preloaded process
+                && process.answering().words().stream().anyMatch(CLOJURE_MAIN.asMatchPredicate())) {
+            return Optional.of(CLOJURE_REASON);
+        } else if (ofScript(request, context).orElse(null) instanceof String reason) {
             return Optional.of(reason);
         } else if (probed instanceof JvmProbe.NoJavaCommand && runtime instanceof NodeRuntime.Preloaded process
                 && JavaCommand.isJava(process.answering().program())) {
@@ -32,9 +40,15 @@ public final class ProcessReasons {
 
     /** The reason if it is a start script of Java. The script's text shows that, before any process is tried. */
     public static Optional<String> ofScript(Request request, Context context) {
-        return request.startScript(context).orElse(null) instanceof RunsForEachNode script && script.mentionsJava()
-                ? Optional.of(script.reason() + ". To run in-process, let the script only start java, and do the rest "
-                        + "before the test or in Java") : Optional.empty();
+        if (!(request.startScript(context).orElse(null) instanceof RunsForEachNode script) || !script.mentionsJava()) {
+            return Optional.empty();
+        }
+        List<String> command = Stream.concat(Stream.of(request.file().toString()), request.args().stream()).toList();
+        if (ShellScripts.mentions(CLOJURE_MAIN, command, request.workingFolder(context))) {
+            return Optional.of(CLOJURE_REASON);
+        }
+        return Optional.of(script.reason() + ". To run in-process, let the script only start java, and do the rest "
+                + "before the test or in Java");
     }
 
     /** The reason as far as it is known without starting a process. */

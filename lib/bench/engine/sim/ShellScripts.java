@@ -29,7 +29,12 @@ public final class ShellScripts {
      * it names. Only then can a {@link JavaStandIn} take the place of Java.
      */
     public static boolean mayStartJava(List<String> command, Path folder) {
-        return in(command, folder).anyMatch(script -> mentionsJava(script, new HashSet<>()));
+        return mentions(JAVA, command, folder);
+    }
+
+    /** Whether the code of a command's shell script matches a pattern, or that of a script that it names. */
+    static boolean mentions(Pattern word, List<String> command, Path folder) {
+        return in(command, folder).anyMatch(script -> mentions(word, script, new HashSet<>()));
     }
 
     static Stream<Path> in(List<String> command, Path folder) {
@@ -42,10 +47,10 @@ public final class ShellScripts {
         return Files.isRegularFile(file) && (file.toString().endsWith(".sh") || hasShebang(file));
     }
 
-    private static boolean mentionsJava(Path script, Set<Path> seen) {
+    private static boolean mentions(Pattern word, Path script, Set<Path> seen) {
         String code = COMMENT.matcher(LenientText.headOrEmpty(script, StartScriptReader.MAX_BYTES)).replaceAll("");
-        return JAVA.matcher(code).find() || PATH.matcher(code).results().map(MatchResult::group)
+        return word.matcher(code).find() || PATH.matcher(code).results().map(MatchResult::group)
                 .flatMap(path -> Stream.of(path, "./" + path)).map(script::resolveSibling).map(Path::normalize)
-                .anyMatch(other -> seen.add(other) && isScript(other) && mentionsJava(other, seen));
+                .anyMatch(other -> seen.add(other) && isScript(other) && mentions(word, other, seen));
     }
 }

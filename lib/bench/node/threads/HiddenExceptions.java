@@ -15,6 +15,8 @@ final class HiddenExceptions {
     /** In the message of an error: a class of the real JDK, where the program may have expected its copy. */
     private static final Pattern COPIED_ORIGINAL =
             Pattern.compile("[ '(]java\\.util\\.(concurrent\\.|Vector|Stack|Hashtable|Properties)");
+    /** How the JVM's message names a class that it refuses to load. */
+    private static final Pattern MALFORMED_CLASS = Pattern.compile("in class (?:file )?(\\S+)$");
     /** A chain of causes may be a cycle. */
     private static final int MAX_CAUSES = 20;
 
@@ -94,9 +96,18 @@ final class HiddenExceptions {
         if (cause instanceof VerifyError || cause instanceof IncompatibleClassChangeError && !isOwnMismatch
                 || cause instanceof ClassFormatError || mixesCopyAndOriginal || JdkCopy.hasFailedToLink(exception)
                 || JdkCopy.hasFailedToLink(cause)) {
-            node.scheduler.refuseAndUnwind("gets " + cause.getClass().getSimpleName() + " ("
-                    + Printable.brief(text.split("\n", 2)[0]) + ")");
+            node.scheduler.refuseAndUnwind(describeLinkage(cause, text));
         }
+    }
+
+    /** Continues a sentence that begins with the node's name. */
+    private static String describeLinkage(Throwable error, String message) {
+        Matcher malformed = MALFORMED_CLASS.matcher(message);
+        if (error.getClass() == ClassFormatError.class && malformed.find()) {
+            return "needs the class %s, which the simulator cannot rewrite"
+                    .formatted(malformed.group(1).replace('/', '.'));
+        }
+        return "gets " + error.getClass().getSimpleName() + " (" + Printable.brief(message.split("\n", 2)[0]) + ")";
     }
 
     /** Whether the exception ends the task itself, and not a future that the task has completed. */

@@ -295,6 +295,42 @@ class JvmProbeTest {
         assertOnce(test(0, bin, options), PROCESSES, reason);
     }
 
+    /** Clojure's compiler, too, declares local variables that no instruction uses. */
+    @Tag("slow")
+    @Test
+    void aClassThatIsInvalidAfterRewritingIsNamed() throws IOException {
+        Shell.assumeThereIs("cc");
+        build("class Odd { static void run() { int unused = 0x7172; System.nanoTime(); } } Odd.run();");
+        Path odd = folder.resolve("classes/Echo$1Odd.class");
+        String pushAndStore = "qr;"; // the constant, and istore_0
+        String pushAndPop = "qrW";
+        String bytes = Files.readString(odd, StandardCharsets.ISO_8859_1);
+        Files.writeString(odd, bytes.replace(pushAndStore, pushAndPop), StandardCharsets.ISO_8859_1);
+        assertOnce(test(0, "JAVA -cp classes Echo", "--once"), PROCESSES,
+                "needs the class Echo$1Odd, which the simulator cannot rewrite");
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @CsvSource({"JAVA -cp classes clojure.main, --seed 1", "./run.sh, --once", "./run.sh, --seed 1"})
+    void clojureGetsNoAdviceToRunInProcess(String bin, String options) throws IOException {
+        Shell.assumeThereIs("cc");
+        build("");
+        Scripts.compile("main", """
+                package clojure;
+                public class main {
+                    public static void main(String[] args) throws Exception {
+                        Class.forName("Echo").getMethod("main", String[].class).invoke(null, (Object) args);
+                    }
+                }
+                """, folder.resolve("classes"));
+        Shell.program(folder.resolve("run.sh"),
+                "touch '%s/started'; exec java -cp '%<s/classes' clojure.main".formatted(folder));
+        String printed = test(0, bin, options);
+        assertOnce(printed, PROCESSES, "Clojure's launcher");
+        assertFalse(printed.contains("in-process"), printed);
+    }
+
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"--once, 1", "--other-runs 2 --search-seed 1, 2", "--seeds 1..2v5, 1"})
