@@ -205,18 +205,18 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         return new RunReport(run, explainer, findings, name, profile, pass);
     }
 
-    /**
-     * Adds the steps of a valid scenario, unless it is long, or a warning has a trace of its own.
-     *
-     * @param annotator adds lines and fields
-     */
-    public RunReport withStepsOfPass(UnaryOperator<Explanation> annotator) {
+    /** Adds the steps of a valid scenario, unless it is long, or a warning has a trace of its own. */
+    public RunReport withStepsOfPass() {
         if (!run.test().hasPlan() || run.ending() != Status.VALID || !findings.trace().steps().isEmpty()) {
             return this;
         }
         Explanation traced = explainer.trace(FindingText.of(Finding.of(Code.SCENARIO_PASSES)));
-        return traced.trace().steps().isEmpty() ? this : new RunReport(run, explainer, findings, level, profile,
-                Optional.of(annotator.apply(traced).withSource(List.of())));
+        return traced.trace().steps().isEmpty() ? this : withPass(traced);
+    }
+
+    /** Sets the steps of a valid scenario. A pass points to no line of its own. */
+    public RunReport withPass(Explanation traced) {
+        return new RunReport(run, explainer, findings, level, profile, Optional.of(traced.withSource(List.of())));
     }
 
     /** Whether the nodes have failed by what they cost, and not by an answer: then the profile explains it. */

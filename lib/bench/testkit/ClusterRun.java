@@ -83,8 +83,10 @@ final class ClusterRun {
     String report(String failure) throws IOException {
         RunReport mistakes = mistakes();
         Explanation traced = mistakes.explainer().trace(cause(failure, mistakes));
-        Explanation failed = locator.map(lines -> lines.apply(mistakes.explainer()).annotate(traced, this::replay))
-                .orElse(traced);
+        SourceLocator.Annotated annotated = locator.isEmpty() ? new SourceLocator.Annotated(traced, Explanations.NONE)
+                : locator.get().apply(mistakes.explainer()).annotate(traced, this::replay);
+        Explanation failed = annotated.traced();
+        Explanations findings = mistakes.findings().and(annotated.notes());
         EdnMap results = EdnMap.NONE.with("valid?", false);
         Store store = Store.create(context.absoluteFolder(), STORE_FOLDER);
         try (Recording recording = store.recording(); RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
@@ -93,9 +95,9 @@ final class ClusterRun {
         store.writeHistory(mistakes.run().history());
         store.writeResults(results, RunReport.closingLine(Status.INVALID));
         new StoredRun(store.folder()).report(context.installation(), results,
-                new Explanations(List.of(failed)).and(mistakes.findings()),
+                new Explanations(List.of(failed)).and(findings),
                 store.recording(), mistakes.explainer());
-        String head = mistakes.findings().ranked().stream().map(ClusterRun::text)
+        String head = findings.ranked().stream().map(ClusterRun::text)
                 .filter(text -> !failure.contains(text)).map(text -> text + "\n").collect(Collectors.joining());
         String heading = steps.brokenInvariant().isPresent() ? "Up to that step:" : "Up to the last request:";
         return (failed.trace().steps().isEmpty() ? head

@@ -237,18 +237,21 @@ final class TestRuns {
 
     private RunReport withStepsOfPass(RunReport report) {
         RunResult run = report.run();
+        RunReport plain = report.withStepsOfPass();
+        if (plain.pass().isEmpty()) {
+            return plain;
+        }
         if (run.history().invocations().count() > MAX_REPLAYED_REQUESTS) {
-            RunReport plain = report.withStepsOfPass(UnaryOperator.identity());
             Finding why = Finding.of(Code.NO_SOURCE_LINES).with("reason",
                     "this scenario passes, and has more than " + MAX_REPLAYED_REQUESTS + " requests");
-            return plain.pass().isEmpty() ? plain : plain.with(plain.findings().and(Explanations.of(List.of(why))));
+            return plain.with(plain.findings().and(Explanations.of(List.of(why))));
         }
-        return report.withStepsOfPass(steps -> {
-            try (var _ = context.activities().begin("replaying the run for its source lines")) {
-                return new SourceLocator(engines.sim(), test.request().withOptions(run.test()), report.explainer())
-                        .annotate(steps, run.store().orElseThrow().recording()::replay);
-            }
-        });
+        try (var _ = context.activities().begin("replaying the run for its source lines")) {
+            SourceLocator.Annotated annotated =
+                    new SourceLocator(engines.sim(), test.request().withOptions(run.test()), report.explainer())
+                            .annotate(plain.pass().get(), run.store().orElseThrow().recording()::replay);
+            return plain.withPass(annotated.traced()).with(plain.findings().and(annotated.notes()));
+        }
     }
 
     /** The outcome of a step that has made and shown the run of this result. */

@@ -104,11 +104,11 @@ final class NodeReplay {
 
     private void start() {
         waits.clear();
-        stacks.beginTurn(id, new TurnRecorder(id, launcher.loop.now(), Trigger.START));
+        stacks.beginTurn(id, new TurnRecorder(id, launcher.loop.now(), Trigger.START, plan.replayBudget()));
         SimulatedNode started = launcher.launch(id, this::hear);
         endTurn();
         node = Optional.of(started);
-        started.onWakeUp(() -> { }); // a replay has no budget
+        started.onWakeUp(plan.replayBudget()::spendOnTurn); // in place of the budget of a run
         started.onSwitch(this::switchTo);
         started.afterTurn(this::endTurn);
     }
@@ -134,7 +134,7 @@ final class NodeReplay {
         Optional<Event.Send> input = Optional.ofNullable(inputs.get(trigger.cause()));
         isRestarting = beforeKill.isPresent() && input.isPresent()
                 && Header.of(input.get().body()).type().equals("init");
-        TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger);
+        TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger, plan.replayBudget());
         boolean isWanted = !plan.isAfterTrace(launcher.loop.now())
                 && (input.isPresent() ? plan.watches(input.get()) : watchesTimer());
         boolean isOnTrail = plan.isOnTrail(launcher.loop.now());
@@ -151,7 +151,10 @@ final class NodeReplay {
     }
 
     private NodeState state() {
-        return NodeState.of(id, node.orElseThrow(), disks.ifUsed(id), plan.stateBudget());
+        long copiedBefore = plan.stateBudget().copied();
+        NodeState state = NodeState.of(id, node.orElseThrow(), disks.ifUsed(id), plan.stateBudget());
+        plan.replayBudget().spendOnReading(plan.stateBudget().copied() - copiedBefore, state.filesRead());
+        return state;
     }
 
     /** In a large run, the state is read only around timers that send a message of the trace. */

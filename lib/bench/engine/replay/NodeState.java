@@ -53,6 +53,11 @@ record NodeState(String node, Optional<Fields> fields, boolean isWhole, Set<Obje
         }
     }
 
+    /** How many files were looked at for this copy. */
+    int filesRead() {
+        return files.map(Map::size).orElse(MAX_FILES);
+    }
+
     Turn.Change changeSince(NodeState before) {
         if (files.isPresent() && before.files.isPresent() && !files.equals(before.files)) {
             return Turn.Change.FILE;

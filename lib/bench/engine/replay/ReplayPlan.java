@@ -66,7 +66,8 @@ public final class ReplayPlan {
     private final Scope scope;
     private final double budgetMillis;
     private final Set<Long> mainMessages;
-    private StateBudget stateBudget = new StateBudget(false);
+    private final ReplayBudget replayBudget = new ReplayBudget();
+    private StateBudget stateBudget = new StateBudget(false, replayBudget);
     /** When the last message of the trace was sent or received. */
     private long traceEndNanos;
     private long trailBeginNanos = Long.MAX_VALUE;
@@ -238,11 +239,16 @@ public final class ReplayPlan {
 
     /** Once a {@link StateBudget} is spent, only the turns of the main messages are watched. */
     public void limitStateReading() {
-        stateBudget = new StateBudget(true);
+        stateBudget = new StateBudget(true, replayBudget);
     }
 
     public StateBudget stateBudget() {
         return stateBudget;
+    }
+
+    /** All replays of this plan share it. */
+    public ReplayBudget replayBudget() {
+        return replayBudget;
     }
 
     Scope scope() {

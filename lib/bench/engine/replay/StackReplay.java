@@ -13,6 +13,7 @@ import bench.net.nemesis.PlannedKills;
 import bench.node.NodeDisks;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
+import bench.node.SimulatedNode;
 import bench.run.SimulatedLauncher;
 import bench.run.Simulator;
 import bench.run.TestOptions;
@@ -40,18 +41,27 @@ public final class StackReplay {
     }
 
     /**
-     * Returns whether no node behaved differently.
+     * Returns whether no node behaved differently. The replay ends early if it exhausts its {@link ReplayBudget}.
      *
      * @param loopingTurn the {@linkplain NodeFailure#loopingTurn turn} in which the run was given up, if it was
      */
     public static boolean play(ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks,
                                Optional<String> loopingTurn) {
         NodeFactory probed = player.nodes().reportingLines();
-        NodeFactory recording = probed.madeBy(around -> probed.create(around.with(stacks.listener(around.id()))));
+        Map<String, SimulatedNode> running = new HashMap<>();
+        NodeFactory recording = probed.madeBy(around -> {
+            SimulatedNode node = probed.create(around.with(stacks.listener(around.id())));
+            running.put(around.id(), node);
+            return node;
+        });
         try (NodeDisks disks = NodeDisks.temporary()) {
             StackReplay replay = new StackReplay(plan,
                     new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience(), List.of()),
                     disks, stacks);
+            plan.replayBudget().whenExhausted(() -> {
+                replay.launcher.loop.stop();
+                running.values().forEach(SimulatedNode::cancel); // a long turn would go on otherwise
+            });
             boolean endsAlike = Simulator.watch(replay.launcher, TestRun.Observer.NOBODY, replay::run, Optional::of)
                     .flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
             replay.nodes.forEach((id, node) -> {

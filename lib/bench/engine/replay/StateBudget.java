@@ -13,11 +13,14 @@ public final class StateBudget {
     private static final long VALUES_PER_TRAIL = 2_000_000;
 
     private final boolean isLimited;
+    private final ReplayBudget work;
     private long copied;
     private boolean hasRefused;
 
-    StateBudget(boolean isLimited) {
+    /** @param isLimited false if the state may be read until the work of the whole replay runs short */
+    StateBudget(boolean isLimited, ReplayBudget work) {
         this.isLimited = isLimited;
+        this.work = work;
     }
 
     void spend(int values) {
@@ -30,7 +33,7 @@ public final class StateBudget {
 
     /** Whether the state may be read around a turn that the trace can do without. */
     boolean allowsTurn() {
-        boolean isSpent = isLimited && copied > VALUES_PER_REPLAY;
+        boolean isSpent = isLimited && copied > VALUES_PER_REPLAY || work.isRunningShort();
         hasRefused |= isSpent;
         return !isSpent;
     }

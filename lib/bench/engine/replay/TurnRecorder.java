@@ -21,6 +21,7 @@ final class TurnRecorder implements LineListener {
 
     private final String node;
     private final long nanos;
+    private final ReplayBudget work;
     private final List<Long> sent = new ArrayList<>();
     private final SequencedSet<Frame> lines = new LinkedHashSet<>();
     private final Map<String, Frame> logged = new HashMap<>();
@@ -44,10 +45,11 @@ final class TurnRecorder implements LineListener {
     private int readings;
     private boolean hasReadEachLine = true;
 
-    TurnRecorder(String node, long nanos, Trigger trigger) {
+    TurnRecorder(String node, long nanos, Trigger trigger, ReplayBudget work) {
         this.node = node;
         this.nanos = nanos;
         this.trigger = trigger;
+        this.work = work;
     }
 
     /**
@@ -89,6 +91,7 @@ final class TurnRecorder implements LineListener {
 
     @Override
     public void executes(Frame line) {
+        work.spendOnLine();
         lines.add(line);
     }
 
@@ -115,6 +118,7 @@ final class TurnRecorder implements LineListener {
     /** An error that a message has brought is a step already. One that no message has brought is a timeout. */
     @Override
     public void caught(Throwable exception) {
+        work.spendOnStack();
         Set<Frame> known = new HashSet<>(lines);
         trigger.endedWait().ifPresent(wait -> known.addAll(wait.stack()));
         Optional<Frame> thrownAt = Stream.of(exception.getStackTrace())
@@ -130,6 +134,11 @@ final class TurnRecorder implements LineListener {
     }
 
     @Override
+    public void readsStack() {
+        work.spendOnStack();
+    }
+
+    @Override
     public void setsTimer() {
         hasSetTimer = true;
     }
@@ -142,6 +151,7 @@ final class TurnRecorder implements LineListener {
 
     @Override
     public void waits(Wait wait) {
+        work.spendOnStack();
         waitsFor = Optional.of(wait);
     }
 

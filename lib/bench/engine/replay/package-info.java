@@ -7,6 +7,7 @@
  * compared, because recording can shift them. A run that passes is replayed only for a sample of its profile.
  *
  * <p>The replay is limited to a fixed amount of work. That covers a shrunk run, and the start of a large one. Waiting
- * threads are shown only for a node that is replayed to the end.
+ * threads are shown only for a node that is replayed to the end. The plan estimates that work from the
+ * messages. For nodes that do much more between their messages, a {@link ReplayBudget} counts it, and ends the replay.
  */
 package bench.engine.replay;

@@ -20,6 +20,10 @@ public interface LineListener {
     default void caught(Throwable exception) {
     }
 
+    /** The bench reads the stack of the running thread, which costs as much as hundreds of lines. */
+    default void readsStack() {
+    }
+
     default void setsTimer() {
     }
 

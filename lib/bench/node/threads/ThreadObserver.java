@@ -97,7 +97,11 @@ final class ThreadObserver implements LineListener {
     // ---- what only a replay records ----
 
     private List<Frame> here() {
-        return replay.isPresent() ? node.stack.here() : List.of();
+        if (replay.isEmpty()) {
+            return List.of();
+        }
+        replay.get().lines().readsStack();
+        return node.stack.here();
     }
 
     /** The objects that the program has made before it read its first message, the outermost first. */

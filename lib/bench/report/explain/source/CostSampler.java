@@ -48,7 +48,7 @@ public final class CostSampler {
     }
 
     /**
-     * Empty if the program's stacks cannot be recorded. Then the profile has no lines.
+     * Empty if the program's stacks cannot be recorded, or that takes too much work. Then the profile has no lines.
      *
      * @param examples the messages that the replay should reach, the most important first
      */
@@ -64,6 +64,9 @@ public final class CostSampler {
         try {
             stacks = replayer.play(plan, Optional.empty()).stacks();
         } catch (IOException | UncheckedIOException e) {
+            return Sample.NONE;
+        }
+        if (plan.replayBudget().isExhausted()) {
             return Sample.NONE;
         }
         SourceFiles files = replayer.files();

@@ -23,6 +23,8 @@ record Replayer(SimEngine engine, Request request) {
 
     /** The original run has shown that a node loops, so the replay stops it after this much processor time. */
     private static final Duration LOOP_PATIENCE = Duration.ofMillis(200);
+    /** In this JVM, a long turn gets this many times its usual time, so that the work budget ends it, and no clock. */
+    private static final int IN_JVM_PATIENCE_FACTOR = 6;
 
     /** @param isSame whether no node behaved differently */
     record Recording(RecordedStacks stacks, boolean isSame) {
@@ -56,7 +58,7 @@ record Replayer(SimEngine engine, Request request) {
     Recording record(ReplayPlan plan, Optional<String> loopingTurn) throws IOException {
         if (coveredGo().orElse(null) instanceof NodeFactory nodes) {
             Recording covered = play(nodes, plan, loopingTurn);
-            if (covered.isSame) {
+            if (covered.isSame || plan.replayBudget().isExhausted()) {
                 return covered;
             }
         }
@@ -90,8 +92,13 @@ record Replayer(SimEngine engine, Request request) {
     }
 
     private Recording play(NodeFactory nodes, ReplayPlan plan, Optional<String> loopingTurn) {
-        Player player = new Player(nodes, loopingTurn.isPresent() ? LOOP_PATIENCE : engine.context().patience());
+        Player player = new Player(nodes, loopingTurn.isPresent() ? LOOP_PATIENCE : patience());
         RecordedStacks stacks = new RecordedStacks();
         return new Recording(stacks, StackReplay.play(plan, request.options(), player, stacks, loopingTurn));
+    }
+
+    private Duration patience() {
+        Duration usual = engine.context().patience();
+        return engine.sharesJvm(request) ? usual.multipliedBy(IN_JVM_PATIENCE_FACTOR) : usual;
     }
 }

@@ -32,6 +32,8 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
     private static final String LARGE_STATE = "in a run of this size, fields are read only for the main steps";
     private static final String DIFFERED = "the replay that records stacks differed from this run";
     private static final String NO_SOURCES = "the source files of this build were not found near the program";
+    private static final Finding OVER_BUDGET = Finding.of(Code.NO_SOURCE_LINES).with("reason", "the replay that "
+            + "records lines and fields ran out of its work budget. A node may spin on the clock, or compute a lot");
 
     /** Adds source lines and fields to the leading explanation of a run. A deadlock leads if it can be the cause. */
     public Explanations locate(Explanations all, RunResult run) {
@@ -50,14 +52,22 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         }
         Explanations result = new Explanations(
                 Stream.concat(located.stories.stream(), all.ranked().stream().skip(1)).toList());
-        boolean needsNote = run.failure().isEmpty() && leading.source().isEmpty();
+        boolean needsNote = located.isOverBudget() || run.failure().isEmpty() && leading.source().isEmpty();
         return needsNote ? result.and(Explanations.of(located.note.stream().toList())) : result;
     }
 
-    /** Adds source lines and fields to the trace of a run that is not stored. */
-    public Explanation annotate(Explanation traced, Consumer<Journal> events) {
-        return traced.trace().steps().isEmpty() ? traced : locate(List.of(traced), events, Optional.empty(),
-                annotator -> List.of(annotator.annotate(traced))).stories.getFirst();
+    /** @param notes says why the trace has no lines, if the replay ran out of its budget */
+    public record Annotated(Explanation traced, Explanations notes) {
+    }
+
+    /** Adds source lines and fields to the trace of a pass, or of a run that is not stored. */
+    public Annotated annotate(Explanation traced, Consumer<Journal> events) {
+        if (traced.trace().steps().isEmpty()) {
+            return new Annotated(traced, Explanations.NONE);
+        }
+        Located located = annotated(traced, events, Optional.empty());
+        Explanations notes = located.isOverBudget() ? Explanations.of(List.of(OVER_BUDGET)) : Explanations.NONE;
+        return new Annotated(located.stories.getFirst(), notes);
     }
 
     private static List<Explanation> withDeadlock(SourceAnnotator annotator, Explanation leading) {
@@ -87,6 +97,10 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
 
         static Located unchanged(List<Explanation> stories) {
             return new Located(stories, Optional.empty());
+        }
+
+        boolean isOverBudget() {
+            return note.equals(Optional.of(OVER_BUDGET));
         }
     }
 
@@ -148,6 +162,9 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
             recording = replayer.record(plan, broken.flatMap(NodeFailure::loopingTurn));
         } catch (IOException | UncheckedIOException e) {
             return without(stories, "stacks could not be recorded: " + e.getMessage());
+        }
+        if (plan.replayBudget().isExhausted()) {
+            return new Located(stories, Optional.of(OVER_BUDGET));
         }
         RecordedStacks stacks = recording.stacks();
         boolean isSame = recording.isSame();
