@@ -38,7 +38,7 @@ import bench.base.os.CommandLauncher;
 import bench.base.os.ShutdownHook;
 import bench.cli.main.Cli;
 import bench.cli.main.WorkerServer;
-import bench.launch.Training;
+import bench.launch.AotArchiveBuilder;
 import bench.node.jvm.NodeConsole;
 import bench.program.java.OwnJvm;
 import bench.run.Simulator;
@@ -72,7 +72,7 @@ public final class Bench {
         Locale.setDefault(Locale.ROOT); // numbers and names look the same everywhere
         Context context = Context.ofProcess(); // before nodes get streams of their own
         NodeConsole.install();
-        Training.startAtExit(() -> OwnJvm.of(context));
+        AotArchiveBuilder.startAtExit(() -> OwnJvm.of(context));
         ShutdownHook guard = Simulator.guardExit(() -> {
             context.out().println("The test was aborted: an in-process node exited, which ends the whole bench. "
                     + "Keep the node running, or use --engine live");

@@ -17,9 +17,9 @@ import bench.report.explain.trace.Trace;
 import bench.run.Plan;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
+import bench.search.shrink.DeliveryTimes;
 import bench.search.shrink.Evidence;
 import bench.search.shrink.ShrinkResult;
-import bench.search.shrink.Timetable;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
 import bench.verify.TestPlan;
@@ -151,7 +151,7 @@ final class ExplanationTrial {
             return small.operationsAfter() - small.after().plan().calls().stream().filter(Plan.Call::isFinal).count();
         }
         int tries = !run.test().isQuietRun() ? 0
-                : Evidence.of(RecordedRun.ofStored(run).scenario(), run, run.cause(), () -> Timetable.NONE)
+                : Evidence.of(RecordedRun.ofStored(run).scenario(), run, run.cause(), () -> DeliveryTimes.NONE)
                         .tries().size();
         return run.history().invocations().filter(op -> !op.isFinal()).count() - Math.max(0, tries - 1);
     }

@@ -1,10 +1,10 @@
 import module java.base;
 import bench.engine.CostModel;
 import bench.run.TestOptions;
+import bench.search.swarm.BudgetSlice;
+import bench.search.swarm.BudgetSlice.Position;
+import bench.search.swarm.BudgetSlice.Split;
 import bench.search.swarm.RunKind;
-import bench.search.swarm.Share;
-import bench.search.swarm.Share.Position;
-import bench.search.swarm.Share.Split;
 import bench.search.swarm.SwarmSearch;
 
 /** Makes searches whose kinds of runs a test chooses. */
@@ -18,7 +18,7 @@ final class Searches {
         List<RunKind> kinds = Stream.of(tests).map(test -> test.stress() ? RunKind.near("stressed", test, official)
                 : RunKind.exactly("plain", test)).toList();
         List<RunKind> repeats = Collections.nCopies(4, RunKind.exactly("official", official));
-        return new SwarmSearch(official, List.of(new Share(Position.MAIN, Split.EVENLY, 1, kinds),
-                new Share(Position.LAST, Split.IN_ORDER, 1, repeats)), costs, Optional.empty());
+        return new SwarmSearch(official, List.of(new BudgetSlice(Position.MAIN, Split.EVENLY, 1, kinds),
+                new BudgetSlice(Position.LAST, Split.IN_ORDER, 1, repeats)), costs, Optional.empty());
     }
 }

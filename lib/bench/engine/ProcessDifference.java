@@ -1,6 +1,6 @@
 package bench.engine;
 
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.node.NodeFailure;
 
 /**
@@ -19,7 +19,7 @@ public record ProcessDifference(String symptom, boolean isOfProcess, boolean nee
 
     /** What ends a test that needs real time for this, and must stay on the simulator. */
     public NodeFailure asFailure() {
-        return new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, "n0", Mistake.Type.DIFFERS_AS_PROCESS
+        return new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, "n0", NodeError.Type.DIFFERS_AS_PROCESS
                 .with(isOfProcess ? symptom : "works there, but in-process it " + symptom));
     }
 }

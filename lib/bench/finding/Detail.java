@@ -22,7 +22,7 @@ public interface Detail {
      *
      * @param namesClient whether the mistake is an unusable address, and that address is a client's
      */
-    record Deafness(Mistake mistake, boolean namesClient) implements Detail { }
+    record Deafness(NodeError mistake, boolean namesClient) implements Detail { }
 
     /** How long an rpc waited before it threw a timeout that nobody caught. */
     record Timeout(long millis) implements Detail { }

@@ -69,14 +69,14 @@ public final class Launcher {
         Lifetime lifetime = arguments.indexOf("scorecard") == 0 ? Lifetime.MEDIUM : Lifetime.SHORT;
         Function<Optional<Path>, List<String>> with = archive ->
                 new BenchJvm(build.lib().getParent(), jar, build.folder().getParent(), archive, user).options(lifetime);
-        Optional<Path> archive = Optional.of(build.folder().resolve(Training.ARCHIVE)).filter(Files::exists);
+        Optional<Path> archive = Optional.of(build.folder().resolve(AotArchiveBuilder.ARCHIVE)).filter(Files::exists);
         // The archive does not go with some options, such as ZGC or a heap of 32 GB. AOTMode=on makes that an error.
         if (archive.isPresent() && refusal(user, prepend("-XX:AOTMode=on", with.apply(archive))).isEmpty()) {
             return with.apply(archive);
         }
         List<String> options = with.apply(Optional.empty());
         requireStart(user, options);
-        return archive.isPresent() ? options : prepend("-D" + Training.PROPERTY + "=" + build.folder(), options);
+        return archive.isPresent() ? options : prepend("-D" + AotArchiveBuilder.PROPERTY + "=" + build.folder(), options);
     }
 
     private static List<String> prepend(String option, List<String> options) {

@@ -4,8 +4,8 @@ import module java.base;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.finding.Mistake;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError;
+import bench.finding.NodeError.Type;
 import bench.history.Attribution;
 import bench.history.Cause;
 import bench.history.Event;
@@ -23,7 +23,7 @@ public final class Cluster {
     private final Node.Launcher launcher;
     private final Journal journal;
     private final Consumer<Finding> warnings;
-    private final BiConsumer<String, Mistake> overloads;
+    private final BiConsumer<String, NodeError> overloads;
     private final Map<String, Node> nodes = new LinkedHashMap<>();
     private final Set<String> deaf = new LinkedHashSet<>();
     private final Map<String, Long> upSince = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ public final class Cluster {
      *                  node that has printed it, so that partitions drop it and it is counted
      */
     public Cluster(EventLoop loop, Network network, Node.Launcher launcher, Journal journal,
-                   Consumer<Finding> warnings, BiConsumer<String, Mistake> overloads, boolean trustsSrc) {
+                   Consumer<Finding> warnings, BiConsumer<String, NodeError> overloads, boolean trustsSrc) {
         this.loop = loop;
         this.network = network;
         this.launcher = launcher;
@@ -128,8 +128,8 @@ public final class Cluster {
     }
 
     /** The nodes that ended by themselves, and how they ended. */
-    public Map<String, Mistake> crashes() {
-        Map<String, Mistake> crashes = new LinkedHashMap<>();
+    public Map<String, NodeError> crashes() {
+        Map<String, NodeError> crashes = new LinkedHashMap<>();
         nodes.forEach((id, node) -> node.exit().ifPresent(exit -> crashes.put(id, Type.EXITED.with(exit))));
         return crashes;
     }
@@ -140,7 +140,7 @@ public final class Cluster {
 
     private void hear(String id, StdoutLine line) {
         lastSpoke.put(id, loop.now());
-        Mistake mistake = line.mistake() != null ? line.mistake() : send(id, line);
+        NodeError mistake = line.mistake() != null ? line.mistake() : send(id, line);
         if (mistake != null) {
             deaf.add(id);
             if (nodes.containsKey(id)) { // otherwise it printed before its launch returned
@@ -156,7 +156,7 @@ public final class Cluster {
     }
 
     /** Sends a message; returns null, or the reason why it cannot be sent. */
-    private Mistake send(String id, StdoutLine line) {
+    private NodeError send(String id, StdoutLine line) {
         String src = network.canonical(line.src());
         String dest = network.canonical(line.dest());
         if (src == null) {

@@ -1,7 +1,7 @@
 package bench.net;
 
 import module java.base;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.history.Attribution;
 import bench.history.Cause;
 import bench.history.Event;
@@ -31,7 +31,7 @@ public final class Network {
     private final BodyFactory bodies = new BodyFactory();
     private final Map<String, Inbox> inboxes = new LinkedHashMap<>();
     private final Map<String, Set<String>> cuts = new LinkedHashMap<>();
-    private final Map<String, Function<ObjectNode, Mistake.Type>> departed = new LinkedHashMap<>();
+    private final Map<String, Function<ObjectNode, NodeError.Type>> departed = new LinkedHashMap<>();
     /** When the last late message of a link arrives. */
     private final Map<String, Long> lastLate = new HashMap<>();
     /** For each node that has not started yet, what other nodes have sent to it. */
@@ -89,7 +89,7 @@ public final class Network {
     }
 
     /** Removes this id. Given the body of a later message to it, {@code why} says why nobody receives that. */
-    public void remove(String id, Function<ObjectNode, Mistake.Type> why) {
+    public void remove(String id, Function<ObjectNode, NodeError.Type> why) {
         Optional.ofNullable(inboxes.remove(id)).ifPresent(Inbox::abandon);
         departed.put(id, why);
     }
@@ -100,7 +100,7 @@ public final class Network {
     }
 
     /** Why nobody receives this body at an id that was removed; empty if the network never had it. */
-    Optional<Mistake.Type> whyDeparted(String id, ObjectNode body) {
+    Optional<NodeError.Type> whyDeparted(String id, ObjectNode body) {
         return Optional.ofNullable(departed.get(id)).map(why -> why.apply(body));
     }
 

@@ -1,8 +1,8 @@
 package bench.net;
 
 import module java.base;
-import bench.finding.Mistake;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError;
+import bench.finding.NodeError.Type;
 import bench.history.format.PlainJsonReader;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -17,7 +17,7 @@ import tools.jackson.databind.node.ObjectNode;
  * A line that a node printed on stdout, as Maelstrom reads it: a message, after which something may go on that is not
  * read, or a mistake that makes the node deaf.
  */
-public record StdoutLine(String text, String src, String dest, Body body, boolean goesOn, Mistake mistake) {
+public record StdoutLine(String text, String src, String dest, Body body, boolean goesOn, NodeError mistake) {
 
     private static final JsonMapper JSON = JsonMapper.builder()
             .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS) // Maelstrom reads the first value of a line,
@@ -26,7 +26,7 @@ public record StdoutLine(String text, String src, String dest, Body body, boolea
     private static final Set<String> FIELDS = Set.of("id", "src", "dest", "body");
 
     /** A line that is wrong for a reason other than its text. */
-    public static StdoutLine wrong(String text, Mistake mistake) {
+    public static StdoutLine wrong(String text, NodeError mistake) {
         return new StdoutLine(text, null, null, null, false, mistake);
     }
 
@@ -49,7 +49,7 @@ public record StdoutLine(String text, String src, String dest, Body body, boolea
         }
     }
 
-    private static Mistake misfit(String text, JacksonException error) {
+    private static NodeError misfit(String text, JacksonException error) {
         if (text.startsWith("\uFEFF{")) {
             return Type.BYTE_ORDER_MARK.with();
         } else if (!text.startsWith("{")) {

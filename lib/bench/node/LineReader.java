@@ -1,7 +1,7 @@
 package bench.node;
 
 import module java.base;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError.Type;
 import bench.net.StdoutLine;
 
 /** Reads lines of UTF-8, long ones in pieces. Another thread can see the start of an unfinished line. */

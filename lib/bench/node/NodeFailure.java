@@ -3,7 +3,7 @@ package bench.node;
 import module java.base;
 import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.net.Exit;
 
 /**
@@ -14,7 +14,7 @@ import bench.net.Exit;
  * @param exit         how the node ended by itself, if it did
  * @param loopingTurn  identifies the turn in which the node loops, if it does
  */
-public record NodeFailure(Kind kind, String node, Mistake mistake, boolean isUnproven, Optional<LaunchSpec> reader,
+public record NodeFailure(Kind kind, String node, NodeError mistake, boolean isUnproven, Optional<LaunchSpec> reader,
                           Optional<Exit> exit, Optional<String> loopingTurn) implements Detail {
 
     public enum Kind {
@@ -47,12 +47,12 @@ public record NodeFailure(Kind kind, String node, Mistake mistake, boolean isUnp
         }
     }
 
-    public NodeFailure(Kind kind, String node, Mistake mistake) {
+    public NodeFailure(Kind kind, String node, NodeError mistake) {
         this(kind, node, mistake, kind.mayBeCausedBySimulator(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** A crash if the node has exited, and otherwise a violation of the protocol. */
-    public NodeFailure(String node, Mistake mistake, Optional<Exit> exit) {
+    public NodeFailure(String node, NodeError mistake, Optional<Exit> exit) {
         this(exit.isPresent() ? Kind.CRASH : Kind.PROTOCOL, node, mistake, false, Optional.empty(), exit,
                 Optional.empty());
     }
@@ -69,8 +69,8 @@ public record NodeFailure(Kind kind, String node, Mistake mistake, boolean isUnp
 
     /** Whether the node was stopped for the messages that it sent. */
     public boolean isAboutTraffic() {
-        return kind.isRunaway() || mistake.type() == Mistake.Type.MESSAGE_RATE
-                || mistake.type() == Mistake.Type.CONGESTION;
+        return kind.isRunaway() || mistake.type() == NodeError.Type.MESSAGE_RATE
+                || mistake.type() == NodeError.Type.CONGESTION;
     }
 
     public Finding toFinding() {

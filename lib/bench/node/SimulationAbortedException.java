@@ -1,7 +1,7 @@
 package bench.node;
 
 import module java.base;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError.Type;
 
 /** Ends a simulation because a node's process has left virtual time, or keeps the simulation from advancing. */
 public final class SimulationAbortedException extends RuntimeException {

@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.ActivityListener;
 import bench.base.io.FileTree;
 import bench.base.io.TemporaryFolder;
-import bench.launch.Training;
+import bench.launch.AotArchiveBuilder;
 
 /**
  * The user's folder for downloads and builds. Several commands may use it at once. Whatever has its final name is
@@ -125,7 +125,7 @@ public record Cache(Path folder, ActivityListener activities, BuildMemo memo) {
         prune(place("builds", ""), "", KEPT_BUILDS, LONGEST_RUN);
         prune(place("answers", ""), "", KEPT_ANSWERS, Duration.ZERO);
         prune(place("parity", ""), "", KEPT_ANSWERS, LONGEST_RUN);
-        prune(place(Training.NODE_ARCHIVES, ""), "", KEPT_ARCHIVE_FILES, Duration.ZERO);
+        prune(place(AotArchiveBuilder.NODE_ARCHIVES, ""), "", KEPT_ARCHIVE_FILES, Duration.ZERO);
         prune(folder, "work", 0, LONGEST_WORK);
     }
 

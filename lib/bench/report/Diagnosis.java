@@ -7,7 +7,7 @@ import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.history.Event;
 import bench.history.OpError;
 import bench.net.Header;
@@ -88,11 +88,11 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
     private Map<Finding, Finding> causes(List<Incident> incidents, List<Finding> failures) {
         Map<Finding, Finding> errors = new HashMap<>();
         for (Finding failure : failures) {
-            Headline headline = new Headline(explainer, run.upstream().isEmpty(), failure);
-            for (Incident cause : headline.causesAmong(incidents)) {
+            CauseRanker ranker = new CauseRanker(explainer, run.upstream().isEmpty(), failure);
+            for (Incident cause : ranker.causesAmong(incidents)) {
                 Finding error = cause.finding().with(Severity.ERROR);
                 boolean hasOwnTrace = failure.operations().isEmpty() || error.kind() == Kind.DEAF_NODE
-                        || headline.hasCostReply(cause);
+                        || ranker.hasCostReply(cause);
                 errors.putIfAbsent(cause.finding(), hasOwnTrace ? error : error.with(new Detail.CauseOf(failure)));
             }
         }
@@ -136,7 +136,7 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         // A sleep that blocks the reply that it waits for is told as that misuse.
         all.removeIf(each -> each.is(Code.BLOCKING_SLEEP) && logged.keySet().stream()
                 .anyMatch(other -> other.is(Code.MISUSE) && other.hasStackOf(each)));
-        Map<Mistake.Type, Finding> deafByMistake = new LinkedHashMap<>();
+        Map<NodeError.Type, Finding> deafByMistake = new LinkedHashMap<>();
         run.findings(Kind.DEAF_NODE).forEach(deaf -> deafByMistake.merge(
                 deaf.detail(Detail.Deafness.class).orElseThrow().mistake().type(), deaf, Finding::again));
         all.addAll(deafByMistake.values());

@@ -4,14 +4,14 @@ import module java.base;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.net.DeliveryCost;
-import bench.net.nemesis.CausalMishap;
-import bench.net.nemesis.CausalMishap.Kind;
 import bench.net.nemesis.Fates;
 import bench.net.nemesis.Fates.Mishap;
 import bench.net.nemesis.Fingerprint;
+import bench.net.nemesis.MessageFault;
+import bench.net.nemesis.MessageFault.Kind;
 
 /**
- * Makes the {@link CausalMishap}s of a plan happen. The network records a message before it asks for its fate, so this
+ * Makes the {@link MessageFault}s of a plan happen. The network records a message before it asks for its fate, so this
  * journal can still decide that.
  */
 final class CausalNemesis implements Journal {
@@ -22,7 +22,7 @@ final class CausalNemesis implements Journal {
 
     private final Fates fates;
     private final Fingerprinter fingerprinter;
-    private final Map<Fingerprint, CausalMishap> mishaps = new HashMap<>();
+    private final Map<Fingerprint, MessageFault> messageFaults = new HashMap<>();
     /** By link and type, the timers of the original run whose messages have mishaps, and that have not come yet. */
     private final Map<List<String>, NavigableSet<Long>> awaitedTimers = new HashMap<>();
     /** By link, type and time of a timer of this run, the timer of the original run that it stands for. */
@@ -47,13 +47,13 @@ final class CausalNemesis implements Journal {
         boolean isConstant = test.latency().distribution() == Fates.Latency.Distribution.CONSTANT;
         this.minTransitNanos = DeliveryCost.NORMAL_NANOS
                 + (isConstant ? TimeUnit.MILLISECONDS.toNanos(test.latency().meanMillis()) : 0);
-        List<CausalMishap> all = test.plan().causalMishaps();
-        this.maxTransitNanos = all.stream().mapToLong(CausalMishap::transitNanos)
+        List<MessageFault> all = test.plan().causalMishaps();
+        this.maxTransitNanos = all.stream().mapToLong(MessageFault::transitNanos)
                 .reduce(minTransitNanos + MAX_LATENESS_NANOS, Math::max);
-        for (CausalMishap mishap : all) {
-            mishaps.put(mishap.message(), mishap);
-            if (mishap.message().cause() instanceof Fingerprint.Timer(long nanos)) {
-                awaitedTimers.computeIfAbsent(kindOf(mishap.message()), _ -> new TreeSet<>()).add(nanos);
+        for (MessageFault messageFault : all) {
+            messageFaults.put(messageFault.message(), messageFault);
+            if (messageFault.message().cause() instanceof Fingerprint.Timer(long nanos)) {
+                awaitedTimers.computeIfAbsent(kindOf(messageFault.message()), _ -> new TreeSet<>()).add(nanos);
             }
         }
     }
@@ -69,18 +69,18 @@ final class CausalNemesis implements Journal {
         if (nanos < startNanos) {
             return; // the numbered mishaps of a scenario could not repeat this one
         }
-        CausalMishap mishap = inOriginalRun(message).map(mishaps::get).orElse(null);
-        Kind kind = mishap == null ? null : mishap.kind();
+        MessageFault messageFault = inOriginalRun(message).map(messageFaults::get).orElse(null);
+        Kind kind = messageFault == null ? null : messageFault.kind();
         if (kind == Kind.LOSS) {
             fates.force(new Mishap.Loss(message.src(), message.dest(), number));
         } else if (kind == Kind.DUPLICATION) {
             fates.force(new Mishap.Duplication(message.src(), message.dest(), number));
         } else if (kind == Kind.REORDERING) {
-            delay(message, number, arrival(nanos, mishap));
+            delay(message, number, arrival(nanos, messageFault));
         } else {
             long earliestNanos = nanos + minTransitNanos;
             long untilNanos = Math.max(link.blockedUntilNanos + 1,
-                    kind == null ? earliestNanos : arrival(nanos, mishap));
+                    kind == null ? earliestNanos : arrival(nanos, messageFault));
             if (untilNanos > earliestNanos || kind != null && !hasFixedLatency) {
                 link.blockedUntilNanos = untilNanos;
                 delay(message, number, untilNanos);
@@ -89,7 +89,7 @@ final class CausalNemesis implements Journal {
     }
 
     /** A message arrives when it did in the original run, unless it would have to be too slow or too quick. */
-    private long arrival(long sentNanos, CausalMishap delay) {
+    private long arrival(long sentNanos, MessageFault delay) {
         long transitNanos = delay.nanos() - sentNanos;
         return transitNanos >= minTransitNanos && transitNanos <= maxTransitNanos ? delay.nanos()
                 : sentNanos + delay.transitNanos();

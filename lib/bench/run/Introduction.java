@@ -2,8 +2,8 @@ package bench.run;
 
 import module java.base;
 import bench.base.text.Printable;
-import bench.finding.Mistake;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError;
+import bench.finding.NodeError.Type;
 import bench.history.Thrown;
 import bench.net.Cluster;
 import bench.net.Network;
@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 record Introduction(List<String> nodes, Workload workload, Cluster cluster, Network network,
                     Supplier<RpcClient> clients, Conduct conduct, StartupRequests requests,
-                    BiConsumer<String, Mistake> abort) {
+                    BiConsumer<String, NodeError> abort) {
 
     private static final long INIT_TIMEOUT_MILLIS = 10_000;
     /** On a busy machine, a node that is still at work on init gets further seconds, up to a minute in all. */
@@ -139,7 +139,7 @@ record Introduction(List<String> nodes, Workload workload, Cluster cluster, Netw
     }
 
     /** What a silent node has printed so far. Output that stays in a buffer is the classic mistake. */
-    private Mistake heardFrom(Question asked) {
+    private NodeError heardFrom(Question asked) {
         long seconds = asked.timeoutMillis / 1000;
         if (conduct.isHeardOf(asked.id)) {
             return Type.UNUSABLE_ANSWER.with(asked.type, seconds);

@@ -6,8 +6,8 @@ import bench.history.FaultTarget;
 import bench.history.FaultType;
 import bench.history.KillPoint;
 import bench.history.Op;
-import bench.net.nemesis.CausalMishap;
 import bench.net.nemesis.Fates.Mishap;
+import bench.net.nemesis.MessageFault;
 import bench.workload.Invocation;
 import bench.workload.Settings;
 
@@ -18,7 +18,7 @@ import bench.workload.Settings;
  * @param causalMishaps empty, except in the candidates of the shrinker
  */
 public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mishaps, Fork fork,
-                   List<CausalMishap> causalMishaps) {
+                   List<MessageFault> causalMishaps) {
 
     public Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mishaps, Fork fork) {
         this(calls, faults, mishaps, fork, List.of());
@@ -80,7 +80,7 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
 
     public boolean losesMessages() {
         return mishaps.stream().anyMatch(Mishap.Loss.class::isInstance)
-                || causalMishaps.stream().anyMatch(mishap -> mishap.kind() == CausalMishap.Kind.LOSS);
+                || causalMishaps.stream().anyMatch(mishap -> mishap.kind() == MessageFault.Kind.LOSS);
     }
 
     /** Whether clients also ask what no workload does. */
@@ -140,7 +140,7 @@ public record Plan(List<Call> calls, List<FaultChange> faults, List<Mishap> mish
         return new Plan(calls, faults, others, fork, causalMishaps);
     }
 
-    public Plan withCausalMishaps(List<CausalMishap> others) {
+    public Plan withCausalMishaps(List<MessageFault> others) {
         return new Plan(calls, faults, mishaps, fork, others);
     }
 

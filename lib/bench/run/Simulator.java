@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.os.ShutdownHook;
 import bench.check.Status;
 import bench.finding.Frame;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError.Type;
 import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.node.NodeFactory;

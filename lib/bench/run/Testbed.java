@@ -7,7 +7,7 @@ import bench.check.Status;
 import bench.check.Verdict;
 import bench.finding.Code;
 import bench.finding.Finding;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.history.Event;
 import bench.history.FaultType;
 import bench.history.History;
@@ -22,8 +22,8 @@ import bench.net.Node;
 import bench.net.Service;
 import bench.net.nemesis.AimedFaults;
 import bench.net.nemesis.Fates;
+import bench.net.nemesis.FaultTiming;
 import bench.net.nemesis.Faults;
-import bench.net.nemesis.Pace;
 import bench.net.nemesis.PlannedKills;
 import bench.net.nemesis.WallClocks;
 import bench.node.LaunchSpec;
@@ -238,7 +238,7 @@ public final class Testbed {
         if (options.get(TestOption.AIM)) {
             aimed = Optional.of(new AimedFaults(loop, nodes(), faults, fates,
                     AimedFaults.AIMABLE.stream().filter(timed::contains).toList(),
-                    Pace.of(loop.now(), workNanos, intervalNanos, isChaotic), random));
+                    FaultTiming.of(loop.now(), workNanos, intervalNanos, isChaotic), random));
             timed.removeAll(AimedFaults.AIMABLE);
         }
         faults.alternate(timed, intervalNanos, workNanos, isChaotic);
@@ -393,7 +393,7 @@ public final class Testbed {
             start.run();
         } catch (UncheckedIOException e) {
             String reason = String.valueOf(e.getCause().getMessage());
-            abort(node, (reason.contains("No such file") ? Mistake.Type.NO_INTERPRETER : Mistake.Type.NOT_STARTED)
+            abort(node, (reason.contains("No such file") ? NodeError.Type.NO_INTERPRETER : NodeError.Type.NOT_STARTED)
                     .with(reason));
         }
     }
@@ -429,7 +429,7 @@ public final class Testbed {
     }
 
     /** Notes a crash when it is noticed, which is before the test ends. */
-    private void noteCrash(String node, Mistake how) {
+    private void noteCrash(String node, NodeError how) {
         if (crashed.add(node)) {
             journal.record(loop.now(), new Event.NodeChange(node, Event.State.CRASHED, how.toString()));
         }
@@ -440,7 +440,7 @@ public final class Testbed {
     }
 
     /** Ends the test early. What is left of it says nothing about the nodes. */
-    private void abort(String node, Mistake reason) {
+    private void abort(String node, NodeError reason) {
         if (broken == null) {
             broken = new NodeFailure(node, reason,
                     cluster.node(node) == null ? Optional.empty() : cluster.node(node).exit());

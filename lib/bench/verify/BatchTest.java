@@ -28,8 +28,8 @@ public record BatchTest(TestSpec spec) implements WorkerMessage.Job {
                     throw error;
                 }
             }
-            Breakdown why = Breakdown.of(e, context)
-                    .orElse(new Breakdown(Status.BROKEN, "The bench itself failed: " + e));
+            UserFacingError why = UserFacingError.of(e, context)
+                    .orElse(new UserFacingError(Status.BROKEN, "The bench itself failed: " + e));
             return unfinished(why.status(), why.message(), begin);
         } finally {
             ShutdownHook.haltIfEnding(); // a signal has killed the nodes, so the result means nothing

@@ -62,7 +62,7 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
         TestEvent.Shrunk shrunk = new TestEvent.Shrunk(small, report, runs.race(report));
         runs.listener.on(shrunk);
         runs.storePage(report);
-        TestResult shown = runs.resultOf(report).with(Provenance.of(Optional.of(report), Optional.of(shrunk)));
+        TestResult shown = runs.resultOf(report).with(RetainedRuns.of(Optional.of(report), Optional.of(shrunk)));
         return !shown.isValid() ? shown : shown.and(List.of(failed.describeIn(Code.VALID_REPLAY)));
     }
 

@@ -14,7 +14,7 @@ import bench.run.TestOptions;
 import bench.scenario.CommandReader;
 import bench.scenario.CommandWriter;
 import bench.scenario.Scenario;
-import bench.search.shrink.Fairness;
+import bench.search.shrink.ScenarioRepair;
 
 /**
  * The failures of one program in one test that have not passed yet. Each has two text files: the command of the run,
@@ -121,7 +121,7 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
     private Entry read(Path stem) throws IOException {
         Optional<TestOptions> run = readRun(file(stem, COMMAND));
         return new Entry(stem, run, readScenario(file(stem, SCENARIO))
-                .filter(small -> Fairness.isFair(small, run.orElse(small).settings().nodes())));
+                .filter(small -> ScenarioRepair.isFair(small, run.orElse(small).settings().nodes())));
     }
 
     private Optional<TestOptions> readRun(Path file) throws IOException {

@@ -29,7 +29,7 @@ final class FailureSearch {
     /** Each step goes on where the last one has ended. */
     private final Supplier<SwarmSearch> swarm;
     private final Supplier<RaceCheck> races;
-    private Optional<HeadStart> headStart = Optional.empty();
+    private Optional<EarlySearch> earlySearch = Optional.empty();
 
     /** Plays some of the randomized runs. */
     private interface Part {
@@ -92,17 +92,17 @@ final class FailureSearch {
 
     /** It waits for the official run's nodes, because a node that starts has {@code System.out} to itself. */
     void beginHeadStart() {
-        if (cores > 1 && HeadStart.suits(engine, request)) {
+        if (cores > 1 && EarlySearch.suits(engine, request)) {
             SwarmSearch search = swarm.get();
-            HeadStart ahead = new HeadStart(newPool());
-            headStart = Optional.of(ahead);
+            EarlySearch ahead = new EarlySearch(newPool());
+            earlySearch = Optional.of(ahead);
             runs.onceStarted(() -> ahead.begin(search, runs.test.spec().randomizedRuns()));
         }
     }
 
     /** Cancels the runs that no step has taken over. */
     void cancelHeadStart() {
-        headStart.ifPresent(HeadStart::close);
+        earlySearch.ifPresent(EarlySearch::close);
     }
 
     After playAll(TestState state) throws InterruptedException {
@@ -136,7 +136,7 @@ final class FailureSearch {
     private SearchResult play(TestState state, Part part) throws InterruptedException {
         SearchProgress progress = (done, _) -> runs.listener.on(new TestEvent.Searching(done));
         progress.update(state.search().counts().judged(), 0);
-        try (SimulationPool pool = headStart.flatMap(HeadStart::takePool).orElseGet(this::newPool)) {
+        try (SimulationPool pool = earlySearch.flatMap(EarlySearch::takePool).orElseGet(this::newPool)) {
             SwarmResult played = part.play(pool, progress);
             runs.noticeFallbacks(engine, request);
             return state.search().withSwarm(played);

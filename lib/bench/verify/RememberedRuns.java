@@ -8,7 +8,7 @@ import bench.finding.Finding;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
-import bench.search.shrink.Fairness;
+import bench.search.shrink.ScenarioRepair;
 import bench.search.swarm.SwarmSearch;
 import bench.verify.FailureMemory.Entry;
 
@@ -73,7 +73,7 @@ record RememberedRuns(TestRuns runs) {
     private boolean failsOnlyForItsSize(Entry entry) {
         TestOptions small = entry.scenario().orElseThrow();
         List<String> nodes = entry.run().orElse(small).settings().nodes();
-        return nodes.size() > small.settings().nodes().size() && !fails(play(Fairness.withAllNodes(small, nodes)));
+        return nodes.size() > small.settings().nodes().size() && !fails(play(ScenarioRepair.withAllNodes(small, nodes)));
     }
 
     /** Remembers a run that has failed alone. Not so for stalls: an edit moves their lines. */

@@ -36,7 +36,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record TestResult(String test, String program, String engine, Status ending, Explanations findings,
                          Duration time, Optional<Path> store, @JsonIgnore EdnMap results, Figures figures,
-                         Optional<Search> search, Map<String, Integer> cases, @JsonIgnore Provenance runs,
+                         Optional<Search> search, Map<String, Integer> cases, @JsonIgnore RetainedRuns runs,
                          Optional<TestResult> wholeRun) {
 
     /** @param runs how many randomized runs have ended */
@@ -46,7 +46,7 @@ public record TestResult(String test, String program, String engine, Status endi
     /** That of a test without a run. */
     public TestResult(String test, String program, String engine, Status ending, Explanations findings, Duration time) {
         this(test, program, engine, ending, findings, time, Optional.empty(), EdnMap.NONE, Figures.NONE,
-                Optional.empty(), Map.of(), Provenance.NONE, Optional.empty());
+                Optional.empty(), Map.of(), RetainedRuns.NONE, Optional.empty());
     }
 
     static TestResult of(TestSpec spec, Engine engine, RunReport report) {
@@ -54,7 +54,7 @@ public record TestResult(String test, String program, String engine, Status endi
         EdnMap results = report.results();
         return new TestResult(spec.name(), spec.bin(), engine.name(), run.ending(), report.findings(), Duration.ZERO,
                 run.store().map(Store::folder), results, Figures.of(results), Optional.empty(), run.cases(),
-                Provenance.of(Optional.of(report), Optional.empty()), Optional.empty());
+                RetainedRuns.of(Optional.of(report), Optional.empty()), Optional.empty());
     }
 
     /** Adds findings from outside its run. An error comes first, and fails the test. */
@@ -86,7 +86,7 @@ public record TestResult(String test, String program, String engine, Status endi
         return with(ending, findings, runs, Optional.of(whole));
     }
 
-    TestResult with(Provenance other) {
+    TestResult with(RetainedRuns other) {
         return with(ending, findings, other, wholeRun);
     }
 
@@ -94,7 +94,7 @@ public record TestResult(String test, String program, String engine, Status endi
         return with(runs.foundBy(finder));
     }
 
-    private TestResult with(Status status, Explanations all, Provenance behind, Optional<TestResult> whole) {
+    private TestResult with(Status status, Explanations all, RetainedRuns behind, Optional<TestResult> whole) {
         return new TestResult(test, program, engine, status, all, time, store, results, figures, search, cases,
                 behind, whole);
     }
@@ -129,13 +129,13 @@ public record TestResult(String test, String program, String engine, Status endi
     /** This result as that of another test, which need not run because it would end in the same way. */
     public TestResult as(String other) {
         return new TestResult(other, program, engine, ending, findings, Duration.ZERO, store, results, figures, search,
-                cases, Provenance.NONE, wholeRun);
+                cases, RetainedRuns.NONE, wholeRun);
     }
 
     /** This result with the names that a table gives to its test and its program. */
     public TestResult named(String otherTest, String otherProgram) {
         return new TestResult(otherTest, otherProgram, engine, ending, findings, time, store, results, figures, search,
-                cases, Provenance.NONE, wholeRun);
+                cases, RetainedRuns.NONE, wholeRun);
     }
 
     /** For another process of the same bench. The results of the checkers stay in the store. */
@@ -151,7 +151,7 @@ public record TestResult(String test, String program, String engine, Status endi
     private TestResult withStoredResults() {
         EdnMap stored = store.map(folder -> new StoredRun(folder).readableResults()).orElse(EdnMap.NONE);
         return new TestResult(test, program, engine, ending, findings, time, store, stored, figures, search, cases,
-                Provenance.NONE, wholeRun.map(TestResult::withStoredResults));
+                RetainedRuns.NONE, wholeRun.map(TestResult::withStoredResults));
     }
 
     /** The run that decided the verdict, as long as it is in memory. */

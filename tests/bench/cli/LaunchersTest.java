@@ -116,7 +116,7 @@ class LaunchersTest {
                 import bench.launch.*;
                 Path path(String name) { return Path.of(System.getProperty("bench." + name)); }
                 void main(String... args) throws Exception {
-                    Training.startAtExit(() -> new BenchJvm(path("home"), Optional.of(path("build")), path("cache"),
+                    AotArchiveBuilder.startAtExit(() -> new BenchJvm(path("home"), Optional.of(path("build")), path("cache"),
                             Optional.empty(), new UserOptions(System.getenv())));
                     if (args.length > 0 && System.getenv("STOP") != null) {
                         Files.createFile(path("build").resolve("stopped"));

@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.Partition;
@@ -60,7 +60,7 @@ class NetworkTest {
                 case "heal" -> network.heal();
                 case "kill" -> network.silence(words[2]);
                 case "start" -> start(words[2]);
-                default -> network.remove(words[2], _ -> Mistake.Type.CLIENT_LEFT);
+                default -> network.remove(words[2], _ -> NodeError.Type.CLIENT_LEFT);
             }
         });
     }
@@ -189,7 +189,7 @@ class NetworkTest {
     /** As clients do once they have their answer. */
     @Test
     void aMessageThatMakesItsReceiverLeaveIsNotLost() {
-        network.add("n3", _ -> network.remove("n3", _ -> Mistake.Type.CLIENT_LEFT));
+        network.add("n3", _ -> network.remove("n3", _ -> NodeError.Type.CLIENT_LEFT));
         play("10 send n0 n3 a");
         assertEquals(List.of(), losses);
     }

@@ -13,7 +13,7 @@ import bench.history.Event;
 import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
-import bench.run.log.LoggedMistakes;
+import bench.run.log.LoggedNodeErrors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -166,7 +166,7 @@ class FindingsTest {
 
     @Test
     void aStackTraceIsFoundBeforeItsExceptionAndAfterIt() {
-        LoggedMistakes log = new LoggedMistakes();
+        LoggedNodeErrors log = new LoggedNodeErrors();
         """
                 Exception in thread Thread-1 (tick):
                 Traceback (most recent call last):

@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import module java.base;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError.Type;
 import bench.history.Journal;
 import bench.node.NodeFactory;
 import bench.node.jvm.Script;

@@ -6,8 +6,8 @@ import module java.base;
 import bench.base.Context;
 import bench.finding.Code;
 import bench.finding.Finding;
-import bench.finding.Mistake;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError;
+import bench.finding.NodeError.Type;
 import bench.net.Exit;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
@@ -67,7 +67,7 @@ class LiveTest {
     static List<Habit> habits() {
         String echo = "-w echo --time-limit 2";
         String good = "Everything looks good!";
-        Mistake longLine = Type.LONG_LINE.with(16_777_216);
+        NodeError longLine = Type.LONG_LINE.with(16_777_216);
         String bad = "Analysis invalid!";
         String log = "--log-stderr";
         return List.of(

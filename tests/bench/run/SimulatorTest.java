@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.finding.Finding;
-import bench.finding.Mistake;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError;
+import bench.finding.NodeError.Type;
 import bench.history.Event;
 import bench.history.Op;
 import bench.history.format.Edn;
@@ -404,7 +404,7 @@ class SimulatorTest {
         String answer = onEcho("if (++echoes > 3) { " + handler + " } return new EchoOk(request.echo());");
         RunResult outcome = Scripts.compile("script", MESSAGES + answer + "int echoes;", folder)
                 .runImpatiently("script", ECHO, Duration.ofMillis(300)).outcome();
-        Mistake mistake = outcome.failure().orElseThrow().mistake();
+        NodeError mistake = outcome.failure().orElseThrow().mistake();
         assertEquals(type, mistake.type());
         assertTrue(mistake.values().stream().anyMatch(value -> value.toString().matches(place)), mistake::toString);
         assertTrue(outcome.history().clientOps().filter(Op::isOk).count() >= 3, "the history so far is there");

@@ -2,7 +2,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError.Type;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.node.NodeFailure;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.base.Context;
 import bench.check.Status;
-import bench.cli.print.Standing;
+import bench.cli.print.VerdictSoFar;
 import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.engine.RunFlag;
@@ -58,12 +58,12 @@ class TestServiceTest {
     @Test
     void thePassIsKnownWhileItsRunIsProfiled() throws Exception {
         service.run(CORRECT, events::add);
-        Standing standing = Standing.BEFORE_OFFICIAL_RUN;
+        VerdictSoFar verdictSoFar = VerdictSoFar.BEFORE_OFFICIAL_RUN;
         for (TestEvent event : events.subList(0, events.indexOf(new TestEvent.Profiling()))) {
             assertFalse(event instanceof TestEvent.RunEnded, "its summary may wait for the profile");
-            standing = standing.after(event);
+            verdictSoFar = verdictSoFar.after(event);
         }
-        assertEquals(Standing.PASSED_OFFICIAL_RUN, standing);
+        assertEquals(VerdictSoFar.PASSED_OFFICIAL_RUN, verdictSoFar);
     }
 
     @Tag("slow")

@@ -10,16 +10,16 @@ import bench.history.Event.Send;
 final class Elections {
 
     private final int clusterSize;
-    private final Counting counting;
+    private final IndexBaseDetector indexBase;
     private final Breaches breaches;
     /** By candidate, the votes that have reached it. */
     private final Map<String, List<Grant>> grants = new HashMap<>();
 
     private record Grant(long term, Send request, Send vote) { }
 
-    Elections(int clusterSize, Counting counting, Breaches breaches) {
+    Elections(int clusterSize, IndexBaseDetector indexBase, Breaches breaches) {
         this.clusterSize = clusterSize;
-        this.counting = counting;
+        this.indexBase = indexBase;
         this.breaches = breaches;
     }
 
@@ -43,18 +43,18 @@ final class Elections {
      */
     private void checkRestriction(Server voter, Send send, Delivery asked) {
         Position offered = asked.request().end();
-        Position owed = asked.floor().position().min(voter.owed().position());
+        Position owed = asked.acknowledgedPrefix().position().min(voter.owed().position());
         boolean isBehind = owed.isEntry() && offered.compareTo(owed) < 0;
         if (!isBehind) {
             return;
         }
         String claim = "%s votes for %s, whose log %s, but %1$s has acknowledged %s.".formatted(voter.id, send.dest(),
                 offered.term() > 0 ? "ends with " + offered : "is empty", owed);
-        if (counting.isLastIndexOneLower() && owed.equals(new Position(offered.term(), offered.index() + 1))) {
+        if (indexBase.isLastIndexOneLower() && owed.equals(new Position(offered.term(), offered.index() + 1))) {
             claim += "\nlast_log_index and prev_log_index count differently: candidates name an index that is one "
                     + "below the last entry that they have sent or acknowledged. Both must count alike.";
         }
-        breaches.add(RaftRule.ELECTION_RESTRICTION, send, Breaches.concat(asked.floor().evidence(), asked.send()),
+        breaches.add(RaftRule.ELECTION_RESTRICTION, send, Breaches.concat(asked.acknowledgedPrefix().evidence(), asked.send()),
                 claim);
     }
 

@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
  * <p>A message binds its sender from the moment at which it is sent, and counts for its receiver once it is delivered.
  * A yes means what its request has asked, whatever it says itself. Where the messages leave a doubt, the node is taken
  * to be correct. This class follows the messages, and {@link Elections} and {@link Replication} have the rules.
- * {@link ElectionLog}, {@link FieldCensus} and {@link Counting} only gather facts for warnings and advice.
+ * {@link ElectionLog}, {@link FieldCensus} and {@link IndexBaseDetector} only gather facts for warnings and advice.
  */
 public final class RaftChecker implements Journal {
 
@@ -32,7 +32,7 @@ public final class RaftChecker implements Journal {
     private final MessageReader reader = new MessageReader();
     private final Breaches breaches = new Breaches(reader, () -> this.nanos, this::operationsBehindLogs);
     private final Logs logs = new Logs();
-    private final Counting counting = new Counting();
+    private final IndexBaseDetector indexBase = new IndexBaseDetector();
     private final ElectionLog electionLog = new ElectionLog();
     private final FieldCensus census = new FieldCensus();
     /** By type, what the first message was meant to be that the reader did not recognize. */
@@ -48,8 +48,8 @@ public final class RaftChecker implements Journal {
 
     public RaftChecker(List<String> nodes) {
         nodes.forEach(node -> servers.put(node, new Server(node, logs)));
-        this.elections = new Elections(nodes.size(), counting, breaches);
-        this.replication = new Replication(nodes.size(), logs, counting, breaches);
+        this.elections = new Elections(nodes.size(), indexBase, breaches);
+        this.replication = new Replication(nodes.size(), logs, indexBase, breaches);
     }
 
     /** The first message that has broken a rule. Ask at the end of a run, when it is known which rules count. */
@@ -195,7 +195,7 @@ public final class RaftChecker implements Journal {
     }
 
     private void campaign(Server candidate, Send send, RequestVote request) {
-        candidate.lastShownEntry().ifPresent(implied -> counting.noteLastIndex(request.end(), implied));
+        candidate.lastShownEntry().ifPresent(implied -> indexBase.noteLastIndex(request.end(), implied));
         candidate.campaign(request, send);
         elections.ask(candidate, send, request);
         electionLog.ask(request.term(), new Sent(send, nanos));

@@ -19,7 +19,7 @@ final class Replication {
     private final Map<Position, Entry> entries = new HashMap<>();
     /** By index, as a leader has announced it. */
     private final Map<Long, Commit> commits = new HashMap<>();
-    private final Counting counting;
+    private final IndexBaseDetector indexBase;
     /** The highest index that any leader so far could commit. A later one may inherit it without hearing of it. */
     private long committable;
 
@@ -27,10 +27,10 @@ final class Replication {
 
     private record Commit(long entryTerm, long leaderTerm, Send send) { }
 
-    Replication(int clusterSize, Logs logs, Counting counting, Breaches breaches) {
+    Replication(int clusterSize, Logs logs, IndexBaseDetector indexBase, Breaches breaches) {
         this.clusterSize = clusterSize;
         this.logs = logs;
-        this.counting = counting;
+        this.indexBase = indexBase;
         this.breaches = breaches;
     }
 
@@ -65,7 +65,7 @@ final class Replication {
         if (request.leaderCommit() > term.leaderCommit()) {
             checkCommit(term, send, request.leaderCommit());
         }
-        counting.noteLeaderCommit(request.leaderCommit(), logs.baseIndex(), committable);
+        indexBase.noteLeaderCommit(request.leaderCommit(), logs.baseIndex(), committable);
     }
 
     private void checkMatching(Position position, Position before, Entry entry) {
@@ -130,7 +130,7 @@ final class Replication {
                 term.entryAt(index).map(Position::toString).orElse("index " + index), term.number,
                 isOnMajority ? "no entry of its own term is on a majority" : "no majority has acknowledged it"));
         lines.add(describeAcks(term));
-        if (index == allowed + 1 && counting.mayCommitByLength(term.entryAt(index).isPresent())) {
+        if (index == allowed + 1 && indexBase.mayCommitByLength(term.entryAt(index).isPresent())) {
             lines.add("Is leader_commit a length? It must count like prev_log_index.");
         }
         if (!isOnMajority) {
@@ -187,14 +187,14 @@ final class Replication {
     }
 
     void refuse(Server follower, Send send, Reply reply, Delivery asked) {
-        Floor floor = asked.floor();
-        if (asked.request() instanceof AppendEntries request && showsLostEntry(follower, floor, request, reply)) {
-            String lateRequest = floor.lateRequest().isEmpty() ? ""
+        AcknowledgedPrefix acknowledgedPrefix = asked.acknowledgedPrefix();
+        if (asked.request() instanceof AppendEntries request && showsLostEntry(follower, acknowledgedPrefix, request, reply)) {
+            String lateRequest = acknowledgedPrefix.lateRequest().isEmpty() ? ""
                     : " A late request with fewer entries has come since, but only a conflict may truncate a log.";
-            breaches.add(RaftRule.PERSISTENT_LOG, send, Breaches.concat(floor.evidence(), asked.send()),
+            breaches.add(RaftRule.PERSISTENT_LOG, send, Breaches.concat(acknowledgedPrefix.evidence(), asked.send()),
                     "%s no longer has %s, which it has acknowledged to %s.%s%s".formatted(follower.id,
-                            request.previous(), send.dest(), follower.restartSince(floor.evidence()), lateRequest));
-            follower.forgetAfter(logs.at(floor.position(), request.previous().index() - 1));
+                            request.previous(), send.dest(), follower.restartSince(acknowledgedPrefix.evidence()), lateRequest));
+            follower.forgetAfter(logs.at(acknowledgedPrefix.position(), request.previous().index() - 1));
         }
         follower.refuse(asked.request());
     }
@@ -208,15 +208,15 @@ final class Replication {
      * <li>n1 refuses it, and names term 1. So it has not refused the leader, but lacks entry 2.
      * </ol>
      *
-     * @param floor the follower's when the request arrived
+     * @param acknowledgedPrefix the follower's when the request arrived
      */
-    private static boolean showsLostEntry(Server follower, Floor floor, AppendEntries request, Reply refusal) {
+    private static boolean showsLostEntry(Server follower, AcknowledgedPrefix acknowledgedPrefix, AppendEntries request, Reply refusal) {
         Position previous = request.previous();
         boolean acceptsTerm = refusal.term() == request.term();
-        boolean isFromSameLeader = request.term() == floor.leaderTerm();
-        boolean wasAcknowledged = previous.isEntry() && previous.index() <= floor.position().index();
+        boolean isFromSameLeader = request.term() == acknowledgedPrefix.leaderTerm();
+        boolean wasAcknowledged = previous.isEntry() && previous.index() <= acknowledgedPrefix.position().index();
         boolean mayBeCompacted = follower.mayHaveCompacted(previous.index());
-        boolean mayBeReplaced = follower.owed().position().compareTo(floor.position()) < 0;
+        boolean mayBeReplaced = follower.owed().position().compareTo(acknowledgedPrefix.position()) < 0;
         return acceptsTerm && isFromSameLeader && wasAcknowledged && !mayBeCompacted && !mayBeReplaced;
     }
 }

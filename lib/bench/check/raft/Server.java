@@ -25,7 +25,7 @@ final class Server {
     private Promise promise = new Promise(0, List.of());
     /** The latest promise that must survive a kill. */
     private Promise saved = promise;
-    private Floor floor = Floor.NONE;
+    private AcknowledgedPrefix acknowledgedPrefix = AcknowledgedPrefix.NONE;
     /** The end of the latest snapshot that it has got. */
     private long snapshotIndex;
     /** The highest commit index that it has heard of. It may have compacted its log up to there. */
@@ -53,7 +53,7 @@ final class Server {
     record Promise(long term, List<Send> evidence) { }
 
     /** A request, and what bound its receiver when it arrived. Threads may send out of order, so nothing later does. */
-    record Delivery(Send send, Request request, JsonNode msgId, Promise promise, Floor floor) { }
+    record Delivery(Send send, Request request, JsonNode msgId, Promise promise, AcknowledgedPrefix acknowledgedPrefix) { }
 
     Server(String id, Logs logs) {
         this.id = id;
@@ -133,7 +133,7 @@ final class Server {
     }
 
     void acknowledge(Delivery asked, Send reply) {
-        floor = floor.afterAccepting(asked.request, asked.send, reply);
+        acknowledgedPrefix = acknowledgedPrefix.afterAccepting(asked.request, asked.send, reply);
     }
 
     /** Takes the entries and the commit index of a request that has passed the consistency check. */
@@ -149,7 +149,7 @@ final class Server {
     }
 
     void refuse(Request request) {
-        floor = floor.afterTruncation(request, logs);
+        acknowledgedPrefix = acknowledgedPrefix.afterTruncation(request, logs);
     }
 
     /** It has shown that its log ends here, at the latest. */
@@ -160,7 +160,7 @@ final class Server {
     // ---- What happens to it ----
 
     void receive(Send send, Request request, JsonNode msgId) {
-        unanswered.add(new Delivery(send, request, msgId, promise, request instanceof RequestVote ? owed() : floor));
+        unanswered.add(new Delivery(send, request, msgId, promise, request instanceof RequestVote ? owed() : acknowledgedPrefix));
         if (request instanceof AppendEntries append) {
             known.addAll(append.entries());
             knownCommit = Math.max(knownCommit, append.leaderCommit());
@@ -177,9 +177,9 @@ final class Server {
     void kill(long lastId) {
         lastIdBeforeKill = lastId;
         promise = saved;
-        floor = owed();
-        if (floor.leaderTerm() > saved.term) { // it forgets that leader's term, so an earlier leader may come back
-            floor = floor.withoutLeader();
+        acknowledgedPrefix = owed();
+        if (acknowledgedPrefix.leaderTerm() > saved.term) { // it forgets that leader's term, so an earlier leader may come back
+            acknowledgedPrefix = acknowledgedPrefix.withoutLeader();
         }
         unanswered.clear();
     }
@@ -208,8 +208,8 @@ final class Server {
      * <li>It votes for a log that ends with entry 1. That is lawful, because it may have lost entry 2 in step 2.
      * </ol>
      */
-    Floor owed() {
-        Floor owed = floor;
+    AcknowledgedPrefix owed() {
+        AcknowledgedPrefix owed = acknowledgedPrefix;
         for (Delivery delivery : unanswered) {
             owed = owed.afterTruncation(delivery.request, logs);
         }

@@ -42,7 +42,7 @@ import bench.engine.jepsen.RealMaelstrom;
 import bench.program.Cache;
 import bench.rules.SimVersion;
 import bench.scenario.SeedText;
-import bench.verify.Breakdown;
+import bench.verify.UserFacingError;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -121,9 +121,9 @@ public final class Cli extends RootCommand {
 
     private static int fail(Context context, Exception error) {
         ShutdownHook.haltIfEnding(); // after a signal, errors come from the shutdown itself
-        Breakdown breakdown = Breakdown.of(error, context).orElseGet(() -> {
+        UserFacingError breakdown = UserFacingError.of(error, context).orElseGet(() -> {
             error.printStackTrace(context.err());
-            return new Breakdown(Status.BROKEN, "The bench itself failed: " + error);
+            return new UserFacingError(Status.BROKEN, "The bench itself failed: " + error);
         });
         return fail(context, breakdown.status(), breakdown.message());
     }
@@ -139,7 +139,7 @@ public final class Cli extends RootCommand {
         switch (command) {
             case "test" -> line.addSubcommand(new TestCommand());
             case "challenge" -> line.addSubcommand(new ChallengeCommand());
-            case "train" -> line.addSubcommand(new TrainCommand()); // only Training knows it
+            case "train" -> line.addSubcommand(new TrainCommand()); // only AotArchiveBuilder knows it
             default -> {
                 List.of(new InitCommand(), new WatchCommand(),
                         new TestCommand(), new ChallengeCommand(), new NewCommand(), new HintCommand(),

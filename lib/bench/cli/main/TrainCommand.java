@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /**
- * The training run from which {@code Training} makes the start-up archive. The JVM archives only what a run
+ * The training run from which {@code AotArchiveBuilder} makes the start-up archive. The JVM archives only what a run
  * has used, so this briefly tests each kind of solution, and a node that fails. The verdicts do not matter: somebody
  * may be in the middle of editing a script.
  */

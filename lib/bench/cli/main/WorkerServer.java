@@ -33,12 +33,12 @@ import bench.search.pool.WorkerMessage.Ready;
 import bench.search.pool.WorkerMessage.Spoiled;
 import bench.search.seeds.Tally;
 import bench.verify.BatchTest;
-import bench.verify.Breakdown;
 import bench.verify.Investigation;
 import bench.verify.TestListener;
 import bench.verify.TestPlan;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.UserFacingError;
 
 /** The process behind a {@link Worker}: runs the jobs on stdin until it ends. A failure of the bench ends it, too. */
 public final class WorkerServer {
@@ -127,7 +127,7 @@ public final class WorkerServer {
         } else if (job.state() == Future.State.SUCCESS) {
             return new Done(job.resultNow());
         }
-        Breakdown why = Breakdown.of(job.exceptionNow(), process).orElseThrow(job::exceptionNow);
+        UserFacingError why = UserFacingError.of(job.exceptionNow(), process).orElseThrow(job::exceptionNow);
         return new Failed(why.status(), why.message());
     }
 

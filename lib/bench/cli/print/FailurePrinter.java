@@ -20,7 +20,7 @@ import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
 import bench.scenario.SeedText;
 import bench.search.shrink.ShrinkResult;
-import bench.verify.Provenance;
+import bench.verify.RetainedRuns;
 import bench.verify.SearchResult;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
@@ -36,7 +36,7 @@ public final class FailurePrinter {
     private final Summary summary;
     private final TestSpec spec;
     private final TestResult result;
-    private final Provenance runs;
+    private final RetainedRuns runs;
 
     public FailurePrinter(Context context, TestSpec spec, TestResult result) {
         this.context = context;

@@ -20,7 +20,7 @@ public final class ProgressPrinter implements TestListener {
     private final TerminalStream out;
     private final StatusLine line;
     private final BooleanSupplier isOutputHeld;
-    private Standing standing = Standing.BEFORE_OFFICIAL_RUN;
+    private VerdictSoFar verdictSoFar = VerdictSoFar.BEFORE_OFFICIAL_RUN;
     private OptionalLong nextLineNanos = OptionalLong.empty();
     /** Stands in for the status line while no run ends, and in a pipe. */
     private Optional<WaitNotice> notice = Optional.empty();
@@ -39,13 +39,13 @@ public final class ProgressPrinter implements TestListener {
 
     @Override
     public void on(TestEvent event) {
-        standing = standing.after(event);
+        verdictSoFar = verdictSoFar.after(event);
         switch (event) {
             case TestEvent.Running running -> running(running);
-            case TestEvent.Profiling _ -> show(standing.and("profiling the run"), standing.and("profiling the run"));
+            case TestEvent.Profiling _ -> show(verdictSoFar.and("profiling the run"), verdictSoFar.and("profiling the run"));
             case TestEvent.Searching(long runs) -> searching(Nouns.count(runs, "randomized run"));
             case TestEvent.Shrinking(RunResult original, long operations, int runs) ->
-                    shrinking(Standing.describe(original), Nouns.count(operations, "operation"), runs);
+                    shrinking(VerdictSoFar.describe(original), Nouns.count(operations, "operation"), runs);
             case TestEvent.Idle _ -> clear();
             default -> { }
         }
@@ -53,7 +53,7 @@ public final class ProgressPrinter implements TestListener {
 
     /** There is no total, because a node that sends much gets fewer runs than were planned. */
     private void searching(String runs) {
-        show(standing.and("searching: " + runs + " done"), standing.and("the search has completed " + runs));
+        show(verdictSoFar.and("searching: " + runs + " done"), verdictSoFar.and("the search has completed " + runs));
     }
 
     private void shrinking(String failure, String operations, int runs) {
@@ -83,8 +83,8 @@ public final class ProgressPrinter implements TestListener {
         }
     }
 
-    Standing standing() {
-        return standing;
+    VerdictSoFar verdictSoFar() {
+        return verdictSoFar;
     }
 
     void clear() {

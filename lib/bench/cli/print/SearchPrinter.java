@@ -25,21 +25,21 @@ record SearchPrinter(Context context, TestSpec spec) {
     /** A few short runs have nothing to check by chance. Above this share, the node may be the reason. */
     private static final double MANY = 0.25;
 
-    void print(SearchResult result, Standing standing) {
+    void print(SearchResult result, VerdictSoFar verdictSoFar) {
         TerminalStream out = context.out();
-        boolean isOverLimits = standing == Standing.OVER_LIMITS;
+        boolean isOverLimits = verdictSoFar == VerdictSoFar.OVER_LIMITS;
         if (result.swarm().isPresent()) {
             out.println("Search      " + countOfRuns(result, isOverLimits).map(count -> count + "; ").orElse("")
                     + "--search-seed " + SeedText.ofSearch(result.seed(), spec.options()) + " repeats it");
             if (result.error().isPresent()) {
-                out.println(out.bad(switch (standing) {
+                out.println(out.bad(switch (verdictSoFar) {
                     case BEFORE_OFFICIAL_RUN -> "✗ Before the official run: ";
                     case PASSED_OFFICIAL_RUN -> "✗ Passed the official run, but not the search: ";
                     case FAILED -> "✗ The search fails, too: ";
                     case OVER_LIMITS -> "✗ Fix this before the limits: ";
                 } + FindingText.of(result.error().get()).label()));
             } else if (!isOverLimits && !result.swarm().get().showsBug()) {
-                passed(result.swarm().get(), standing == Standing.PASSED_OFFICIAL_RUN);
+                passed(result.swarm().get(), verdictSoFar == VerdictSoFar.PASSED_OFFICIAL_RUN);
             }
         }
         RacePrinter races = new RacePrinter(context);

@@ -266,7 +266,7 @@ public final class TestPrinter implements TestListener {
                     printFailure(); // an exceeded limit, which this failure is about to replace
                 }
                 search = Optional.of(result);
-                new SearchPrinter(context, test.spec()).print(result, progress.standing());
+                new SearchPrinter(context, test.spec()).print(result, progress.verdictSoFar());
             }
             case TestEvent.ShrinkingBegan(RunResult original) -> {
                 if (!isVerdictPrinted) {
@@ -323,7 +323,7 @@ public final class TestPrinter implements TestListener {
         printFailure();
         if (search.isPresent() && test.step(Step.Kind.SEARCH).filter(Step::decides).isPresent()) {
             out.println();
-        } else if (search.filter(result -> result.showsBug() || progress.standing() == Standing.OVER_LIMITS)
+        } else if (search.filter(result -> result.showsBug() || progress.verdictSoFar() == VerdictSoFar.OVER_LIMITS)
                 .isPresent()) {
             out.println(out.doubtful(
                     "\n! Warning: the node fails in simulated runs. Upstream Maelstrom may still accept it.\n"));

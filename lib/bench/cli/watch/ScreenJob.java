@@ -10,8 +10,8 @@ import bench.cli.print.FailurePrinter;
 import bench.cli.print.FindingPrinter;
 import bench.cli.print.FindingPrinter.Medium;
 import bench.cli.print.FindingPrinter.Printed;
-import bench.cli.print.Standing;
 import bench.cli.print.TestPrinter;
+import bench.cli.print.VerdictSoFar;
 import bench.finding.Finding;
 import bench.report.RunReport;
 import bench.report.explain.Explanations;
@@ -95,7 +95,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         private final List<String> activities = new ArrayList<>();
         private final List<String> alerts = new ArrayList<>();
         private String phase = "building";
-        private Standing standing = Standing.BEFORE_OFFICIAL_RUN;
+        private VerdictSoFar verdictSoFar = VerdictSoFar.BEFORE_OFFICIAL_RUN;
         private String last = "";
 
         Reporter(Consumer<WorkerMessage.Update> updates) {
@@ -104,14 +104,14 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
 
         @Override
         public synchronized void on(TestEvent event) {
-            standing = standing.after(event);
+            verdictSoFar = verdictSoFar.after(event);
             switch (event) {
                 case TestEvent.Built _, TestEvent.Restart _ -> tell("testing");
                 case TestEvent.RunBegan began ->
                         tell(began.request().options().isQuietRun() ? "quiet run" : "official run");
                 case TestEvent.Profiling _ -> tell("profiling the run");
                 case TestEvent.Searching(long runs) -> tell("searching (" + Nouns.count(runs, "run") + ")");
-                case TestEvent.ShrinkingBegan(RunResult original) -> tell(Standing.describe(original) + "; shrinking");
+                case TestEvent.ShrinkingBegan(RunResult original) -> tell(VerdictSoFar.describe(original) + "; shrinking");
                 case TestEvent.Explaining(RunResult run) -> run.describeExceededLimit().ifPresentOrElse(limit -> {
                     tell("counting the messages");
                     updates.accept(new OverLimit("✗ " + limit));
@@ -162,7 +162,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
 
         private void sendStatus() {
             String activity = activities.isEmpty() ? phase : activities.getLast();
-            String status = alerts.isEmpty() ? standing.and(activity) : activity + ": " + alerts.getLast();
+            String status = alerts.isEmpty() ? verdictSoFar.and(activity) : activity + ": " + alerts.getLast();
             if (!status.equals(last)) {
                 last = status;
                 updates.accept(new Status(last));

@@ -6,8 +6,8 @@ import bench.base.os.Browser;
 import bench.base.os.ShutdownHook;
 import bench.base.term.Keys;
 import bench.check.Status;
-import bench.verify.Breakdown;
 import bench.verify.TestResult;
+import bench.verify.UserFacingError;
 
 /**
  * The event loop of {@code maelstrom watch} and {@code --watch}: saved files, keys, and results of background tasks.
@@ -157,8 +157,8 @@ final class WatchLoop {
     }
 
     private void reportError(Throwable error) {
-        Breakdown breakdown = Breakdown.of(error, context)
-                .orElseGet(() -> new Breakdown(Status.BROKEN, "The bench itself failed: " + error));
+        UserFacingError breakdown = UserFacingError.of(error, context)
+                .orElseGet(() -> new UserFacingError(Status.BROKEN, "The bench itself failed: " + error));
         session.onError(breakdown.status(), context.shown(breakdown.message()));
     }
 

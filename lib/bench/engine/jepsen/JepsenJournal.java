@@ -4,8 +4,8 @@ import module java.base;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.finding.Mistake;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError;
+import bench.finding.NodeError.Type;
 import bench.history.Event;
 import bench.history.FaultTarget;
 import bench.history.FaultType;
@@ -187,7 +187,7 @@ public final class JepsenJournal {
         private LocalDateTime firstInvocation;
 
         /** A node whose output Maelstrom did not read any more. */
-        record DeafNode(String node, LocalDateTime since, Mistake why) {
+        record DeafNode(String node, LocalDateTime since, NodeError why) {
         }
 
         /** @param file without it, or without an operation in it, nothing is known */
@@ -223,10 +223,10 @@ public final class JepsenJournal {
             return LocalDateTime.parse(entry.group(1) + "T" + entry.group(2) + "." + entry.group(3));
         }
 
-        private static Mistake why(String exception, BufferedReader in) throws IOException {
+        private static NodeError why(String exception, BufferedReader in) throws IOException {
             Matcher unknown = UNKNOWN_DEST.matcher(exception);
             if (exception.endsWith(NOT_JSON + ":")) { // the next line is the node's
-                Mistake mistake = StdoutLine.parse(Objects.toString(in.readLine(), "")).mistake();
+                NodeError mistake = StdoutLine.parse(Objects.toString(in.readLine(), "")).mistake();
                 return mistake != null ? mistake : Type.NOT_JSON.with();
             }
             return unknown.find() ? Type.UPSTREAM_UNKNOWN_DEST.with(unknown.group(1))

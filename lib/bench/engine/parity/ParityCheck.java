@@ -19,7 +19,7 @@ import bench.program.Builder;
 import bench.program.java.JavaCommand;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.run.log.LoggedMistakes;
+import bench.run.log.LoggedNodeErrors;
 
 /**
  * Starts a Java program in-process and as a process, and finds how the two differ. The first process runs beside the
@@ -187,7 +187,7 @@ public final class ParityCheck implements AutoCloseable {
         }
 
         private ProcessDifference describe(Problem problem, boolean isReal) {
-            String cause = LoggedMistakes.cause(problem.text()).filter(_ -> isReal).map(". "::concat).orElse("");
+            String cause = LoggedNodeErrors.cause(problem.text()).filter(_ -> isReal).map(". "::concat).orElse("");
             boolean needsRealTime = false;
             if (sim.programs().runtime(request) instanceof Preloaded processes) { // they may differ from real ones, too
                 Trial trial = SimulatedTrial.FIRST

@@ -5,7 +5,7 @@ import bench.check.Violation.Clients;
 import bench.engine.parity.Problem.Type;
 import bench.engine.parity.Trial.Flag;
 import bench.engine.parity.Trial.Outcome;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.OpError;
@@ -25,8 +25,8 @@ final class TrialRecorder implements Journal {
             Pattern.compile("initialization of VM|insufficient memory|Could not create the Java Virtual Machine");
     /** The errors not-supported, malformed-request and crash. A correct node may reply with the others. */
     private static final Set<Integer> FAULTY_CODES = Set.of(10, 12, 13);
-    private static final Set<Mistake.Type> NO_REPLY = Set.of(Mistake.Type.NO_ANSWER, Mistake.Type.UNUSABLE_ANSWER,
-            Mistake.Type.UNFINISHED_ANSWER, Mistake.Type.NO_ANSWER_AFTER_REQUEST, Mistake.Type.NOT_STARTED);
+    private static final Set<NodeError.Type> NO_REPLY = Set.of(NodeError.Type.NO_ANSWER, NodeError.Type.UNUSABLE_ANSWER,
+            NodeError.Type.UNFINISHED_ANSWER, NodeError.Type.NO_ANSWER_AFTER_REQUEST, NodeError.Type.NOT_STARTED);
     /** A process must get as far as a simulated node gets in this time, and through each type of request. */
     private static final long QUICK_NANOS = 500_000_000;
 

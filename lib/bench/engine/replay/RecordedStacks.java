@@ -2,7 +2,7 @@ package bench.engine.replay;
 
 import module java.base;
 import bench.finding.Frame;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError.Type;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.net.StdoutLine;

@@ -8,7 +8,7 @@ import bench.engine.Engine.Request;
 import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.Unsupported;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.Json;
@@ -210,7 +210,7 @@ public final class SimulationProbe {
                 return new Preloaded(launch, library, launch, whyUnpatched,
                         broken.filter(trial::persistsWithNeighbours));
             } else if (broken.get().reader().isEmpty()) {
-                String advice = broken.get().mistake().type() == Mistake.Type.LONG_TURN ? POLLING_ADVICE : "";
+                String advice = broken.get().mistake().type() == NodeError.Type.LONG_TURN ? POLLING_ADVICE : "";
                 return unsupported(subject, whyUnpatched, broken.get().reason() + advice);
             }
             launch = broken.get().reader().get();

@@ -13,7 +13,7 @@ import bench.net.Message;
 import bench.net.Node;
 
 /**
- * The nemesis of {@code --aim}. It follows what nodes do, and begins a fault at one of those {@link Moments}: right
+ * The nemesis of {@code --aim}. It follows what nodes do, and begins a fault at one of those {@link FaultTriggers}: right
  * after a message is sent or received, or inside a step. To it, the types of messages are only names that differ.
  */
 public final class AimedFaults implements Journal, Node.KillSwitch {
@@ -34,9 +34,9 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     private final List<String> nodes;
     private final Faults faults;
     private final List<FaultType> types;
-    private final Pace pace;
+    private final FaultTiming timing;
     private final RandomGenerator random;
-    private final Moments moments;
+    private final FaultTriggers triggers;
     private final LateMessages late;
     private final StepPlaces places;
     private final double restartsAtOnce;
@@ -50,17 +50,17 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
 
     /** @param types some of {@link #AIMABLE} */
     public AimedFaults(EventLoop loop, List<String> nodes, Faults faults, Fates fates, List<FaultType> types,
-                       Pace pace, RandomGenerator random) {
+                       FaultTiming timing, RandomGenerator random) {
         this.loop = loop;
         this.nodes = nodes;
         this.faults = faults;
         this.types = types;
-        this.pace = pace;
+        this.timing = timing;
         this.random = random;
-        this.moments = new Moments(loop, random, pace.drawMeanWait(random));
-        this.late = new LateMessages(loop, fates, random, pace);
+        this.triggers = new FaultTriggers(loop, random, timing.drawMeanWait(random));
+        this.late = new LateMessages(loop, fates, random, timing);
         this.places = new StepPlaces(loop);
-        this.restartsAtOnce = Pace.oneOf(RESTARTS_AT_ONCE, random);
+        this.restartsAtOnce = FaultTiming.oneOf(RESTARTS_AT_ONCE, random);
     }
 
     @Override
@@ -72,7 +72,7 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
             case Event.Send send -> noteSend(send, Header.of(send.body()).type());
             case Event.Recv recv when typesUnderWay.remove(recv.id()) instanceof String type -> {
                 lastArrivals.put(recv.dest(), new Arrival(nanos, type));
-                aim(new Moments.Kind(type, "", false), recv.dest(), recv.src());
+                aim(new FaultTriggers.Kind(type, "", false), recv.dest(), recv.src());
             }
             case Event.Lost lost -> typesUnderWay.remove(lost.id());
             default -> { }
@@ -80,14 +80,14 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     }
 
     private void noteSend(Event.Send send, String type) {
-        Moments.Kind kind = new Moments.Kind(trigger(send.src()), type, false);
+        FaultTriggers.Kind kind = new FaultTriggers.Kind(trigger(send.src()), type, false);
         if (nodes.contains(send.dest())) {
             typesUnderWay.put(send.id(), type);
         }
         if (nodes.contains(send.src())) {
             aim(kind, send.src(), send.dest());
         }
-        if (pace.isChaotic() && Message.isBetweenServers(send.src(), send.dest())) {
+        if (timing.isChaotic() && Message.isBetweenServers(send.src(), send.dest())) {
             late.decide(send, kind);
         }
     }
@@ -98,9 +98,9 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     }
 
     /** A fault mostly hits the node whose step it is, and sometimes the other end of the message. */
-    private void aim(Moments.Kind kind, String node, String other) {
-        if (moments.choose(kind)) {
-            FaultType fault = Pace.oneOf(types, random);
+    private void aim(FaultTriggers.Kind kind, String node, String other) {
+        if (triggers.choose(kind)) {
+            FaultType fault = FaultTiming.oneOf(types, random);
             String victim = nodes.contains(other) && random.nextInt(4) == 0 ? other : node;
             loop.firstAt(loop.now() + AFTERWARDS_NANOS, () -> hit(fault, victim));
         }
@@ -115,15 +115,15 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
         } else {
             faults.end(fault);
             faults.begin(fault, drawPartition(node));
-            endAfter(fault, random.nextInt(4) == 0 ? pace.drawAnyScale(random) : pace.drawUsual(random));
+            endAfter(fault, random.nextInt(4) == 0 ? timing.drawAnyScale(random) : timing.drawUsual(random));
         }
     }
 
     /** Where only safety counts, half of the partitions cut a single link, as Jepsen's bridge does on three nodes. */
     private Partition drawPartition(String node) {
         List<String> peers = nodes.stream().filter(each -> !each.equals(node)).toList();
-        boolean cutsOneLink = pace.isChaotic() && peers.size() > 1 && random.nextBoolean();
-        return Partition.isolating(node, cutsOneLink ? List.of(node, Pace.oneOf(peers, random)) : nodes);
+        boolean cutsOneLink = timing.isChaotic() && peers.size() > 1 && random.nextBoolean();
+        return Partition.isolating(node, cutsOneLink ? List.of(node, FaultTiming.oneOf(peers, random)) : nodes);
     }
 
     /** It favours the places where a kill does harm: a file is empty, or a message has left before a write. */
@@ -133,7 +133,7 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
         String action = place + " " + Math.min(point.occurrence(), MAX_OCCURRENCE);
         boolean isFavoured = point.leavesFileEmpty()
                 || !place.equals(KillPoint.BEFORE_SEND) && places.hasPassed(id, KillPoint.BEFORE_SEND);
-        if (moments.choose(new Moments.Kind(trigger(id), action, isFavoured)) && mayBegin(FaultType.KILL)) {
+        if (triggers.choose(new FaultTriggers.Kind(trigger(id), action, isFavoured)) && mayBegin(FaultType.KILL)) {
             loop.soon(() -> kill(point));
             return true;
         }
@@ -143,8 +143,8 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     /** A node that restarts at once gets messages that were meant for its earlier life. */
     private void kill(FaultTarget target) {
         faults.begin(FaultType.KILL, target);
-        long downNanos = random.nextDouble() < restartsAtOnce ? AFTERWARDS_NANOS : pace.drawUsual(random);
-        if (pace.isChaotic() && random.nextInt(6) == 0) { // then no peer has in its memory what this node has lost
+        long downNanos = random.nextDouble() < restartsAtOnce ? AFTERWARDS_NANOS : timing.drawUsual(random);
+        if (timing.isChaotic() && random.nextInt(6) == 0) { // then no peer has in its memory what this node has lost
             long delayNanos = random.nextLong(AFTERWARDS_NANOS, FEW_HOPS_NANOS);
             loop.firstAt(loop.now() + delayNanos, () -> killAll(downNanos));
         }
@@ -160,7 +160,7 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     }
 
     private void endAfter(FaultType fault, long nanos) {
-        endNanos.put(fault, Math.min(loop.now() + nanos, pace.endNanos()));
+        endNanos.put(fault, Math.min(loop.now() + nanos, timing.endNanos()));
         loop.firstAt(endNanos.get(fault), () -> {
             if (endNanos.get(fault) == loop.now()) {
                 faults.end(fault);
@@ -169,10 +169,10 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     }
 
     private boolean mayBegin(FaultType fault) {
-        return !isOver() && (pace.isChaotic() || !faults.isActive(fault));
+        return !isOver() && (timing.isChaotic() || !faults.isActive(fault));
     }
 
     private boolean isOver() {
-        return loop.now() >= pace.endNanos();
+        return loop.now() >= timing.endNanos();
     }
 }

@@ -18,33 +18,33 @@ final class LateMessages {
     private final EventLoop loop;
     private final Fates fates;
     private final RandomGenerator random;
-    private final Pace pace;
-    private final Moments moments;
+    private final FaultTiming timing;
+    private final FaultTriggers triggers;
     private final Map<String, Double> shares = new HashMap<>();
     /** The sender and receiver of one direction of a link, or of both. */
     private List<List<String>> held = List.of();
     private long releaseNanos;
 
-    LateMessages(EventLoop loop, Fates fates, RandomGenerator random, Pace pace) {
+    LateMessages(EventLoop loop, Fates fates, RandomGenerator random, FaultTiming timing) {
         this.loop = loop;
         this.fates = fates;
         this.random = random;
-        this.pace = pace;
-        this.moments = new Moments(loop, random, pace.intervalNanos() / Pace.oneOf(HOLDS_PER_INTERVAL, random));
+        this.timing = timing;
+        this.triggers = new FaultTriggers(loop, random, timing.intervalNanos() / FaultTiming.oneOf(HOLDS_PER_INTERVAL, random));
     }
 
     /** Decides on a message that has been sent, and has no fate yet. */
-    void decide(Event.Send send, Moments.Kind kind) {
+    void decide(Event.Send send, FaultTriggers.Kind kind) {
         List<String> link = List.of(send.src(), send.dest());
-        if (moments.choose(kind) && loop.now() >= releaseNanos) {
+        if (triggers.choose(kind) && loop.now() >= releaseNanos) {
             held = random.nextInt(4) == 0 ? List.of(link) : List.of(link, link.reversed());
-            releaseNanos = Math.min(loop.now() + pace.drawUsual(random), pace.endNanos());
+            releaseNanos = Math.min(loop.now() + timing.drawUsual(random), timing.endNanos());
         }
         if (loop.now() < releaseNanos && held.contains(link)) {
             fates.holdNext(send.src(), send.dest(), ++releaseNanos); // they keep their order
-        } else if (random.nextDouble() < shares.computeIfAbsent(kind.action(), _ -> Pace.oneOf(SHARES, random))) {
-            long untilNanos = loop.now() + (random.nextBoolean() ? pace.drawUsual(random) : pace.drawAnyScale(random));
-            if (untilNanos <= pace.endNanos()) {
+        } else if (random.nextDouble() < shares.computeIfAbsent(kind.action(), _ -> FaultTiming.oneOf(SHARES, random))) {
+            long untilNanos = loop.now() + (random.nextBoolean() ? timing.drawUsual(random) : timing.drawAnyScale(random));
+            if (untilNanos <= timing.endNanos()) {
                 fates.holdNext(send.src(), send.dest(), untilNanos);
             }
         }

@@ -2,8 +2,8 @@ package bench.node.external;
 
 import module java.base;
 import bench.base.os.CpuActivityProbe;
-import bench.finding.Mistake;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError;
+import bench.finding.NodeError.Type;
 import bench.net.EventLoop;
 import bench.net.Message;
 import bench.net.Service;
@@ -42,8 +42,8 @@ final class LivelockGuard {
         this.loop = loop;
     }
 
-    private SimulationAbortedException overload(Mistake mistake) {
-        return new SimulationAbortedException(new NodeFailure(NodeFailure.Kind.OVERLOAD, node, mistake));
+    private SimulationAbortedException overload(NodeError nodeError) {
+        return new SimulationAbortedException(new NodeFailure(NodeFailure.Kind.OVERLOAD, node, nodeError));
     }
 
     /** Counts what the node gets from others within a second of the simulation. */

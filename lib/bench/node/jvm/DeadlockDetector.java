@@ -1,15 +1,15 @@
 package bench.node.jvm;
 
 import module java.base;
-import bench.finding.Mistake;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError;
+import bench.finding.NodeError.Type;
 import bench.program.java.HelperInternals;
 
 /** Explains a node whose running handler needs a lock that a waiting handler holds. Neither can ever continue. */
 record DeadlockDetector(Script script) {
 
     /** @param threads all threads of a node, of which none is running */
-    Optional<Mistake> explain(List<Thread> threads) {
+    Optional<NodeError> explain(List<Thread> threads) {
         List<StackTraceElement[]> waiting = threads.stream().sorted(Comparator.comparingLong(Thread::threadId))
                 .map(Thread::getStackTrace).filter(trace -> HelperInternals.waitingCall(trace).isPresent()).toList();
         for (Thread thread : threads) {

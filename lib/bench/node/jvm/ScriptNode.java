@@ -2,8 +2,8 @@ package bench.node.jvm;
 
 import module java.base;
 import bench.base.text.Printable;
-import bench.finding.Mistake;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError;
+import bench.finding.NodeError.Type;
 import bench.history.KillPoint;
 import bench.history.Thrown;
 import bench.net.Message;
@@ -456,7 +456,7 @@ final class ScriptNode extends SimulatedNode {
             String where = describe(Stream.of(new Throwable().getStackTrace())
                     .filter(frame -> !frame.getClassName().startsWith("bench.")).findFirst()
                     .map(frame -> frame.getFileName() + ":" + line));
-            Mistake reason = Type.MANY_ITERATIONS.with(maxIterations, where);
+            NodeError reason = Type.MANY_ITERATIONS.with(maxIterations, where);
             endlessLoop = Optional.of(new NodeFailure(NodeFailure.Kind.LOOP, around.id(), reason)
                     .withLoopingTurn(around.id() + " " + where).confirmed());
             if (!canPark()) {

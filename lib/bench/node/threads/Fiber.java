@@ -34,7 +34,7 @@ public final class Fiber {
     /** How many streams it was evaluating when it began a parallel one; empty once that is known to have ended. */
     OptionalInt streamsAroundParallel = OptionalInt.empty();
 
-    public Work work = new Work(0);
+    public ThreadProgress progress = new ThreadProgress(0);
 
     /** Why a thread does not run. */
     enum Reason {

@@ -117,7 +117,7 @@ public final class Scheduler {
     void start(Fiber fiber) {
         nonDaemons += fiber.thread.isDaemon() ? 0 : 1;
         fiber.state = Thread.State.RUNNABLE;
-        fiber.work = new Work(node.now());
+        fiber.progress = new ThreadProgress(node.now());
         alive.add(fiber);
         ready.add(fiber);
     }
@@ -145,7 +145,7 @@ public final class Scheduler {
         node.observer.waits(fiber);
         park(fiber, node.follows(Rule.SIMULATE_JDK_MONITORS) ? fiber.selfLocking : List.of());
         if (reason != Fiber.Reason.PREEMPTION) {
-            fiber.work = new Work(node.now());
+            fiber.progress = new ThreadProgress(node.now());
         }
         node.observer.runs(fiber);
     }

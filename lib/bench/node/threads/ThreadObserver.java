@@ -90,7 +90,7 @@ final class ThreadObserver implements LineListener {
 
     private void assign(Fiber fiber, Task task) {
         fiber.task = task;
-        fiber.work = new Work(node.now());
+        fiber.progress = new ThreadProgress(node.now());
         runs(fiber);
     }
 
@@ -117,7 +117,7 @@ final class ThreadObserver implements LineListener {
 
     void setHeld(Object lock, boolean isHeld) {
         Fiber fiber = node.scheduler.running();
-        fiber.work.hasJustUnlocked = !isHeld;
+        fiber.progress.hasJustUnlocked = !isHeld;
         if (replay.isPresent()) {
             holds.compute(lock, (_, _) -> isHeld ? new Hold(fiber, here()) : null);
         }

@@ -1,7 +1,7 @@
 package bench.node.threads;
 
 import module java.base;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.node.NodeContext;
 import bench.node.NodeFailure;
 import bench.node.jvm.SimulatedMachine;
@@ -84,24 +84,24 @@ final class ThreadedMachine extends SimulatedMachine {
     /** The running thread has looked at something that only time or another thread can change. */
     void poll() {
         Fiber fiber = node.scheduler.running();
-        if (++fiber.work.polls % POLLS_PER_SLICE == 0) {
-            preempt(fiber, Math.min(MIN_PAUSE_NANOS * (fiber.work.polls / POLLS_PER_SLICE), MAX_PAUSE_NANOS));
+        if (++fiber.progress.polls % POLLS_PER_SLICE == 0) {
+            preempt(fiber, Math.min(MIN_PAUSE_NANOS * (fiber.progress.polls / POLLS_PER_SLICE), MAX_PAUSE_NANOS));
         }
     }
 
     void giveWay() {
-        node.scheduler.running().work.polls |= POLLS_PER_SLICE - 1;
+        node.scheduler.running().progress.polls |= POLLS_PER_SLICE - 1;
         poll();
     }
 
     /** The running thread has caught an exception. If it does so again and again, it may wait for another thread. */
     void retry() {
         Fiber fiber = node.scheduler.running();
-        if (++fiber.work.caughtExceptions % EXCEPTIONS_PER_SLICE != 0 || !node.follows(Rule.YIELD_IN_RETRY_LOOPS)
+        if (++fiber.progress.caughtExceptions % EXCEPTIONS_PER_SLICE != 0 || !node.follows(Rule.YIELD_IN_RETRY_LOOPS)
                 || node.scheduler.alive().size() == 1) {
             return;
         }
-        if (Long.bitCount(fiber.work.caughtExceptions) == 1) {
+        if (Long.bitCount(fiber.progress.caughtExceptions) == 1) {
             preempt(fiber, Math.min(node.scheduler.nextTurnNanos() - node.now(), MAX_RETRY_NANOS));
         } else {
             endSlice(fiber);
@@ -114,20 +114,20 @@ final class ThreadedMachine extends SimulatedMachine {
             return;
         }
         Fiber fiber = node.scheduler.running();
-        fiber.work.iterations += count;
+        fiber.progress.iterations += count;
         if (node.scheduler.hasStopped()) {
             throw node.scheduler.halt();
-        } else if (fiber.work.iterations % ITERATIONS_PER_SLICE < count) {
+        } else if (fiber.progress.iterations % ITERATIONS_PER_SLICE < count) {
             endSlice(fiber);
-        } else if (fiber.work.iterations % ITERATIONS_OF_A_SPIN < count && node.scheduler.hasStalled()
+        } else if (fiber.progress.iterations % ITERATIONS_OF_A_SPIN < count && node.scheduler.hasStalled()
                 && node.follows(Rule.YIELD_IN_RETRY_LOOPS)) {
             preempt(fiber, node.scheduler.stallsEndNanos() - node.now());
         }
     }
 
     private void endSlice(Fiber fiber) {
-        long cost = ITERATIONS_PER_SLICE + ITERATIONS_PER_ACCESS * fiber.work.accesses;
-        fiber.work.accesses = 0;
+        long cost = ITERATIONS_PER_SLICE + ITERATIONS_PER_ACCESS * fiber.progress.accesses;
+        fiber.progress.accesses = 0;
         busyIterations += cost;
         if (busyIterations > maxIterations) { // it may get on, but the run would take hours
             throw giveUp(fiber);
@@ -137,12 +137,12 @@ final class ThreadedMachine extends SimulatedMachine {
 
     /** A process can do much work faster. With a thread that never waits, it could not be simulated either. */
     private Scheduler.Stopped giveUp(Fiber fiber) {
-        if (fiber.work.iterations < maxIterations / ENDLESS_SHARE) {
+        if (fiber.progress.iterations < maxIterations / ENDLESS_SHARE) {
             return node.scheduler.refuse("keeps a processor busy");
         }
         String where = node.stack.at(new Throwable()).strip();
         node.scheduler.stop(new NodeFailure(NodeFailure.Kind.LOOP, node.id(),
-                Mistake.Type.MANY_ITERATIONS.with(fiber.work.iterations, where))
+                NodeError.Type.MANY_ITERATIONS.with(fiber.progress.iterations, where))
                 .withLoopingTurn(node.id() + " " + where));
         return node.scheduler.halt();
     }
@@ -150,7 +150,7 @@ final class ThreadedMachine extends SimulatedMachine {
     /** The running thread is at this site. A stall takes virtual time, so the next request can arrive meanwhile. */
     void mayStall(int site) {
         Fiber fiber = node.scheduler.running();
-        fiber.work.accesses++;
+        fiber.progress.accesses++;
         long nanos = node.scheduler.alive().size() > 1 ? stalls.nanosBefore(fiber, site) : 0;
         if (nanos > 0 && mayPreempt(fiber)) {
             stalls.begins(fiber, nanos);

@@ -131,7 +131,7 @@ public final class ThreadedNode extends SimulatedNode {
     @Override
     public boolean continuesLoop() {
         return scheduler.running() instanceof Fiber fiber
-                && fiber.work.iterations >= ThreadedMachine.ITERATIONS_PER_SLICE;
+                && fiber.progress.iterations >= ThreadedMachine.ITERATIONS_PER_SLICE;
     }
 
     private Optional<Thread> runningCarrier() {

@@ -6,7 +6,7 @@ import bench.base.io.FileTree;
 import bench.base.os.Children;
 import bench.base.os.Platform;
 import bench.base.os.ProcessTimeout;
-import bench.launch.Training;
+import bench.launch.AotArchiveBuilder;
 import bench.program.Cache;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.channels.FileChannel.MapMode;
@@ -159,7 +159,7 @@ public final class FastStart {
         for (Path jar : archived) {
             parts.addAll(List.of(jar, Files.size(jar), Files.getLastModifiedTime(jar)));
         }
-        Path archive = cache.place(Training.NODE_ARCHIVES, Cache.key(parts) + ".jsa");
+        Path archive = cache.place(AotArchiveBuilder.NODE_ARCHIVES, Cache.key(parts) + ".jsa");
         Path checksum = archive.resolveSibling(archive.getFileName() + ".crc32c");
         boolean intact = Files.exists(archive) && Files.exists(checksum)
                 && Files.readString(checksum).equals(checksum(archive));

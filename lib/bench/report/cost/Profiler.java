@@ -29,16 +29,16 @@ public final class Profiler {
     private final FlowClassifier linked;
     private final Map<Flow, List<Sent>> flows;
     private final Optional<Latency> pollLag;
-    private final Spread spread;
+    private final ValuePropagation propagation;
 
     /** @param events replays the journal from its beginning, as far as its messages count */
-    public Profiler(Consumer<Journal> events, MessageGraph graph, Spread spread) {
+    public Profiler(Consumer<Journal> events, MessageGraph graph, ValuePropagation propagation) {
         this.graph = graph;
         this.linked = new FlowClassifier(graph);
         this.flows = linked.flows;
         events.accept(graph.fates.filter(linked));
         this.pollLag = linked.pollLag.result();
-        this.spread = spread;
+        this.propagation = propagation;
     }
 
     /** The messages that a replay should reach: an early one of each flow, from few nodes. The largest flow leads. */
@@ -66,7 +66,7 @@ public final class Profiler {
 
     /** The messages that have carried a typical and a slow value, those that waited longest first. */
     public List<Long> slowHops() {
-        return Stream.concat(spread.median().stream(), spread.slowestKnown().stream())
+        return Stream.concat(propagation.median().stream(), propagation.slowestKnown().stream())
                 .flatMap(route -> route.hops().stream()).filter(hop -> hop.waitedNanos() > 0)
                 .sorted(Comparator.comparingLong(Route.Hop::waitedNanos).reversed()).map(Route.Hop::message).toList();
     }
@@ -100,7 +100,7 @@ public final class Profiler {
         return new Profile(linked.operations,
                 rows.values().stream().map(row -> row(row, linesOf.apply(row.getFirst()), sample))
                         .sorted(LARGEST_FIRST).toList(),
-                latencies(), pollLag, spread.median().map(located), spread.slowest().stream().map(located).toList(),
+                latencies(), pollLag, propagation.median().map(located), propagation.slowest().stream().map(located).toList(),
                 sample.listing().stream().sorted(inOrder).toList());
     }
 

@@ -7,7 +7,7 @@ import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Finding;
-import bench.run.log.LoggedMistakes;
+import bench.run.log.LoggedNodeErrors;
 import bench.run.result.Figures;
 import bench.run.storage.Store;
 
@@ -80,7 +80,7 @@ public record FindingText(Finding finding) {
             case "if" -> "";
             case "brief" -> Printable.brief(value.toString());
             case "plain" -> Phrases.plain(value.toString());
-            case "meaning" -> LoggedMistakes.cause(value.toString()).orElse(null);
+            case "meaning" -> LoggedNodeErrors.cause(value.toString()).orElse(null);
             case "time" -> Times.seconds((Long) value);
             case "times" -> Nouns.times((Integer) value);
             case "list" -> Nouns.list(((List<?>) value).stream().map(Object::toString).toList());

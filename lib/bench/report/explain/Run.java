@@ -18,9 +18,9 @@ import bench.history.format.Json;
 import bench.net.Header;
 import bench.net.Message;
 import bench.report.cost.Profiler;
-import bench.report.cost.Spread;
+import bench.report.cost.ValuePropagation;
 import bench.report.graph.MessageGraph;
-import bench.run.log.LoggedMistakes;
+import bench.run.log.LoggedNodeErrors;
 import bench.run.log.LostReplies;
 
 /** What explanations need to know about a run, such as which client belongs to which node, and the faults. */
@@ -36,13 +36,13 @@ public final class Run {
     private final Map<Integer, Event.Operation> lastOfProcess = new HashMap<>();
     public final FaultHistory faults = new FaultHistory();
     final Map<String, Deafness> deafness = new LinkedHashMap<>();
-    public final LoggedMistakes log = new LoggedMistakes();
+    public final LoggedNodeErrors log = new LoggedNodeErrors();
     private final Map<String, Long> lastReplies = new HashMap<>();
     /** When the last reply was sent: by client while its operation is open, and then by the index of its end. */
     private final Map<String, Long> openReplyNanos = new HashMap<>();
     private final Map<Integer, Long> replyNanos = new HashMap<>();
     private final Supplier<LostReplies> replies = new Lazy<>(() -> replay(new LostReplies()));
-    private final Supplier<Spread> spread;
+    private final Supplier<ValuePropagation> spread;
     private final Supplier<Profiler> profiler;
     private final BodyMemo<Integer> bodyBytes = new BodyMemo<>(Event.Send::bodyBytes);
     private Optional<Violation> leftOver;
@@ -74,7 +74,7 @@ public final class Run {
         this.accesses = accesses;
         this.events = events;
         this.graph = new MessageGraph(reader -> events.accept(Journal.all(List.of(this::note, reader))));
-        this.spread = new Lazy<>(() -> new Spread(listener -> replay(graph.fates.filter(listener))));
+        this.spread = new Lazy<>(() -> new ValuePropagation(listener -> replay(graph.fates.filter(listener))));
         this.profiler = new Lazy<>(() -> new Profiler(this::replayCounted, graph, spread()));
         faults.close(endNanos);
     }
@@ -178,7 +178,7 @@ public final class Run {
         return (double) countedBytes / Math.max(1, history.invocations().count());
     }
 
-    public Spread spread() {
+    public ValuePropagation spread() {
         return spread.get();
     }
 

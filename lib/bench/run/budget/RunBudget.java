@@ -1,7 +1,7 @@
 package bench.run.budget;
 
 import module java.base;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError.Type;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.OpError;

@@ -3,7 +3,7 @@ package bench.run.client;
 import module java.base;
 import bench.check.Phrases;
 import bench.finding.Code;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.history.OpError;
 import bench.history.format.Json;
 import bench.net.Cluster;
@@ -154,11 +154,11 @@ public final class RpcClient {
     }
 
     /** Why this client had left when a message for it came. */
-    private Mistake.Type afterwards(ObjectNode body) {
+    private NodeError.Type afterwards(ObjectNode body) {
         return switch (offence(body)) {
-            case SECOND_REPLY -> Mistake.Type.CLIENT_HAD_REPLY;
-            case LATE_REPLY -> Mistake.Type.CLIENT_GAVE_UP;
-            case null, default -> Mistake.Type.CLIENT_LEFT;
+            case SECOND_REPLY -> NodeError.Type.CLIENT_HAD_REPLY;
+            case LATE_REPLY -> NodeError.Type.CLIENT_GAVE_UP;
+            case null, default -> NodeError.Type.CLIENT_LEFT;
         };
     }
 

@@ -13,7 +13,7 @@ import bench.net.Header;
 /**
  * Decides whether an exception has cost a client its reply. A handler or a timer may work for many clients, as in a
  * batch, so it may have cost any request that was waiting, unless its recorded task shows that the node has recovered.
- * Both the verdict ({@code HandlerChecker}) and the primary error ({@code Headline}) rely on this decision.
+ * Both the verdict ({@code HandlerChecker}) and the primary error ({@code CauseRanker}) rely on this decision.
  */
 public final class LostReplies implements Journal {
 

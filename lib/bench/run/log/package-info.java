@@ -1,2 +1,2 @@
-/** Reads the logs of nodes. {@link bench.run.log.LoggedMistakes} turns them into findings. */
+/** Reads the logs of nodes. {@link bench.run.log.LoggedNodeErrors} turns them into findings. */
 package bench.run.log;

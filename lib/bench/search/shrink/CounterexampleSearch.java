@@ -14,7 +14,7 @@ import bench.search.RecordedRun;
 
 /**
  * Finds a small scenario that fails like a given run, within a budget. {@link Shrinker} and then
- * {@link NodeRemover} propose the candidates, {@link CalmRequests} and {@link Fairness} complete each to a test that a
+ * {@link NodeRemover} propose the candidates, {@link PostRecoveryRequests} and {@link ScenarioRepair} complete each to a test that a
  * correct node passes, and {@link Symptoms} says whether it still shows the same bug.
  */
 public final class CounterexampleSearch {
@@ -36,7 +36,7 @@ public final class CounterexampleSearch {
     private final TestOptions whole;
     /** False if somebody wrote a scenario that asks more than a run does. That is shrunk as it was written. */
     private final boolean staysFair;
-    private final Optional<CalmRequests> calmRequests;
+    private final Optional<PostRecoveryRequests> postRecoveryRequests;
     /** Whether nodes that must agree in spite of faults have given a wrong answer. */
     private final boolean dependsOnElections;
     private final Symptoms symptoms;
@@ -95,11 +95,11 @@ public final class CounterexampleSearch {
         this.large = large;
         this.whole = asScenario(large);
         this.fewestOperations = new ShrinkResult(whole, whole, 0, 0).operationsBefore();
-        this.staysFair = !large.test().hasPlan() || Fairness.isFair(whole, whole.settings().nodes());
-        this.calmRequests = CalmRequests.forFailure(whole, large.result().cause(), staysFair);
+        this.staysFair = !large.test().hasPlan() || ScenarioRepair.isFair(whole, whole.settings().nodes());
+        this.postRecoveryRequests = PostRecoveryRequests.forFailure(whole, large.result().cause(), staysFair);
         this.dependsOnElections = whole.newWorkload().coordination() == Coordination.CONSENSUS
                 && whole.availability() == null && !whole.plan().faults().isEmpty() && !whole.hasOwnRequests()
-                && calmRequests.isEmpty() && !whole.follows(Rule.SHRINK_SIZES) && large.result().failure().isEmpty()
+                && postRecoveryRequests.isEmpty() && !whole.follows(Rule.SHRINK_SIZES) && large.result().failure().isEmpty()
                 && !large.result().isStuck();
         this.symptoms = Symptoms.of(large);
         this.player = player;
@@ -119,19 +119,19 @@ public final class CounterexampleSearch {
      * And a run that broke must first do so again: with fewer nodes, a program may end for another reason.
      */
     public Optional<ShrinkResult> shrink() {
-        MishapRecorder recorder = new MishapRecorder(whole);
+        MessageFaultRecorder recorder = new MessageFaultRecorder(whole);
         boolean isBroken = large.result().failure().isPresent();
         boolean needsFingerprints = !whole.plan().mishaps().isEmpty() || !whole.hasFixedLatency();
         if ((isBroken || needsFingerprints) && play(whole, recorder).isEmpty() && isBroken) {
             return Optional.empty();
         }
-        TestOptions byCause = whole.withPlan(whole.plan().withMishaps(List.of()).withCausalMishaps(recorder.mishaps()));
+        TestOptions byCause = whole.withPlan(whole.plan().withMishaps(List.of()).withCausalMishaps(recorder.messageFaults()));
         Shrinker shrinker = new Shrinker(candidate -> attempt(candidate).map(Failure::evidence), this::keep,
                 this::isOver);
-        Evidence evidence = Evidence.of(whole, large.result(), large.result().cause(), recorder::timetable);
+        Evidence evidence = Evidence.of(whole, large.result(), large.result().cause(), recorder::deliveryTimes);
         TestOptions small = dependsOnElections && cutOffAfterViolation(evidence)
                 ? shrinkExcerpt(byCause, evidence, shrinker)
-                : shrinker.shrink(staysFair ? Fairness.shrinkablePart(byCause) : byCause, evidence);
+                : shrinker.shrink(staysFair ? ScenarioRepair.shrinkablePart(byCause) : byCause, evidence);
         smallestSoFar.addLast(small);
         if (!Shrinker.keepsAllRequests(whole)) {
             new NodeRemover(small, this::attempt, this::keep, this::isOver).removeIdleNodes();
@@ -167,7 +167,7 @@ public final class CounterexampleSearch {
         List<TestOptions> slices = WitnessSlices.of(byCause, evidence).toList();
         Optional<TestOptions> excerpt = Stream
                 .concat(slices.stream().filter(slice -> slice.plan().calls().size() <= Shrinker.SMALL_SLICE),
-                        Excerpts.of(byCause, evidence))
+                        RunWindows.of(byCause, evidence))
                 .takeWhile(_ -> !isOver() && spentShare < EXCERPTS_SHARE)
                 .filter(candidate -> attempt(candidate).isPresent()).findFirst();
         excerpt.ifPresent(this::keep);
@@ -198,7 +198,7 @@ public final class CounterexampleSearch {
     /** Empty unless a candidate also fails again, in the form in which it is stored. */
     private Optional<ShrinkResult> confirmed(TestOptions candidate) {
         return attempt(candidate).map(failure -> numbered(completed(candidate).orElseThrow(), failure))
-                .flatMap(scenario -> play(scenario, new MishapRecorder(scenario))
+                .flatMap(scenario -> play(scenario, new MessageFaultRecorder(scenario))
                         .map(failure -> result(scenario, failure)));
     }
 
@@ -222,16 +222,16 @@ public final class CounterexampleSearch {
     }
 
     private Optional<TestOptions> withCalmRequests(TestOptions candidate) {
-        return calmRequests.isPresent() ? calmRequests.get().addTo(candidate) : Optional.of(candidate);
+        return postRecoveryRequests.isPresent() ? postRecoveryRequests.get().addTo(candidate) : Optional.of(candidate);
     }
 
     /** Empty if the candidate cannot be made a fair test. */
     private Optional<TestOptions> completed(TestOptions candidate) {
-        if (staysFair && !Fairness.hasTimeToRecover(candidate.plan())) {
+        if (staysFair && !ScenarioRepair.hasTimeToRecover(candidate.plan())) {
             return Optional.empty();
         }
         return withCalmRequests(candidate)
-                .map(part -> staysFair ? Fairness.complete(part, whole.settings().nodes()) : part);
+                .map(part -> staysFair ? ScenarioRepair.complete(part, whole.settings().nodes()) : part);
     }
 
     private Optional<Failure> attempt(TestOptions candidate) {
@@ -239,17 +239,17 @@ public final class CounterexampleSearch {
     }
 
     private Optional<Failure> run(TestOptions test) {
-        return tried.containsKey(test) ? tried.get(test) : play(test, new MishapRecorder(test));
+        return tried.containsKey(test) ? tried.get(test) : play(test, new MessageFaultRecorder(test));
     }
 
-    private Optional<Failure> play(TestOptions test, MishapRecorder recorder) {
+    private Optional<Failure> play(TestOptions test, MessageFaultRecorder recorder) {
         listener.trying(fewestOperations, tried.size() + 1);
         RoleRecorder roles = new RoleRecorder(test.settings().nodes());
         RecordedRun run = RecordedRun.of(test, player, Journal.all(List.of(recorder, roles)));
         spentShare += budgetShare.applyAsDouble(run.result()) / (dependsOnElections ? CONSENSUS_BUDGETS : 1);
         boolean isSameBug = large.result().failsLike(run.result()) && symptoms.areKeptBy(Symptoms.of(run));
         tried.put(test, !isSameBug ? Optional.empty() : Optional.of(new Failure(run.result(),
-                Evidence.of(test, run.result(), large.result().cause(), recorder::timetable),
+                Evidence.of(test, run.result(), large.result().cause(), recorder::deliveryTimes),
                 run.schedule().mishaps(), roles.roles())));
         return tried.get(test);
     }

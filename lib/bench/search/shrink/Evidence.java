@@ -20,14 +20,14 @@ import bench.workload.model.QuietRun;
  * @param otherKeys the calls that use only keys which the proof does not use
  */
 public record Evidence(SortedSet<Integer> proof, Set<Integer> tries, long endNanos, Set<Integer> otherKeys,
-                       Supplier<Timetable> timetable) {
+                       Supplier<DeliveryTimes> timetable) {
 
     /**
      * @param scenario its plan has the operations of the run
      * @param cause    the failure that is to be kept
      */
     public static Evidence of(TestOptions scenario, RunResult run, Reason cause,
-                              Supplier<Timetable> timetable) {
+                              Supplier<DeliveryTimes> deliveryTimes) {
         History history = run.history();
         ToIntFunction<Op> indexer = scenario.plan().callIndexer(scenario.settings());
         Map<Op, Integer> calls = new TreeMap<>(Comparator.comparingInt(Op::index));
@@ -41,7 +41,7 @@ public record Evidence(SortedSet<Integer> proof, Set<Integer> tries, long endNan
         long brokenNanos = violation(run, cause).flatMap(Violation::moment).map(Violation.Moment::nanos).orElse(0L);
         return new Evidence(proving, tries,
                 proof.stream().mapToLong(op -> history.completionOf(op).time()).reduce(brokenNanos, Math::max),
-                otherKeys(run, proof).map(calls::get).collect(Collectors.toSet()), timetable);
+                otherKeys(run, proof).map(calls::get).collect(Collectors.toSet()), deliveryTimes);
     }
 
     private static List<Op> witnesses(RunResult run, Reason cause) {

@@ -1,7 +1,7 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.net.nemesis.CausalMishap;
+import bench.net.nemesis.MessageFault;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.search.shrink.RoleRecorder.Role;
@@ -77,7 +77,7 @@ final class NodeRemover {
     /** A fault or a mishap goes with its node. One of each kind has to stay. */
     private static Set<Object> kindsOfFaults(Plan plan) {
         return Stream.<Object>concat(plan.faults().stream().filter(Plan.FaultChange::begins)
-                        .map(Plan.FaultChange::fault), plan.causalMishaps().stream().map(CausalMishap::kind))
+                        .map(Plan.FaultChange::fault), plan.causalMishaps().stream().map(MessageFault::kind))
                 .collect(Collectors.toSet());
     }
 
@@ -109,7 +109,7 @@ final class NodeRemover {
         Stream<TestOptions> faults = Reductions.faults(plan).stream()
                 .map(fault -> Reductions.withoutFaults(scenario, List.of(fault)));
         Stream<TestOptions> mishaps = plan.causalMishaps().stream()
-                .map(mishap -> Reductions.withoutMishaps(scenario, List.of(mishap)));
+                .map(messageFault -> Reductions.withoutMishaps(scenario, List.of(messageFault)));
         Stream<TestOptions> calls = IntStream.range(0, plan.calls().size())
                 .filter(call -> !failure.evidence().tries().contains(call))
                 .mapToObj(call -> Reductions.withCalls(scenario, other -> other != call))

@@ -7,9 +7,9 @@ import bench.history.FaultType;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.history.format.Edn;
-import bench.net.nemesis.CausalMishap;
 import bench.net.nemesis.Faults;
 import bench.net.nemesis.Fingerprint;
+import bench.net.nemesis.MessageFault;
 import bench.run.Plan;
 import bench.run.StartTimes;
 import bench.run.TestOption;
@@ -37,15 +37,15 @@ final class Reductions {
             newIndices.put(index, calls.size());
             calls.add(plan.calls().get(index));
         });
-        List<CausalMishap> mishaps = new ArrayList<>();
-        for (CausalMishap mishap : plan.causalMishaps()) {
-            if (!(mishap.message().cause() instanceof Fingerprint.Operation(int call))) {
-                mishaps.add(mishap);
+        List<MessageFault> messageFaults = new ArrayList<>();
+        for (MessageFault messageFault : plan.causalMishaps()) {
+            if (!(messageFault.message().cause() instanceof Fingerprint.Operation(int call))) {
+                messageFaults.add(messageFault);
             } else if (newIndices.containsKey(call)) {
-                mishaps.add(mishap.with(mishap.message().with(new Fingerprint.Operation(newIndices.get(call)))));
+                messageFaults.add(messageFault.with(messageFault.message().with(new Fingerprint.Operation(newIndices.get(call)))));
             }
         }
-        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(mishaps));
+        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(messageFaults));
     }
 
     /** Each fault of a plan: its beginning, any further targets, and its end if it has one. */
@@ -69,8 +69,8 @@ final class Reductions {
         return scenario.withPlan(plan.withFaults(plan.faults().stream().filter(kept::contains).toList()));
     }
 
-    static TestOptions withMishaps(TestOptions scenario, List<CausalMishap> mishaps) {
-        return scenario.withPlan(scenario.plan().withCausalMishaps(mishaps));
+    static TestOptions withMishaps(TestOptions scenario, List<MessageFault> messageFaults) {
+        return scenario.withPlan(scenario.plan().withCausalMishaps(messageFaults));
     }
 
     static TestOptions withoutFaults(TestOptions scenario, List<List<Plan.FaultChange>> dropped) {
@@ -82,7 +82,7 @@ final class Reductions {
         return withFaults(scenario, faults(scenario.plan().withFaults(without(scenario.plan().faults(), dropped))));
     }
 
-    static TestOptions withoutMishaps(TestOptions scenario, List<CausalMishap> dropped) {
+    static TestOptions withoutMishaps(TestOptions scenario, List<MessageFault> dropped) {
         return withMishaps(scenario, without(scenario.plan().causalMishaps(), dropped));
     }
 
@@ -91,8 +91,8 @@ final class Reductions {
         TestOptions fewer = withFaults(scenario, faults(scenario.plan()).stream().filter(fault ->
                 fault.getFirst().nanos() <= endNanos
                         && (fault.getLast().begins() || fault.getLast().nanos() > beginNanos)).toList());
-        return withMishaps(fewer, scenario.plan().causalMishaps().stream().filter(mishap -> {
-            long sentNanos = mishap.nanos() - mishap.transitNanos();
+        return withMishaps(fewer, scenario.plan().causalMishaps().stream().filter(messageFault -> {
+            long sentNanos = messageFault.nanos() - messageFault.transitNanos();
             return beginNanos <= sentNanos && sentNanos <= endNanos;
         }).toList());
     }
@@ -102,19 +102,19 @@ final class Reductions {
     }
 
     /** Lets each operation begin when it reached its node, and each message arrive when it did. Final reads stay. */
-    static TestOptions keepingTo(Timetable timetable, TestOptions scenario) {
-        return keepingTo(timetable, scenario, _ -> true);
+    static TestOptions keepingTo(DeliveryTimes deliveryTimes, TestOptions scenario) {
+        return keepingTo(deliveryTimes, scenario, _ -> true);
     }
 
     /** @param isKept which calls stay, by the indices that they have before their order changes */
-    static TestOptions keepingTo(Timetable timetable, TestOptions scenario, IntPredicate isKept) {
+    static TestOptions keepingTo(DeliveryTimes deliveryTimes, TestOptions scenario, IntPredicate isKept) {
         List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
         for (int i = 0; i < calls.size(); i++) {
             Plan.Call call = calls.get(i);
-            long nanos = call.isFinal() ? call.nanos() : timetable.callNanos().getOrDefault(i, call.nanos());
+            long nanos = call.isFinal() ? call.nanos() : deliveryTimes.callNanos().getOrDefault(i, call.nanos());
             calls.set(i, new Plan.Call(nanos, call.node(), call.worker(), call.invocation()));
         }
-        return withCalls(scenario.withPlan(scenario.plan().withCalls(calls).withCausalMishaps(timetable.mishaps())),
+        return withCalls(scenario.withPlan(scenario.plan().withCalls(calls).withCausalMishaps(deliveryTimes.messageFaults())),
                 isKept);
     }
 
@@ -130,8 +130,8 @@ final class Reductions {
         List<String> nodes = scenario.settings().nodes().stream().filter(each -> !each.equals(node)).toList();
         return scenario.withNodes(nodes).withPlan(plan
                 .withFaults(plan.faults().stream().flatMap(change -> withoutNode(change, node)).toList())
-                .withCausalMishaps(plan.causalMishaps().stream().filter(mishap ->
-                        !mishap.message().src().equals(node) && !mishap.message().dest().equals(node)).toList()));
+                .withCausalMishaps(plan.causalMishaps().stream().filter(messageFault ->
+                        !messageFault.message().src().equals(node) && !messageFault.message().dest().equals(node)).toList()));
     }
 
     private static Stream<Plan.FaultChange> withoutNode(Plan.FaultChange change, String node) {
@@ -147,9 +147,9 @@ final class Reductions {
         Plan plan = scenario.plan();
         List<Plan.Call> calls = plan.calls().stream().map(call -> !call.node().equals(node) ? call
                 : new Plan.Call(call.nanos(), heir, call.worker(), call.invocation())).toList();
-        List<CausalMishap> mishaps = plan.causalMishaps().stream()
-                .map(mishap -> mishap.with(mishap.message().renamed(name -> name.equals(node) ? heir : name))).toList();
-        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(mishaps));
+        List<MessageFault> messageFaults = plan.causalMishaps().stream()
+                .map(messageFault -> messageFault.with(messageFault.message().renamed(name -> name.equals(node) ? heir : name))).toList();
+        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(messageFaults));
     }
 
     /** Gives the operations of each node to its first few clients, and leaves out the added ones that remain idle. */

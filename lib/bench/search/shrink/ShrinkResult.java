@@ -12,10 +12,10 @@ public record ShrinkResult(TestOptions before, TestOptions after, int retries, i
 
     /** Final reads count, but not a longer final phase, which follows from the other operations. */
     public int operationsBefore() {
-        return Fairness.shrinkablePart(before).plan().calls().size() - retries;
+        return ScenarioRepair.shrinkablePart(before).plan().calls().size() - retries;
     }
 
     public int operationsAfter() {
-        return Fairness.shrinkablePart(after).plan().calls().size() - retries;
+        return ScenarioRepair.shrinkablePart(after).plan().calls().size() - retries;
     }
 }

@@ -8,7 +8,7 @@ import bench.finding.Finding;
 import bench.history.Op;
 import bench.history.OpError;
 import bench.node.NodeFailure;
-import bench.run.log.LoggedMistakes;
+import bench.run.log.LoggedNodeErrors;
 import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
@@ -31,7 +31,7 @@ record Symptoms(Set<Object> mistakes, Set<String> consequences, Optional<NodeFai
 
     static Symptoms of(RecordedRun recorded) {
         RunResult run = recorded.result();
-        LoggedMistakes log = new LoggedMistakes();
+        LoggedNodeErrors log = new LoggedNodeErrors();
         recorded.log().lines().forEach(line -> log.record(0, line));
         Stream<Object> deafness = run.findings(Finding.Kind.DEAF_NODE).stream().map(Symptoms::deafness);
         Stream<String> errors = run.history().clientOps().flatMap(op -> handlerError(op).stream());

@@ -10,8 +10,8 @@ import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.stress.Stress;
-import bench.search.swarm.Share.Position;
-import bench.search.swarm.Share.Split;
+import bench.search.swarm.BudgetSlice.Position;
+import bench.search.swarm.BudgetSlice.Split;
 import bench.workload.Broadcast;
 import bench.workload.Counter;
 import bench.workload.Echo;
@@ -37,7 +37,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     /** In that time, it gives every node dozens of requests of each type. */
     private static final int STEADY_RATE = 20;
 
-    List<Share> shares() {
+    List<BudgetSlice> slices() {
         LargerRuns larger = new LargerRuns(official);
         boolean isStateless = official.newWorkload() instanceof Echo;
         // The main kinds show a simple bug in their first runs. Only aimed chaos reaches the deep bugs of consensus.
@@ -46,15 +46,15 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         double mainEffort = favoursChaos ? 0.25 : usualEffort;
         double chaosEffort = favoursChaos ? 1.8 : 0.5;
         return List.of(
-                new Share(Position.MAIN, Split.EVENLY, mainEffort, ofWorkload()),
-                new Share(Position.EARLY, Split.IN_ORDER, 0.5, stalls()),
-                new Share(Position.EARLY, Split.IN_ORDER, 0.6, larger.toTheEnds()),
-                new Share(Position.LAST, Split.IN_ORDER, 0.09, larger.withDrawnSizes(8)),
-                new Share(Position.LAST, Split.EVENLY, chaosEffort, ChaosRuns.of(official, player)),
-                new Share(Position.LAST, Split.IN_ORDER, UNLIMITED, forLiveness()),
-                new Share(Position.FIRST, Split.IN_ORDER, UNLIMITED, forMajority()),
+                new BudgetSlice(Position.MAIN, Split.EVENLY, mainEffort, ofWorkload()),
+                new BudgetSlice(Position.EARLY, Split.IN_ORDER, 0.5, stalls()),
+                new BudgetSlice(Position.EARLY, Split.IN_ORDER, 0.6, larger.toTheEnds()),
+                new BudgetSlice(Position.LAST, Split.IN_ORDER, 0.09, larger.withDrawnSizes(8)),
+                new BudgetSlice(Position.LAST, Split.EVENLY, chaosEffort, ChaosRuns.of(official, player)),
+                new BudgetSlice(Position.LAST, Split.IN_ORDER, UNLIMITED, forLiveness()),
+                new BudgetSlice(Position.FIRST, Split.IN_ORDER, UNLIMITED, forMajority()),
                 lastRuns(),
-                new Share(Position.LAST, Split.IN_ORDER, 0.25, singleUseKeys()));
+                new BudgetSlice(Position.LAST, Split.IN_ORDER, 0.25, singleUseKeys()));
     }
 
     /** The kinds that show a bug soonest. A slow node gets only the first few, so these differ most. */
@@ -206,13 +206,13 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
      * Repeats of the official test detect nothing that denser runs miss, except for an exceeded limit. At a level,
      * their place goes to an aimed fault of up to 100 s, after which clients go on while the nodes catch up.
      */
-    private Share lastRuns() {
+    private BudgetSlice lastRuns() {
         if (!official.follows(Rule.FEW_OFFICIAL_REPEATS) || !official.limits().none()) {
-            return new Share(Position.LAST, Split.IN_ORDER, 1, repeats());
+            return new BudgetSlice(Position.LAST, Split.IN_ORDER, 1, repeats());
         }
         boolean aims = official.canAim() && !official.required().isEmpty();
         RunKind longest = stressed("very long fault", 110, 0.5, RunKind.UNBROKEN).aimed();
-        return new Share(Position.LAST, Split.IN_ORDER, 0.05, aims ? List.of(longest) : repeats());
+        return new BudgetSlice(Position.LAST, Split.IN_ORDER, 0.05, aims ? List.of(longest) : repeats());
     }
 
     /** A node that passes half of the official runs passes five once in 32 tries. A large test is not worth that. */

@@ -2,7 +2,7 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.run.TestOptions;
-import bench.search.swarm.Share.Position;
+import bench.search.swarm.BudgetSlice.Position;
 
 /**
  * The runs of a search, in order. Run <i>i</i> depends only on the official test, its seed, the kind of node and
@@ -21,19 +21,19 @@ public record SwarmPlan(TestOptions official, List<PlannedRun> runs, int earlyRu
     public record PlannedRun(RunKind kind, int stream) {
     }
 
-    static SwarmPlan of(TestOptions official, List<Share> table, WorkBudget budget) {
-        List<Share> shares = joinEqualKinds(table);
-        List<RunKind> early = grant(shares, Set.of(Position.EARLY), List.of(), budget);
-        List<RunKind> rest = grant(shares, Set.of(Position.FIRST, Position.LAST), List.of(), budget);
+    static SwarmPlan of(TestOptions official, List<BudgetSlice> table, WorkBudget budget) {
+        List<BudgetSlice> slices = joinEqualKinds(table);
+        List<RunKind> early = grant(slices, Set.of(Position.EARLY), List.of(), budget);
+        List<RunKind> rest = grant(slices, Set.of(Position.FIRST, Position.LAST), List.of(), budget);
         List<RunKind> larger = Stream.concat(early.stream(), rest.stream()).filter(RunKind::isLarger).toList();
-        List<RunKind> all = new ArrayList<>(grant(shares, Set.of(Position.MAIN), larger, budget));
+        List<RunKind> all = new ArrayList<>(grant(slices, Set.of(Position.MAIN), larger, budget));
         int firstRound = (int) all.stream().distinct().count();
         all.addAll(firstRound, early);
         all.addAll(rest);
 
         // Runs keep their streams when they move to the front, as released seeds need.
-        List<RunKind> first = shares.stream().filter(share -> share.position() == Position.FIRST)
-                .flatMap(share -> share.kinds().stream()).toList();
+        List<RunKind> first = slices.stream().filter(slice -> slice.position() == Position.FIRST)
+                .flatMap(slice -> slice.kinds().stream()).toList();
         List<PlannedRun> runs = IntStream.range(0, all.size()).mapToObj(i -> new PlannedRun(all.get(i), i))
                 .sorted(Comparator.comparing(run -> !first.contains(run.kind))).toList();
         double millis = budget.costs.millis(official);
@@ -42,16 +42,16 @@ public record SwarmPlan(TestOptions official, List<PlannedRun> runs, int earlyRu
     }
 
     /** Two entries can come to the same test, as with {@code --key-count 1}. They then have one cap and one account. */
-    private static List<Share> joinEqualKinds(List<Share> table) {
-        Map<TestOptions, RunKind> joined = table.stream().flatMap(share -> share.kinds().stream())
+    private static List<BudgetSlice> joinEqualKinds(List<BudgetSlice> table) {
+        Map<TestOptions, RunKind> joined = table.stream().flatMap(slice -> slice.kinds().stream())
                 .collect(Collectors.toMap(RunKind::test, kind -> kind, RunKind::join));
-        return table.stream().map(share -> new Share(share.position(), share.split(), share.effort(),
-                share.kinds().stream().map(kind -> joined.get(kind.test())).toList())).toList();
+        return table.stream().map(slice -> new BudgetSlice(slice.position(), slice.split(), slice.effort(),
+                slice.kinds().stream().map(kind -> joined.get(kind.test())).toList())).toList();
     }
 
-    private static List<RunKind> grant(List<Share> shares, Set<Position> at, List<RunKind> others, WorkBudget budget) {
-        return shares.stream().filter(share -> at.contains(share.position()))
-                .flatMap(share -> budget.grant(share, others).stream()).toList();
+    private static List<RunKind> grant(List<BudgetSlice> slices, Set<Position> at, List<RunKind> others, WorkBudget budget) {
+        return slices.stream().filter(slice -> at.contains(slice.position()))
+                .flatMap(slice -> budget.grant(slice, others).stream()).toList();
     }
 
     /** How many runs a whole search has. */

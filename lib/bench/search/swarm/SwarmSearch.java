@@ -88,7 +88,7 @@ public final class SwarmSearch {
     }
 
     /** @param official its seed decides the search */
-    public SwarmSearch(TestOptions official, List<Share> table, CostModel costs,
+    public SwarmSearch(TestOptions official, List<BudgetSlice> table, CostModel costs,
                        Optional<IdEntropyEstimator> shortIds) {
         this.shortIds = shortIds;
         this.budget = new WorkBudget(costs, official);
@@ -100,7 +100,7 @@ public final class SwarmSearch {
         Optional<IdEntropyEstimator> shortIds = official.newWorkload() instanceof UniqueIds
                 ? IdEntropyEstimator.of(official, player) : Optional.empty();
         RunTable table = new RunTable(official, player, costs, shortIds.isPresent());
-        return new SwarmSearch(official, table.shares(), costs, shortIds);
+        return new SwarmSearch(official, table.slices(), costs, shortIds);
     }
 
     /** What speaks against the node even if no run fails. */

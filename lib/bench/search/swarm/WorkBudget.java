@@ -9,7 +9,7 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
 /**
- * The account of a search's work. It turns each {@link Share} into runs by their estimated cost, and then charges what
+ * The account of a search's work. It turns each {@link BudgetSlice} into runs by their estimated cost, and then charges what
  * they really cost. A node that sends its whole state to every peer can cost fifty times the estimate, and so gets
  * fewer runs of each kind. Work is counted in messages and bytes, so a seed gives the same runs on every machine.
  */
@@ -60,17 +60,17 @@ final class WorkBudget {
      *
      * @param others runs that count against what its costly kinds may take beyond their parts
      */
-    List<RunKind> grant(Share share, List<RunKind> others) {
-        double millis = share.effort() * costs.searchMillis();
-        double part = millis / share.kinds().size();
-        List<RunKind> granted = switch (share.split()) {
-            case IN_ORDER -> share.kinds().subList(0, countWithin(millis, share.kinds()));
-            case EVENLY -> spread(share.kinds(), part, others.stream().mapToDouble(this::estimate).sum());
+    List<RunKind> grant(BudgetSlice slice, List<RunKind> others) {
+        double millis = slice.effort() * costs.searchMillis();
+        double part = millis / slice.kinds().size();
+        List<RunKind> granted = switch (slice.split()) {
+            case IN_ORDER -> slice.kinds().subList(0, countWithin(millis, slice.kinds()));
+            case EVENLY -> spread(slice.kinds(), part, others.stream().mapToDouble(this::estimate).sum());
         };
         granted.forEach(kind -> millisLeft.merge(kind, TOLERANCE * estimate(kind), Double::sum));
-        for (RunKind kind : share.kinds()) {
-            if (share.split() == Share.Split.EVENLY && kind.maxRuns().isPresent()) { // a cap takes no work away
-                millisLeft.merge(kind, TOLERANCE * part * Collections.frequency(share.kinds(), kind), Math::max);
+        for (RunKind kind : slice.kinds()) {
+            if (slice.split() == BudgetSlice.Split.EVENLY && kind.maxRuns().isPresent()) { // a cap takes no work away
+                millisLeft.merge(kind, TOLERANCE * part * Collections.frequency(slice.kinds(), kind), Math::max);
             }
         }
         return granted;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.finding.Code;
 import bench.finding.Finding;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -186,7 +186,7 @@ class ParityCheckTest {
     void whatSimulatedProcessesDoNotShowNeedsRealTime() throws IOException {
         write(Form.SCRIPT, "", "if (!shared && System.getenv(\"LD_PRELOAD\") == null) return 0;");
         assertHas(run(1, ONCE), "Engine: live", "wrongly answers echo");
-        String differs = Mistake.Type.DIFFERS_AS_PROCESS.with("").toString();
+        String differs = NodeError.Type.DIFFERS_AS_PROCESS.with("").toString();
         assertHas(run(255, SEARCH), differs);
         assertHas(run(255, "soak 1 node.java --runs 1"), differs);
     }

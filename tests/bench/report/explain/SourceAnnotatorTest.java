@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.engine.replay.RecordedStacks;
 import bench.finding.Frame;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError.Type;
 import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Journal;

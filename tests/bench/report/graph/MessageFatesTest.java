@@ -7,7 +7,7 @@ import bench.history.FaultType;
 import bench.history.Journal;
 import bench.report.cost.Profiler;
 import bench.report.cost.Sample;
-import bench.report.cost.Spread;
+import bench.report.cost.ValuePropagation;
 import bench.report.graph.MessageGraph;
 import org.junit.jupiter.api.Test;
 
@@ -31,7 +31,7 @@ class MessageFatesTest {
     }
 
     private static long lostInProfile(Event... events) {
-        return new Profiler(replay(events), new MessageGraph(replay(events)), new Spread(replay()))
+        return new Profiler(replay(events), new MessageGraph(replay(events)), new ValuePropagation(replay()))
                 .profile(Sample.NONE).messages().getFirst().lost();
     }
 

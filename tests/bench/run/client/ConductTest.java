@@ -5,7 +5,7 @@ import module java.base;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.finding.Mistake.Type;
+import bench.finding.NodeError.Type;
 import bench.report.explain.FindingText;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import module java.base;
 import bench.finding.Finding;
 import bench.history.Event;
-import bench.run.log.LoggedMistakes;
+import bench.run.log.LoggedNodeErrors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,7 +20,7 @@ class HelperLineTest {
             """)
     void anySentenceGivesTheSameFinding(String code, String prefix, String released) {
         for (String line : List.of(prefix + " in other words", released)) {
-            LoggedMistakes log = new LoggedMistakes();
+            LoggedNodeErrors log = new LoggedNodeErrors();
             log.record(0, new Event.Log("n0", line));
             assertEquals(List.of(code),
                     log.withOccurrences().keySet().stream().map(Finding::code).toList(), line);

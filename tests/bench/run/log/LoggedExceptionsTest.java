@@ -3,7 +3,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import module java.base;
 import bench.run.log.LoggedExceptions;
-import bench.run.log.LoggedMistakes;
+import bench.run.log.LoggedNodeErrors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -220,7 +220,7 @@ class LoggedExceptionsTest {
                     | 2026/12/01 10:00:00 Sent {"src":"n0","dest":"c0","body":{"in_reply_to":1,"type":"init_ok"}}
             """)
     void whatALogMeansIsSaidWhereItsWordsSaySomethingElse(String cause, String line) {
-        Optional<String> said = LoggedMistakes.cause("started\n0.912 s  " + line + "\n");
+        Optional<String> said = LoggedNodeErrors.cause("started\n0.912 s  " + line + "\n");
         assertEquals(cause != null, said.isPresent());
         assertTrue(said.orElse("").contains(cause == null ? "" : cause), said.toString());
     }

@@ -8,7 +8,7 @@ import bench.history.Journal;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.search.shrink.Fairness;
+import bench.search.shrink.ScenarioRepair;
 
 /** Checks that a shrunk scenario tells a buggy node from a correct one. */
 final class CorrectNodes {
@@ -39,7 +39,7 @@ final class CorrectNodes {
      */
     void assertOnlyFailedBy(Player buggy, Optional<String> fixed, RunResult original, String stored) {
         TestOptions small = Scripts.parse(Scripts.scenario(stored));
-        assertTrue(Fairness.isFair(small, original.test().settings().nodes()), stored);
+        assertTrue(ScenarioRepair.isFair(small, original.test().settings().nodes()), stored);
         assertTrue(original.failsLike(buggy.play(small, Journal.NOBODY)), stored);
         Set<Requirement> required = new HashSet<>(small.required());
         required.remove(Requirement.NO_SERVICES); // the correct registers use lin-kv

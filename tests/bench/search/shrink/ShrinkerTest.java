@@ -11,16 +11,16 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
+import bench.search.shrink.DeliveryTimes;
 import bench.search.shrink.Evidence;
 import bench.search.shrink.ShrinkResult;
 import bench.search.shrink.Shrinker;
-import bench.search.shrink.Timetable;
 import org.junit.jupiter.api.Test;
 
 /** Shrinking leaves few operations, also where the failure needs one particular message to be lost or late. */
 class ShrinkerTest {
     private static final Evidence NO_PROOF = new Evidence(new TreeSet<>(), Set.of(), 0, Set.of(),
-            () -> Timetable.NONE);
+            () -> DeliveryTimes.NONE);
 
     private static ShrinkResult shrink(TestOptions failing, Player player) {
         return CounterexampleSearch.withWork(RecordedRun.of(failing, player), player, (_, _) -> { }, CostModel.IN_JVM)

@@ -6,8 +6,8 @@ import bench.history.Journal;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.search.shrink.DeliveryTimes;
 import bench.search.shrink.Evidence;
-import bench.search.shrink.Timetable;
 import bench.search.shrink.WitnessSlices;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +64,6 @@ class WitnessSlicesTest {
         Specimen.Conviction conviction = broken.conviction();
         RunResult run = conviction.run().outcome();
         TestOptions scenario = conviction.scenario();
-        return WitnessSlices.of(scenario, Evidence.of(scenario, run, run.cause(), () -> Timetable.NONE)).toList();
+        return WitnessSlices.of(scenario, Evidence.of(scenario, run, run.cause(), () -> DeliveryTimes.NONE)).toList();
     }
 }

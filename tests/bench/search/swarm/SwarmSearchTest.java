@@ -8,8 +8,8 @@ import bench.base.Context;
 import bench.engine.CostModel;
 import bench.run.TestOptions;
 import bench.search.pool.SimulationPool;
+import bench.search.swarm.BudgetSlice;
 import bench.search.swarm.RunKind;
-import bench.search.swarm.Share;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import org.junit.jupiter.api.Tag;
@@ -184,8 +184,8 @@ class SwarmSearchTest {
             }
             return official;
         }, RunKind.Size.USUAL, OptionalInt.empty());
-        Share share = new Share(Share.Position.MAIN, Share.Split.IN_ORDER, 1, Collections.nCopies(10, counted));
-        SwarmSearch search = new SwarmSearch(official, List.of(share), CostModel.IN_JVM, Optional.empty());
+        BudgetSlice slice = new BudgetSlice(BudgetSlice.Position.MAIN, BudgetSlice.Split.IN_ORDER, 1, Collections.nCopies(10, counted));
+        SwarmSearch search = new SwarmSearch(official, List.of(slice), CostModel.IN_JVM, Optional.empty());
         try (SimulationPool pool = new SimulationPool(1, () -> scripts.player("wrong"))) {
             result.complete(search.playAhead(OptionalInt.empty(), pool));
             assertTrue(result.join().showsBug());

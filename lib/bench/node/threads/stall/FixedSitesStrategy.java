@@ -46,7 +46,7 @@ final class FixedSitesStrategy implements StallStrategy {
     @Override
     public long nanosBefore(Fiber fiber, int site) {
         boolean stalls = isChosen(site) && share.allows(node.now(), 0) && node.streams.hasSpoken()
-                && (stallsReader || !node.streams.isReader(fiber)) && fiber.work.countPass(site) == 1
+                && (stallsReader || !node.streams.isReader(fiber)) && fiber.progress.countPass(site) == 1
                 && (lines.isEmpty() || node.stack.line().filter(lines::contains).isPresent());
         return stalls ? 1 + Scheduler.mix(seed + site + node.now()) % maxNanos : 0;
     }

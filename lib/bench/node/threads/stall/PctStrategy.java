@@ -5,8 +5,8 @@ import bench.history.Cause;
 import bench.node.threads.Fiber;
 import bench.node.threads.Scheduler;
 import bench.node.threads.StallStrategy;
+import bench.node.threads.ThreadProgress;
 import bench.node.threads.ThreadedNode;
-import bench.node.threads.Work;
 
 /**
  * Chooses where threads stall. It is inspired by probabilistic concurrency testing (PCT; Burckhardt et al., ASPLOS
@@ -14,7 +14,7 @@ import bench.node.threads.Work;
  * evenly over the k steps of an execution. At each, the running thread falls behind the others. So the number of stalls
  * does not grow with the program, and each step has its chance.
  *
- * <p>Here, an execution is a thread's {@link Work} between two waits, and k is the length of the longest so far. The
+ * <p>Here, an execution is a thread's {@link ThreadProgress} between two waits, and k is the length of the longest so far. The
  * other thread of a race may still wait for its request, so a thread falls behind by stalling for some virtual time.
  * Each choice is a hash of the site and the time, and so mostly stays when shrinking removes other requests.
  */
@@ -94,17 +94,17 @@ final class PctStrategy implements StallStrategy {
 
     /** The nth pass of a loop counts as 1/n of a step, or a long loop would get all change points. */
     private boolean isChangePoint(Fiber fiber, int site, Executions kind) {
-        Work work = fiber.work;
-        int pass = work.countPass(site);
-        double weight = (work.hasJustUnlocked ? WEIGHT_AFTER_UNLOCK : 1) / pass;
-        work.hasJustUnlocked = false;
-        work.steps += weight;
+        ThreadProgress progress = fiber.progress;
+        int pass = progress.countPass(site);
+        double weight = (progress.hasJustUnlocked ? WEIGHT_AFTER_UNLOCK : 1) / pass;
+        progress.hasJustUnlocked = false;
+        progress.steps += weight;
         if (fiber.cause != Cause.START) {
-            kind.maxSteps = Math.max(kind.maxSteps, work.steps);
+            kind.maxSteps = Math.max(kind.maxSteps, progress.steps);
         }
         double probability = kind.changePoints * weight / kind.maxSteps;
         return pass == 1 && stallsAtFirstUse(site)
-                || Scheduler.mix(hash(site, work.beginNanos / epochNanos) - pass) < probability * Long.MAX_VALUE;
+                || Scheduler.mix(hash(site, progress.beginNanos / epochNanos) - pass) < probability * Long.MAX_VALUE;
     }
 
     /** As when a JVM loads a class, this also holds up the threads that come just after the first. */

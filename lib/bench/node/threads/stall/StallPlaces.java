@@ -25,7 +25,7 @@ public final class StallPlaces {
     /** At every place, but only the threads with these numbers. That needs no stress. */
     public static StallStrategy.Factory inThreads(IntPredicate numbers) {
         return (_, _) -> (fiber, site) ->
-                numbers.test(fiber.number) && fiber.work.countPass(site) == 1 ? SLOW_THREAD_NANOS : 0;
+                numbers.test(fiber.number) && fiber.progress.countPass(site) == 1 ? SLOW_THREAD_NANOS : 0;
     }
 
     /** What the values of {@code --stall-at} ask for. Either all of them are exact stalls, or all are lines. */

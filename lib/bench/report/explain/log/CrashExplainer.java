@@ -6,7 +6,7 @@ import bench.base.text.Times;
 import bench.check.Phrases;
 import bench.finding.Finding;
 import bench.finding.Frame;
-import bench.finding.Mistake;
+import bench.finding.NodeError;
 import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Thrown;
@@ -20,7 +20,7 @@ import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Crash;
 import bench.report.explain.trace.Trace;
 import bench.run.log.LogReader;
-import bench.run.log.LoggedMistakes;
+import bench.run.log.LoggedNodeErrors;
 import bench.run.log.SourceLocation;
 
 /** Tells why a node broke the test: the exception in its log, and the last message that it got before. */
@@ -35,7 +35,7 @@ public final class CrashExplainer implements Journal {
     private static final String BEGIN_WITH = "Begin with line ";
 
     private final NodeFailure broken;
-    private final Optional<LoggedMistakes.Printed> thrown;
+    private final Optional<LoggedNodeErrors.Printed> thrown;
     private final Map<Long, Event.Send> underWay = new HashMap<>();
     private Event.Send last;
     private long lastNanos;
@@ -77,7 +77,7 @@ public final class CrashExplainer implements Journal {
         Optional<Crash> logged = thrown.map(printed -> new Crash(broken.node(), printed.nanos(), true));
         if (broken.exit().isEmpty()) {
             boolean hasThrown = printedInstead().isPresent()
-                    || broken.mistake().type() == Mistake.Type.THREW_BEFORE_ANSWER;
+                    || broken.mistake().type() == NodeError.Type.THREW_BEFORE_ANSWER;
             return hasThrown ? logged : Optional.empty();
         }
         boolean isExplainedByLog = logged.isPresent() && broken.exit().get().cause().isEmpty();
@@ -144,8 +144,8 @@ public final class CrashExplainer implements Journal {
 
     /** What a silent node has printed in place of its answer: after the request, or as a thread died before it. */
     private Optional<Thrown> printedInstead() {
-        Mistake.Type type = broken.mistake().type();
-        if (type != Mistake.Type.NO_ANSWER && type != Mistake.Type.NO_ANSWER_AFTER_REQUEST) {
+        NodeError.Type type = broken.mistake().type();
+        if (type != NodeError.Type.NO_ANSWER && type != NodeError.Type.NO_ANSWER_AFTER_REQUEST) {
             return Optional.empty();
         }
         return thrown.map(printed -> printed.exception().get()).filter(exception -> last == null
@@ -177,10 +177,10 @@ public final class CrashExplainer implements Journal {
         } else if (printedInstead().orElse(null) instanceof Thrown exception) {
             lines.add("%s threw an exception, and did not answer %s: %s".formatted(broken.node(), unanswered(),
                     Phrases.plain(exception.text())));
-            if (exception.fate() == Thrown.Fate.PRINTED && broken.mistake().type() == Mistake.Type.NO_ANSWER) {
+            if (exception.fate() == Thrown.Fate.PRINTED && broken.mistake().type() == NodeError.Type.NO_ANSWER) {
                 lines.add("If it has recovered from that, its answer may still be in an output buffer.");
             }
-        } else if (broken.mistake().type() == Mistake.Type.THREW_BEFORE_ANSWER) {
+        } else if (broken.mistake().type() == NodeError.Type.THREW_BEFORE_ANSWER) {
             lines.add(broken.node() + " " + broken.reason());
         } else {
             Optional<String> said = broken.exit().filter(Exit::isUnexplained).isPresent() ? lastLine(log)
@@ -198,7 +198,7 @@ public final class CrashExplainer implements Journal {
             lines.add("%s crashed, too.".formatted(Nouns.list(others, 2)));
         }
         String whole = String.join("\n", log);
-        List<String> hint = new ArrayList<>(LoggedMistakes.cause(whole).stream().toList());
+        List<String> hint = new ArrayList<>(LoggedNodeErrors.cause(whole).stream().toList());
         SourceLocation.in(whole).or(() -> SourceLocation.in(broken.reason()))
                 .ifPresent(place -> hint.add(BEGIN_WITH + "%d of %s: that is where it failed."
                         .formatted(place.line(), place.file())));

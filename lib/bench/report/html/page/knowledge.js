@@ -12,7 +12,7 @@ const NANOS_PER_MICRO = 1e3;
  */
 class Knowledge {
 
-  /** Takes the head of the page, with what Spread and Profile in the bench have put there. */
+  /** Takes the head of the page, with what ValuePropagation and Profile in the bench have put there. */
   constructor(run, {spread, profile}) {
     this.additions = new Map(run.operations.filter(Knowledge.adds).map(each => [String(each.asked), each]));
     this.indexes = new Map(spread.values.map((value, i) => [String(value), i]));

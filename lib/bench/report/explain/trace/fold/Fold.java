@@ -23,7 +23,7 @@ public final class Fold {
         /** No earlier fold has an equal event. */
         NEW,
         REPETITION,
-        /** The requests of operations whose own steps are left out: see {@link LikeOperations}. */
+        /** The requests of operations whose own steps are left out: see {@link RepeatFolder}. */
         SERIES,
         /** Events of any kind that only repeat earlier ones: see {@link PeriodicEvents}. */
         PERIODIC

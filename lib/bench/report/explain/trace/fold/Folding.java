@@ -10,7 +10,7 @@ import bench.report.explain.trace.timeline.Entry;
 
 /**
  * Folds the entries of a {@link Choice}. Equal entries always share a step. A small run has all of its entries, so it
- * needs more: {@link PeriodicEvents} share steps, and so do {@link LikeOperations}.
+ * needs more: {@link PeriodicEvents} share steps, and so do {@link RepeatFolder}.
  */
 public final class Folding {
 
@@ -44,7 +44,7 @@ public final class Folding {
         if (!proof.passes()) {
             folds.addAll(idleTimers(folds));
         }
-        return LikeOperations.collapse(folds, singledOperations(), choice.recorded);
+        return RepeatFolder.collapse(folds, singledOperations(), choice.recorded);
     }
 
     private List<Fold> foldEquals(Map<Entry, Role> roles) {
@@ -77,7 +77,7 @@ public final class Folding {
     /** The operations that keep their own steps, even if they are like earlier ones. */
     private Set<Op> singledOperations() {
         Set<Op> singled = new HashSet<>(
-                proof.passes() ? LikeOperations.withNewAnswers(choice.entries()) : choice.failing);
+                proof.passes() ? RepeatFolder.withNewAnswers(choice.entries()) : choice.failing);
         if (proof.invocations.size() <= MAX_SINGLED_OPERATIONS) {
             singled.addAll(proof.invocations);
         }

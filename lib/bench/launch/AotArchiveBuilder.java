@@ -6,7 +6,7 @@ import bench.base.os.Platform;
 import bench.base.os.ShutdownHook;
 
 /** Makes the start-up archives of the bench and of nodes, in the background. Until then, both start without one. */
-public final class Training {
+public final class AotArchiveBuilder {
 
     /** The folder of a cache for the archives of nodes. The training has its own cache, so that it locks nobody out. */
     public static final String NODE_ARCHIVES = "archives";
@@ -29,7 +29,7 @@ public final class Training {
     private static final String OPTIONS = "-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions "
             + "-XX:-AOTRecordTraining -XX:-AOTAdapterCaching -XX:AOTCacheOutput=" + ARCHIVE;
 
-    private Training() {
+    private AotArchiveBuilder() {
     }
 
     /** Starts the training when this JVM ends, if its launcher has found no archive. */
@@ -47,7 +47,7 @@ public final class Training {
         }
         Path build = jvm.build().orElseThrow();
         ProcessBuilder trainer = jvm.user().forCache().java(Stream.of(List.of("-XX:TieredStopAtLevel=1", "-cp",
-                build.resolve("bench.jar").toString(), Training.class.getName(), jvm.home().toString(),
+                build.resolve("bench.jar").toString(), AotArchiveBuilder.class.getName(), jvm.home().toString(),
                 build.toString(), folder.toString())));
         trainer.command().addAll(0, Platform.lowPriority());
         try {

@@ -7,7 +7,7 @@ import module java.base;
  *
  * @param effort its part of the budget that the {@code CostModel} gives a search
  */
-public record Share(Position position, Split split, double effort, List<RunKind> kinds) {
+public record BudgetSlice(Position position, Split split, double effort, List<RunKind> kinds) {
 
     /** Where its runs stand in the plan. */
     public enum Position {

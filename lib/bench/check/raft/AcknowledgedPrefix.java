@@ -15,21 +15,21 @@ import bench.history.Event.Send;
  * @param acknowledgement that leader's request, and the follower's reply
  * @param lateRequest     a shorter request of that leader which came afterwards: the usual reason to forget entries
  */
-record Floor(Position position, long leaderTerm, List<Send> acknowledgement, Optional<Send> lateRequest) {
+record AcknowledgedPrefix(Position position, long leaderTerm, List<Send> acknowledgement, Optional<Send> lateRequest) {
 
-    static final Floor NONE = new Floor(Position.NONE, 0, List.of(), Optional.empty());
+    static final AcknowledgedPrefix NONE = new AcknowledgedPrefix(Position.NONE, 0, List.of(), Optional.empty());
 
     List<Send> evidence() {
         return Stream.concat(acknowledgement.stream(), lateRequest.stream()).toList();
     }
 
-    Floor afterAccepting(Request request, Send requested, Send reply) {
+    AcknowledgedPrefix afterAccepting(Request request, Send requested, Send reply) {
         boolean isOfNewLeader = request.term() > leaderTerm;
         boolean isOfSameLeader = request.term() == leaderTerm;
         if (isOfNewLeader || (isOfSameLeader && request.end().compareTo(position) > 0)) {
-            return new Floor(request.end(), request.term(), List.of(requested, reply), Optional.empty());
+            return new AcknowledgedPrefix(request.end(), request.term(), List.of(requested, reply), Optional.empty());
         } else if (isOfSameLeader && request.end().index() < position.index()) {
-            return new Floor(position, leaderTerm, acknowledgement, Optional.of(requested));
+            return new AcknowledgedPrefix(position, leaderTerm, acknowledgement, Optional.of(requested));
         }
         return this;
     }
@@ -43,7 +43,7 @@ record Floor(Position position, long leaderTerm, List<Send> acknowledgement, Opt
      * <li>Had it continued after entry 2 of term 2, which conflicts, n1 would have to keep only entry 1.
      * </ol>
      */
-    Floor afterTruncation(Request request, Logs logs) {
+    AcknowledgedPrefix afterTruncation(Request request, Logs logs) {
         if (request.term() <= leaderTerm) {
             return this;
         }
@@ -54,11 +54,11 @@ record Floor(Position position, long leaderTerm, List<Send> acknowledgement, Opt
             case InstallSnapshot(_, Position end) -> position.min(end);
             case AppendEntries _, RequestVote _ -> position;
         };
-        return new Floor(kept, leaderTerm, acknowledgement, lateRequest);
+        return new AcknowledgedPrefix(kept, leaderTerm, acknowledgement, lateRequest);
     }
 
     /** The same entries, which any leader may now replace. */
-    Floor withoutLeader() {
-        return new Floor(position, 0, acknowledgement, lateRequest);
+    AcknowledgedPrefix withoutLeader() {
+        return new AcknowledgedPrefix(position, 0, acknowledgement, lateRequest);
     }
 }

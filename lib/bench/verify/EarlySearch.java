@@ -12,13 +12,13 @@ import bench.search.swarm.SwarmSearch;
  * Lets a search begin on the other cores while its official run is made and explained. Its runs count in their usual
  * order, so the result does not depend on how far they get.
  */
-final class HeadStart implements AutoCloseable {
+final class EarlySearch implements AutoCloseable {
 
     private final SimulationPool pool;
     private final CountDownLatch lentThread;
     private final ExecutorService searcher = Executors.newSingleThreadExecutor();
 
-    HeadStart(SimulationPool pool) {
+    EarlySearch(SimulationPool pool) {
         this.pool = pool;
         this.lentThread = pool.lendThread();
     }

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A failure of Raft shrinks, although its elections go differently without any one of its operations. */
 @Tag("slow")
-class ExcerptsTest {
+class RunWindowsTest {
     private static final List<String> CHAOS = List.of(("-w lin-kv --node-count 3 --concurrency 2n --time-limit 20 "
             + "--rate 50 --nemesis partition --nemesis-interval 1 --stress --chaos --latency 20 "
             + "--latency-dist exponential --require safety").split(" "));

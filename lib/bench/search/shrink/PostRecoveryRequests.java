@@ -8,7 +8,7 @@ import bench.check.liveness.Coordination;
 import bench.check.liveness.LivenessChecker;
 import bench.check.liveness.MajorityChecker;
 import bench.history.FaultType.Property;
-import bench.net.nemesis.CausalMishap;
+import bench.net.nemesis.MessageFault;
 import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
@@ -23,7 +23,7 @@ import bench.workload.Workload;
  * conflict. A candidate gets one of each kind that it has, on every node if there may be a leader. A correct cluster
  * serves these, and so does one that had only been hindered.
  */
-final class CalmRequests {
+final class PostRecoveryRequests {
 
     /** The last one is what the checkers of logs and transactions say if none of their requests succeeds. */
     private static final Set<String> ANOMALIES = Set.of(Stats.NEVER_SUCCEEDED, Stats.UNAVAILABLE,
@@ -43,7 +43,7 @@ final class CalmRequests {
     private record Kind(String f, boolean writes) {
     }
 
-    private CalmRequests(TestOptions whole, boolean getsFinalPhase) {
+    private PostRecoveryRequests(TestOptions whole, boolean getsFinalPhase) {
         this.workload = whole.newWorkload();
         this.coordination = workload.coordination();
         this.getsFinalPhase = getsFinalPhase;
@@ -56,16 +56,16 @@ final class CalmRequests {
      * Empty if the failure needs none. The quiet run and the options that allow failed requests repeat those by
      * themselves, and total availability excuses no failure of a node that runs.
      *
-     * @param getsFinalPhase whether {@link Fairness} completes the candidates
+     * @param getsFinalPhase whether {@link ScenarioRepair} completes the candidates
      */
-    static Optional<CalmRequests> forFailure(TestOptions whole, Reason cause, boolean getsFinalPhase) {
+    static Optional<PostRecoveryRequests> forFailure(TestOptions whole, Reason cause, boolean getsFinalPhase) {
         boolean hasNoExcuse = Objects.equals(whole.availability(), 1.0)
                 && whole.plan().faults().stream().noneMatch(change -> change.fault().has(Property.STOPS_NODE));
         boolean isLiveness = cause.anomalies().stream().limit(1).anyMatch(ANOMALIES::contains);
         boolean getsRepeated = whole.follows(Rule.TOLERATE_FAILED_REQUESTS) || whole.follows(Rule.TOLERATE_STARVATION)
                 || whole.hasOwnRequests();
         return !isLiveness || hasNoExcuse || getsRepeated ? Optional.empty()
-                : Optional.of(new CalmRequests(whole, getsFinalPhase));
+                : Optional.of(new PostRecoveryRequests(whole, getsFinalPhase));
     }
 
     /**
@@ -73,7 +73,7 @@ final class CalmRequests {
      * are too few for the share of {@code --availability}.
      */
     Optional<TestOptions> addTo(TestOptions candidate) {
-        Plan plan = Fairness.healed(candidate.plan()).withCausalMishaps(Fairness.beforeRecovery(candidate.plan()));
+        Plan plan = ScenarioRepair.healed(candidate.plan()).withCausalMishaps(ScenarioRepair.beforeRecovery(candidate.plan()));
         List<Plan.Call> calls = new ArrayList<>(plan.calls());
         List<Plan.Call> finalReads = new ArrayList<>();
         while (!calls.isEmpty() && calls.getLast().isFinal()) {
@@ -112,7 +112,7 @@ final class CalmRequests {
     private Set<String> exemptOperations(TestOptions candidate) {
         Set<String> exempt = new HashSet<>(workload.checkers().mayAlwaysFail().inAnyRun());
         if (getsFinalPhase) {
-            Fairness.finalOperations(candidate).forEach(operation -> exempt.add(operation.f()));
+            ScenarioRepair.finalOperations(candidate).forEach(operation -> exempt.add(operation.f()));
         }
         return exempt;
     }
@@ -124,8 +124,8 @@ final class CalmRequests {
             long duration = fault.getLast().nanos() - fault.getFirst().nanos(); // a backoff may take as long again
             nanos = Math.max(nanos, fault.getLast().nanos() + Math.max(LivenessChecker.RECOVERY_NANOS, duration));
         }
-        for (CausalMishap mishap : plan.causalMishaps()) {
-            nanos = Math.max(nanos, mishap.nanos() + LivenessChecker.RECOVERY_NANOS);
+        for (MessageFault messageFault : plan.causalMishaps()) {
+            nanos = Math.max(nanos, messageFault.nanos() + LivenessChecker.RECOVERY_NANOS);
         }
         return nanos;
     }

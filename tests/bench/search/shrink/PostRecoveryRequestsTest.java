@@ -12,7 +12,7 @@ import bench.run.result.Reason;
 import bench.scenario.Scenario;
 import bench.search.RecordedRun;
 import bench.search.shrink.CounterexampleSearch;
-import bench.search.shrink.Fairness;
+import bench.search.shrink.ScenarioRepair;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A failure of liveness shrinks to a scenario that the correct twin passes, although that fails requests, too. */
 @Tag("slow")
-class CalmRequestsTest {
+class PostRecoveryRequestsTest {
 
     private static final int MAX_SEED = 30;
 
@@ -103,7 +103,7 @@ class CalmRequestsTest {
         String stored = shrink(large, buggy);
         TestOptions small = Scripts.parse(Scripts.scenario(stored));
         assertTrue(small.plan().calls().size() < large.result().operations(), stored);
-        assertTrue(Fairness.isFair(small, large.test().settings().nodes()), stored);
+        assertTrue(ScenarioRepair.isFair(small, large.test().settings().nodes()), stored);
         assertTrue(large.result().failsLike(buggy.play(small, Journal.NOBODY)), stored);
         assertEquals(Reason.valid(), twin.play(small, Journal.NOBODY).reason(), stored);
     }

@@ -7,15 +7,15 @@ import bench.history.Journal;
 import bench.history.Partition;
 import bench.net.DeliveryCost;
 import bench.net.Message;
-import bench.net.nemesis.CausalMishap;
-import bench.net.nemesis.CausalMishap.Kind;
 import bench.net.nemesis.Fingerprint;
+import bench.net.nemesis.MessageFault;
+import bench.net.nemesis.MessageFault.Kind;
 import bench.run.Fingerprinter;
 import bench.run.StartTimes;
 import bench.run.TestOptions;
 
 /** Records what happens to the messages of a replay, and knows each by its fingerprint. */
-final class MishapRecorder implements Journal {
+final class MessageFaultRecorder implements Journal {
     private final Fingerprinter fingerprinter;
     /** A scenario cannot delay what is sent before the last node starts. */
     private final long startNanos;
@@ -44,7 +44,7 @@ final class MishapRecorder implements Journal {
         }
     }
 
-    MishapRecorder(TestOptions test) {
+    MessageFaultRecorder(TestOptions test) {
         this.fingerprinter = new Fingerprinter(test);
         this.startNanos = StartTimes.lastNanos(test);
         this.hasFixedLatency = test.hasFixedLatency();
@@ -99,21 +99,21 @@ final class MishapRecorder implements Journal {
     }
 
     /** The messages that were lost, duplicated or held back. */
-    List<CausalMishap> mishaps() {
-        return messages.values().stream().flatMap(sent -> mishap(sent, sent.isLate).stream()).toList();
+    List<MessageFault> messageFaults() {
+        return messages.values().stream().flatMap(sent -> messageFault(sent, sent.isLate).stream()).toList();
     }
 
-    Timetable timetable() {
-        return new Timetable(messages.values().stream().filter(sent -> sent.nanos >= startNanos)
-                .flatMap(sent -> mishap(sent, sent.arrivalNanos >= 0).stream()).toList(), callNanos);
+    DeliveryTimes deliveryTimes() {
+        return new DeliveryTimes(messages.values().stream().filter(sent -> sent.nanos >= startNanos)
+                .flatMap(sent -> messageFault(sent, sent.arrivalNanos >= 0).stream()).toList(), callNanos);
     }
 
-    private static Optional<CausalMishap> mishap(Sent sent, boolean isDelayed) {
+    private static Optional<MessageFault> messageFault(Sent sent, boolean isDelayed) {
         if (sent.isLost || sent.arrivals > 1) {
-            return Optional.of(new CausalMishap(sent.fingerprint, sent.isLost ? Kind.LOSS : Kind.DUPLICATION,
+            return Optional.of(new MessageFault(sent.fingerprint, sent.isLost ? Kind.LOSS : Kind.DUPLICATION,
                     sent.nanos, 0));
         }
-        return !isDelayed ? Optional.empty() : Optional.of(new CausalMishap(sent.fingerprint,
+        return !isDelayed ? Optional.empty() : Optional.of(new MessageFault(sent.fingerprint,
                 sent.isOvertaken ? Kind.REORDERING : Kind.DELAY, sent.arrivalNanos, sent.arrivalNanos - sent.nanos));
     }
 }

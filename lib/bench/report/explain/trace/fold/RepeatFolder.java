@@ -13,7 +13,7 @@ import bench.report.explain.trace.timeline.TurnEntries;
  * messages of the same shapes, executes the same lines, and changes the same fields. The last of them keeps its steps,
  * which show how far they have come.
  */
-final class LikeOperations {
+final class RepeatFolder {
     /** Fewer operations are shown one by one, because their values or their order may decide. */
     private static final int MIN_SERIES = 4;
     /** What tells the entries of a map apart, and the nodes, in the path of a field. */
@@ -26,7 +26,7 @@ final class LikeOperations {
 
     private record Manner(Set<Shape> shapes, Set<Frame> lines, Set<String> fields) { }
 
-    private LikeOperations(List<Fold> folds, TurnEntries recorded) {
+    private RepeatFolder(List<Fold> folds, TurnEntries recorded) {
         this.recorded = recorded;
         this.result = new LinkedHashSet<>(folds);
         folds.forEach(fold -> fold.first().owner.operation()
@@ -38,7 +38,7 @@ final class LikeOperations {
      * @param singled the operations that keep their steps in any case
      */
     static List<Fold> collapse(List<Fold> folds, Collection<Op> singled, TurnEntries recorded) {
-        LikeOperations like = new LikeOperations(folds, recorded);
+        RepeatFolder like = new RepeatFolder(folds, recorded);
         Set<Manner> known = new HashSet<>();
         for (Fold fold : folds) {
             Optional<Op> operation = fold.first().owner.operation();

@@ -3,7 +3,7 @@ package bench.node.threads;
 import module java.base;
 
 /** What a thread has done since it last waited for something, or took a new task. A stall is no such wait. */
-public final class Work {
+public final class ThreadProgress {
     /** A small handler passes about half as many sites, so the map rarely has to grow. */
     private static final int USUAL_SITES = 48;
 
@@ -19,7 +19,7 @@ public final class Work {
     public boolean hasJustUnlocked;
     private final Map<Integer, Integer> passes = HashMap.newHashMap(USUAL_SITES);
 
-    Work(long beginNanos) {
+    ThreadProgress(long beginNanos) {
         this.beginNanos = beginNanos;
     }
 

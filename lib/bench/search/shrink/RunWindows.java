@@ -11,7 +11,7 @@ import bench.run.TestOptions;
  * timeouts, another one leads, and all later faults miss their moments. Most excerpts miss them, too, but dozens of
  * them cost no more than one whole run.
  */
-final class Excerpts {
+final class RunWindows {
     /** These nearly always find what one excerpt in a hundred shows. */
     private static final int COUNT = 400;
     /** How many operations stay before each one of the proof. A third as many stay behind it. */
@@ -25,18 +25,18 @@ final class Excerpts {
 
     private final TestOptions scenario;
     private final Evidence evidence;
-    private final Timetable timetable;
+    private final DeliveryTimes deliveryTimes;
 
-    private Excerpts(TestOptions scenario, Evidence evidence) {
+    private RunWindows(TestOptions scenario, Evidence evidence) {
         this.scenario = scenario;
         this.evidence = evidence;
-        this.timetable = scenario.hasFixedLatency() ? new Timetable(scenario.plan().causalMishaps(), Map.of())
+        this.deliveryTimes = scenario.hasFixedLatency() ? new DeliveryTimes(scenario.plan().causalMishaps(), Map.of())
                 : evidence.timetable().get();
     }
 
     /** The mishaps of the scenario must be known by their causes, and the evidence must have a proof. */
     static Stream<TestOptions> of(TestOptions scenario, Evidence evidence) {
-        return LongStream.rangeClosed(1, COUNT).mapToObj(new Excerpts(scenario, evidence)::draw);
+        return LongStream.rangeClosed(1, COUNT).mapToObj(new RunWindows(scenario, evidence)::draw);
     }
 
     /** The run's own seed keeps the phases of the nodes' timers, and another one elects another first leader. */
@@ -44,7 +44,7 @@ final class Excerpts {
         RandomGenerator random = new SplittableRandom(seed);
         int count = NEIGHBOURS.get(random.nextInt(NEIGHBOURS.size()));
         long endNanos = random.nextBoolean() ? evidence.endNanos() : drawEarlierEnd(random);
-        TestOptions near = Reductions.keepingTo(timetable, scenario, call -> evidence.proof().contains(call)
+        TestOptions near = Reductions.keepingTo(deliveryTimes, scenario, call -> evidence.proof().contains(call)
                 || nanosOf(call) <= endNanos && !evidence.proof().subSet(call - count / 3, call + count + 1).isEmpty());
         long beginNanos = near.plan().calls().getFirst().nanos() - random.nextLong(MAX_LEAD_IN_NANOS);
         long idleNanos = Math.max(0, (beginNanos - StartTimes.lastNanos(scenario)) / SECOND_NANOS - 1) * SECOND_NANOS;

@@ -7,7 +7,7 @@ import module java.base;
  * {@code prev_log_index}. If one is off by one, a safe Raft seems to break a rule. No verdict depends on this class,
  * only the advice beside it.
  */
-final class Counting {
+final class IndexBaseDetector {
 
     /** How far each candidate's last index was from the one that its earlier messages had implied. */
     private final Set<Long> lastIndexOffsets = new HashSet<>();

@@ -9,7 +9,7 @@ import module java.base;
  * @param endNanos      when all faults have ended, and all held messages have arrived
  * @param isChaotic     whether a fault may follow another before that has ended, and messages are held
  */
-public record Pace(long intervalNanos, long endNanos, boolean isChaotic) {
+public record FaultTiming(long intervalNanos, long endNanos, boolean isChaotic) {
 
     private static final long MIN_NANOS = 1_000_000;
     /** A fault that is meant to be long must begin early. */
@@ -18,8 +18,8 @@ public record Pace(long intervalNanos, long endNanos, boolean isChaotic) {
     private static final List<Integer> CHAOTIC_FAULTS_PER_INTERVAL = List.of(1, 3, 5);
 
     /** Clients work on for the last tenth of their time, while nodes catch up. */
-    public static Pace of(long nowNanos, long workNanos, long intervalNanos, boolean isChaotic) {
-        return new Pace(intervalNanos, nowNanos + workNanos - workNanos / 10, isChaotic);
+    public static FaultTiming of(long nowNanos, long workNanos, long intervalNanos, boolean isChaotic) {
+        return new FaultTiming(intervalNanos, nowNanos + workNanos - workNanos / 10, isChaotic);
     }
 
     /** The mean time until the next fault begins, for a whole run. */

@@ -19,7 +19,7 @@ import bench.run.storage.Store;
  * Finds mistakes in the nodes' code in their logs, each once: exceptions, and messages of other nodes that no handler
  * of the helper can take. Nobody else hears of the latter, because their sender gets no answer.
  */
-public final class LoggedMistakes implements Journal {
+public final class LoggedNodeErrors implements Journal {
 
     /** These take a text of the helper apart for display. Each matches any text. */
     private static final Pattern MISUSE = Pattern.compile("(?:mistake: )?(?<mistake>.*?)(?:\\. (?<advice>.+))?");

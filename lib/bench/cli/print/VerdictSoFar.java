@@ -9,7 +9,7 @@ import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 
 /** What the runs of a test have shown so far. */
-public enum Standing {
+public enum VerdictSoFar {
     BEFORE_OFFICIAL_RUN(""),
     PASSED_OFFICIAL_RUN("the official test passes; "),
     OVER_LIMITS("a limit is exceeded; "),
@@ -17,11 +17,11 @@ public enum Standing {
 
     private final String known;
 
-    Standing(String known) {
+    VerdictSoFar(String known) {
         this.known = known;
     }
 
-    public Standing after(TestEvent event) {
+    public VerdictSoFar after(TestEvent event) {
         return switch (event) {
             case TestEvent.Built _, TestEvent.Restart _ -> BEFORE_OFFICIAL_RUN;
             case TestEvent.Explaining(RunResult run) -> after(run);
@@ -32,7 +32,7 @@ public enum Standing {
         };
     }
 
-    private Standing after(RunResult run) {
+    private VerdictSoFar after(RunResult run) {
         if (run.ending().isFailure() && !run.gaveUp()) {
             return run.cause().isOnlyLimits() ? OVER_LIMITS : FAILED;
         }
@@ -43,7 +43,7 @@ public enum Standing {
     /** What is wrong with a run, in a few words such as {@code a value lost}. */
     public static String describe(RunResult failed) {
         List<String> anomalies = failed.cause().anomalies();
-        return Printable.text(failed.failure().map(Standing::describe).orElseGet(() ->
+        return Printable.text(failed.failure().map(VerdictSoFar::describe).orElseGet(() ->
                 anomalies.isEmpty() ? failed.cause().toString() : Anomaly.named(anomalies.getFirst()).inWords()));
     }
 

@@ -22,7 +22,7 @@ import bench.run.result.Judge;
  * Chooses the mistakes that rank before a violation. A mistake does if it has cost the reply that the violation is
  * about, or has stopped work that the failure needed.
  */
-final class Headline {
+final class CauseRanker {
 
     /** The error codes not-supported and malformed-request, which say that no handler has run. */
     private static final Set<Integer> REFUSALS = Set.of(10, 12);
@@ -37,7 +37,7 @@ final class Headline {
     private final long endNanos;
 
     /** @param hasLogTimes false for the logs of upstream Maelstrom */
-    Headline(RunExplainer explainer, boolean hasLogTimes, Finding violation) {
+    CauseRanker(RunExplainer explainer, boolean hasLogTimes, Finding violation) {
         this.explained = new Lazy<>(() -> explainer.explain(violation, false));
         this.run = explainer.run;
         this.hasLogTimes = hasLogTimes;

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** With one core, a search has no head start. With more, a test must still say the same. */
 @Tag("slow")
-class HeadStartTest {
+class EarlySearchTest {
 
     @TempDir
     Path folder;

@@ -7,7 +7,7 @@ import bench.history.format.Keyword;
 import bench.report.cost.Route.Hop;
 
 /** When each node first had each value of a set, and which message brought it. It is empty for other workloads. */
-public final class Spread {
+public final class ValuePropagation {
     private static final int MAX_SLOWEST = 8;
 
     private final ValueFollower followed;
@@ -91,7 +91,7 @@ public final class Spread {
     }
 
     /** @param events replays a run any number of times, with at most one arrival or loss for each message */
-    public Spread(Consumer<Journal> events) {
+    public ValuePropagation(Consumer<Journal> events) {
         ValueFollower.Field types = new ValueFollower.Field();
         ValueFollower pass;
         do {

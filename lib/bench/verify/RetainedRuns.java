@@ -12,21 +12,21 @@ import bench.report.RunReport;
  * @param official the official run, if the test got that far
  * @param search   the search at the end of the test
  */
-public record Provenance(Optional<RunReport> deciding, Optional<TestEvent.Shrunk> shrunk, Optional<SearchResult> finder,
+public record RetainedRuns(Optional<RunReport> deciding, Optional<TestEvent.Shrunk> shrunk, Optional<SearchResult> finder,
                          Optional<RunReport> official, Optional<SearchResult> search) {
 
-    static final Provenance NONE = of(Optional.empty(), Optional.empty());
+    static final RetainedRuns NONE = of(Optional.empty(), Optional.empty());
 
-    static Provenance of(Optional<RunReport> deciding, Optional<TestEvent.Shrunk> shrunk) {
-        return new Provenance(deciding, shrunk, Optional.empty(), Optional.empty(), Optional.empty());
+    static RetainedRuns of(Optional<RunReport> deciding, Optional<TestEvent.Shrunk> shrunk) {
+        return new RetainedRuns(deciding, shrunk, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    Provenance foundBy(SearchResult found) {
-        return found.showsBug() ? new Provenance(deciding, shrunk, Optional.of(found), official, search) : this;
+    RetainedRuns foundBy(SearchResult found) {
+        return found.showsBug() ? new RetainedRuns(deciding, shrunk, Optional.of(found), official, search) : this;
     }
 
-    Provenance endingWith(TestState last) {
-        return new Provenance(deciding, shrunk, finder, last.official(), Optional.of(last.search()));
+    RetainedRuns endingWith(TestState last) {
+        return new RetainedRuns(deciding, shrunk, finder, last.official(), Optional.of(last.search()));
     }
 
     /** Of the messages between servers in the official run; 0 without one. */

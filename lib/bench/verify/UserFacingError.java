@@ -12,10 +12,10 @@ import bench.run.storage.Store;
 import bench.search.pool.Worker;
 
 /** An exception that is no bug of the bench, as a status and a message for the user. */
-public record Breakdown(Status status, String message) {
+public record UserFacingError(Status status, String message) {
 
     /** Empty if the bench itself has failed. */
-    public static Optional<Breakdown> of(Throwable error, Context context) {
+    public static Optional<UserFacingError> of(Throwable error, Context context) {
         return switch (error) {
             case UsageException _, BuildException _, Version.Newer _ -> of(Status.REFUSED, error.getMessage());
             case LenientText.Unreadable _ -> of(Status.REFUSED, context.shown(error.getMessage()));
@@ -27,7 +27,7 @@ public record Breakdown(Status status, String message) {
         };
     }
 
-    private static Optional<Breakdown> of(Status status, String message) {
-        return Optional.of(new Breakdown(status, message));
+    private static Optional<UserFacingError> of(Status status, String message) {
+        return Optional.of(new UserFacingError(status, message));
     }
 }

@@ -6,12 +6,12 @@ import bench.base.io.Paragraph;
 
 /**
  * What a node did that ended a run or made it deaf. Decisions compare its type and values; only {@link #toString}
- * makes a sentence, from {@code mistakes.txt}.
+ * makes a sentence, from {@code node_errors.txt}.
  */
-public record Mistake(Type type, List<Object> values) {
+public record NodeError(Type type, List<Object> values) {
 
     private static final Supplier<Map<String, String>> FORMATS = new Lazy<>(() ->
-            Paragraph.read("bench/finding/mistakes.txt").stream().flatMap(entry -> entry.headings().stream())
+            Paragraph.read("bench/finding/node_errors.txt").stream().flatMap(entry -> entry.headings().stream())
                     .map(line -> line.split(": ", 2)).collect(Collectors.toMap(parts -> parts[0], parts -> parts[1])));
 
     public enum Type {
@@ -32,8 +32,8 @@ public record Mistake(Type type, List<Object> values) {
         // Limits of the simulator.
         LEFT_VIRTUAL_TIME, DIFFERS_AS_PROCESS;
 
-        public Mistake with(Object... values) {
-            return new Mistake(this, List.of(values));
+        public NodeError with(Object... values) {
+            return new NodeError(this, List.of(values));
         }
     }
 

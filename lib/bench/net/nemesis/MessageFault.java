@@ -9,7 +9,7 @@ import module java.base;
  * @param nanos        when the message arrived, if it was delayed, and otherwise when it was sent
  * @param transitNanos how long a delayed message was under way
  */
-public record CausalMishap(Fingerprint message, Kind kind, long nanos, long transitNanos) {
+public record MessageFault(Fingerprint message, Kind kind, long nanos, long transitNanos) {
 
     public enum Kind {
         LOSS, DUPLICATION,
@@ -19,13 +19,13 @@ public record CausalMishap(Fingerprint message, Kind kind, long nanos, long tran
         REORDERING
     }
 
-    public CausalMishap with(Fingerprint other) {
-        return new CausalMishap(other, kind, nanos, transitNanos);
+    public MessageFault with(Fingerprint other) {
+        return new MessageFault(other, kind, nanos, transitNanos);
     }
 
-    public CausalMishap retimed(LongUnaryOperator newTime) {
+    public MessageFault retimed(LongUnaryOperator newTime) {
         Fingerprint moved = message.cause() instanceof Fingerprint.Timer(long due)
                 ? message.with(new Fingerprint.Timer(newTime.applyAsLong(due))) : message;
-        return new CausalMishap(moved, kind, newTime.applyAsLong(nanos), transitNanos);
+        return new MessageFault(moved, kind, newTime.applyAsLong(nanos), transitNanos);
     }
 }

@@ -3,8 +3,8 @@ package bench.search.shrink;
 import module java.base;
 import bench.history.FaultTarget;
 import bench.history.Partition;
-import bench.net.nemesis.CausalMishap;
 import bench.net.nemesis.Faults;
+import bench.net.nemesis.MessageFault;
 import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
@@ -15,14 +15,14 @@ import bench.workload.Invocation;
  * nodes are numbered without gaps, faults end, and after a time to recover, clients look at what the nodes have kept.
  * Whoever shortens the scenario of a quiet run by hand must likewise keep the retries of a stale read or a refusal.
  */
-public final class Fairness {
+public final class ScenarioRepair {
 
     /** Shrinking also shortens the wait for the last late messages, so a little of the recovery time may be missing. */
     private static final long MIN_QUIET_NANOS = Faults.RECOVERY_NANOS * 9 / 10;
     /** Between the final operations of one client, as between the final polls of a whole run. */
     private static final long FINAL_PAUSE_NANOS = 200_000_000;
 
-    private Fairness() {
+    private ScenarioRepair() {
     }
 
     /**
@@ -88,14 +88,14 @@ public final class Fairness {
     }
 
     /** The mishaps that do not fall into the quiet time before a final read, or after the end. */
-    static List<CausalMishap> beforeRecovery(Plan plan) {
+    static List<MessageFault> beforeRecovery(Plan plan) {
         NavigableSet<Long> ends = plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos)
                 .collect(Collectors.toCollection(TreeSet::new));
         if (ends.isEmpty()) {
             ends.add(plan.workAndFaultNanos().max().orElse(0) + Faults.RECOVERY_NANOS);
         }
-        return plan.causalMishaps().stream().filter(mishap ->
-                ends.ceiling(mishap.nanos()) instanceof Long end && end - mishap.nanos() >= MIN_QUIET_NANOS).toList();
+        return plan.causalMishaps().stream().filter(messageFault ->
+                ends.ceiling(messageFault.nanos()) instanceof Long end && end - messageFault.nanos() >= MIN_QUIET_NANOS).toList();
     }
 
     /** Whether it is quiet before each final read: no fault is active, and none has just ended, nor has any work. */

@@ -8,7 +8,7 @@ import bench.net.EventLoop;
  * often it comes, so a vote counts as much as a heartbeat. Each run draws its own weights, and favours a few kinds, as
  * in swarm testing (Groce et al., ISSTA 2012). It can then hit the same step of a protocol several times in a row.
  */
-final class Moments {
+final class FaultTriggers {
 
     /** A weight is a uniform number to this power. The heaviest fifth of all kinds then get two of three faults. */
     private static final int SKEW = 4;
@@ -34,7 +34,7 @@ final class Moments {
     }
 
     /** @param meanWaitNanos between two chosen moments */
-    Moments(EventLoop loop, RandomGenerator random, long meanWaitNanos) {
+    FaultTriggers(EventLoop loop, RandomGenerator random, long meanWaitNanos) {
         this.loop = loop;
         this.random = random;
         this.startNanos = loop.now();

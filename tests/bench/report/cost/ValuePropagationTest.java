@@ -4,7 +4,7 @@ import module java.base;
 import bench.history.Event;
 import bench.history.Op;
 import bench.report.cost.Route;
-import bench.report.cost.Spread;
+import bench.report.cost.ValuePropagation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,12 +12,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value of a set is followed through the messages that carry it, whatever else they have. Times are in ms. */
 @Tag("quick")
-class SpreadTest {
+class ValuePropagationTest {
     private static final long MILLI = 1_000_000;
 
     private final List<Specimen.Timed> events = new ArrayList<>();
 
-    SpreadTest() {
+    ValuePropagationTest() {
         Stream.of("n0", "n1", "n2").forEach(node -> at(0, new Event.NodeChange(node, Event.State.STARTED, null)));
     }
 
@@ -37,9 +37,9 @@ class SpreadTest {
         send(millis, "c1", node, "{'type':'broadcast','message':" + value + "}", millis);
     }
 
-    private Spread spread() {
+    private ValuePropagation propagation() {
         events.sort(Comparator.comparingLong(Specimen.Timed::nanos));
-        return new Spread(journal -> events.forEach(each -> journal.record(each.nanos(), each.event())));
+        return new ValuePropagation(journal -> events.forEach(each -> journal.record(each.nanos(), each.event())));
     }
 
     private static List<String> hops(Route route) {
@@ -57,7 +57,7 @@ class SpreadTest {
         send(640, "n1", "n2", "{" + field + ",'type':'news'}", 740);
         send(700, "n0", "n2", "{'type':'news'," + field + "}", 800);
 
-        Route route = spread().slowestKnown().orElseThrow();
+        Route route = propagation().slowestKnown().orElseThrow();
         assertEquals(List.of("n0 n1 waited 30 travelled 100", "n1 n2 waited 500 travelled 100"), hops(route));
         assertEquals(730 * MILLI, route.tookNanos());
     }
@@ -72,7 +72,7 @@ class SpreadTest {
         send(400, "n1", "n2", "{'type':'news','values':[1]}", 500);
 
         assertEquals(List.of("n0 n1 waited 190 travelled 100", "n1 n2 waited 100 travelled 100"),
-                hops(spread().slowestKnown().orElseThrow()));
+                hops(propagation().slowestKnown().orElseThrow()));
     }
 
     @Test
@@ -84,7 +84,7 @@ class SpreadTest {
                 "c2"));
         send(60, "n1", "n2", "{'type':'news','values':[7]}", 70);
 
-        assertEquals(Optional.empty(), spread().slowestKnown());
+        assertEquals(Optional.empty(), propagation().slowestKnown());
     }
 
     @Test
@@ -97,7 +97,7 @@ class SpreadTest {
         send(60, "n1", "n2", "{'type':'news','values':[7]}", 70);
 
         assertEquals(List.of("n0 n1 waited 10 travelled 10", "n1 n2 waited 30 travelled 10"),
-                hops(spread().slowestKnown().orElseThrow()));
+                hops(propagation().slowestKnown().orElseThrow()));
     }
 
     @Test
@@ -108,8 +108,8 @@ class SpreadTest {
                 send(100 * value, "n0", peer, "{'type':'news','value':" + value + "}", 100 * value + 10);
             }
         }
-        assertEquals("3", spread().median().orElseThrow().value());
-        assertEquals("5", spread().slowestKnown().orElseThrow().value());
+        assertEquals("3", propagation().median().orElseThrow().value());
+        assertEquals("5", propagation().slowestKnown().orElseThrow().value());
     }
 
     @Test
@@ -118,6 +118,6 @@ class SpreadTest {
         List<Long> tries = LongStream.of(20, 40, 60)
                 .mapToObj(millis -> send(millis, "n0", "n2", "{'type':'news','value':7}", -millis)).toList();
 
-        assertEquals(List.of(tries.getFirst(), tries.getLast()), spread().attempts(7L, "n2", 100 * MILLI));
+        assertEquals(List.of(tries.getFirst(), tries.getLast()), propagation().attempts(7L, "n2", 100 * MILLI));
     }
 }
