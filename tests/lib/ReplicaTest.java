@@ -10,7 +10,7 @@ import bench.history.FaultType;
 import bench.history.Op;
 import bench.history.Partition;
 import bench.run.Plan;
-import bench.workload.Invocation;
+import bench.workload.generator.Invocation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

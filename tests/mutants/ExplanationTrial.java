@@ -22,10 +22,10 @@ import bench.search.shrink.Evidence;
 import bench.search.shrink.ShrinkResult;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
-import bench.verify.TestPlan;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.plan.TestPlan;
 
 /**
  * Tests mutants of the levels' simple solutions as {@code maelstrom challenge} does, and reads what it prints. A job

@@ -21,12 +21,12 @@ import bench.run.storage.OwnedRun;
 import bench.scenario.Scenario;
 import bench.search.RecordedRun;
 import bench.search.shrink.ShrinkResult;
-import bench.verify.Investigation;
-import bench.verify.TestPlan;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.WhyText;
+import bench.verify.plan.TestPlan;
+import bench.verify.steps.Investigation;
 
 /** What {@code why}, {@code --shrink} and the searches over scenarios do with a failing run, and print about it. */
 public final class FailingRun {

@@ -6,10 +6,10 @@ import bench.base.shell.Arguments;
 import bench.cli.print.CounterexamplePrinter;
 import bench.cli.print.TestPrinter;
 import bench.run.result.Judge;
-import bench.verify.TestPlan;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.plan.TestPlan;
 
 /**
  * Runs one test on the console, up to the shrunk scenario or the trace of its failure.

@@ -13,8 +13,8 @@ import bench.run.TestOptions;
 import bench.scenario.CommandReader;
 import bench.search.seeds.Series;
 import bench.search.seeds.Variants;
-import bench.verify.SeriesPlanner;
 import bench.verify.TestSpec;
+import bench.verify.plan.SeriesPlanner;
 
 /**
  * The soak of one level. Its {@link #command} names it in JSON lines, where it must mean the same runs for ever.

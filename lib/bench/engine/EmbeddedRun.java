@@ -9,7 +9,7 @@ import bench.history.Journal;
 import bench.history.Recording;
 import bench.net.ReplyLinker;
 import bench.node.NodeDisks;
-import bench.run.MessageLimitAlert;
+import bench.run.monitor.MessageLimitAlert;
 import bench.run.result.RunResult;
 import bench.run.storage.OwnedRun;
 import bench.run.storage.RunLogs.LogLimit;

@@ -16,10 +16,10 @@ import bench.node.LaunchSpec;
 import bench.program.BuildMemo;
 import bench.program.Builder;
 import bench.program.Cache;
-import bench.run.InvariantChecker;
 import bench.run.TestOption;
 import bench.run.TestRun;
 import bench.run.Testbed;
+import bench.run.monitor.InvariantChecker;
 import bench.run.result.RunResult;
 
 /**

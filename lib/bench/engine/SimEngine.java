@@ -32,10 +32,10 @@ import bench.program.BuildException;
 import bench.program.NotSimulatableException;
 import bench.program.java.Build;
 import bench.rules.Rule;
-import bench.run.InvariantChecker;
-import bench.run.LongTurns;
 import bench.run.TestOption;
+import bench.run.monitor.InvariantChecker;
 import bench.run.result.RunResult;
+import bench.run.simulation.LongTurns;
 
 /** Runs nodes in virtual time: those of most Java programs share this JVM. */
 public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scripts, LongTurns longTurns,

@@ -9,6 +9,7 @@ import bench.net.nemesis.Fates.Mishap;
 import bench.net.nemesis.Fingerprint;
 import bench.net.nemesis.MessageFault;
 import bench.net.nemesis.MessageFault.Kind;
+import bench.run.simulation.StartTimes;
 
 /**
  * Makes the {@link MessageFault}s of a plan happen. The network records a message before it asks for its fate, so this

@@ -10,6 +10,7 @@ import bench.finding.Finding;
 import bench.net.EventLoop;
 import bench.net.Message;
 import bench.run.client.RpcClient;
+import bench.run.closing.LateReplies;
 import bench.run.result.Reason;
 import bench.workload.ReplicaAudit;
 import bench.workload.Workload;
@@ -19,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
  * Asks every node the questions of a workload's audit after the test. These questions never break a run: if a node
  * answers with an error, the question is asked again, and finally skipped.
  */
-final class ClosingAudit {
+public final class ClosingAudit {
 
     /** With this many tries, a node that aborts two of three transactions leaves one question in 3,000 unanswered. */
     private static final int MOST_TRIES = 20;
@@ -46,19 +47,19 @@ final class ClosingAudit {
      * @param violations count only in a test that requires safety
      * @param answers    what each node has read, to compare it with another audit
      */
-    record Result(Map<String, Verdict> verdicts, List<Violation> violations, Set<String> answers,
+    public record Result(Map<String, Verdict> verdicts, List<Violation> violations, Set<String> answers,
                   boolean differsByPendingWrite) {
 
-        static final Result NONE = new Result(Map.of(), List.of(), Set.of(), false);
+        public static final Result NONE = new Result(Map.of(), List.of(), Set.of(), false);
 
         /** Whether it has a violation that more time could remove. */
-        boolean mayLag() {
+        public boolean mayLag() {
             return !violations.isEmpty() || Reason.of(verdicts).anomalies().contains(ReplicaAudit.DIVERGED);
         }
     }
 
     /** @param notes takes what the reader of the verdict should know, such as questions without an answer */
-    ClosingAudit(EventLoop loop, Supplier<RpcClient> clients, Workload workload, ReplicaAudit audit,
+    public ClosingAudit(EventLoop loop, Supplier<RpcClient> clients, Workload workload, ReplicaAudit audit,
                  boolean findsCycles, LateReplies lateReplies, Consumer<Finding> notes) {
         this.loop = loop;
         this.clients = clients;
@@ -72,7 +73,7 @@ final class ClosingAudit {
     }
 
     /** Asks all nodes at once, each one question after the other. In the end {@code done} gets the verdicts. */
-    void ask(List<String> nodes, Consumer<Result> done) {
+    public void ask(List<String> nodes, Consumer<Result> done) {
         this.done = done;
         busy = nodes.size();
         nodes.forEach(node -> {

@@ -8,8 +8,8 @@ import bench.history.KillPoint;
 import bench.history.Op;
 import bench.net.nemesis.Fates.Mishap;
 import bench.net.nemesis.MessageFault;
-import bench.workload.Invocation;
 import bench.workload.Settings;
+import bench.workload.generator.Invocation;
 
 /**
  * The steps of a run, in the order of time, in place of those that clients and the nemesis would draw. From its fork

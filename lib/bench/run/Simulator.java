@@ -12,6 +12,8 @@ import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
 import bench.node.SimulationAbortedException;
 import bench.run.result.RunResult;
+import bench.run.simulation.BusyLineSampler;
+import bench.run.simulation.SimulatedLauncher;
 import bench.workload.model.QuietRun;
 import java.lang.management.ManagementFactory;
 import jdk.management.VirtualThreadSchedulerMXBean;

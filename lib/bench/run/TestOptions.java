@@ -12,10 +12,10 @@ import bench.net.nemesis.Fates.Latency;
 import bench.rules.Rule;
 import bench.rules.SimVersion;
 import bench.workload.CustomRequests;
-import bench.workload.Generator;
 import bench.workload.Settings;
 import bench.workload.Workload;
 import bench.workload.Workloads;
+import bench.workload.generator.Generator;
 import bench.workload.larger.Dimension;
 import bench.workload.larger.Ranges;
 import bench.workload.model.QuietRun;
@@ -317,7 +317,7 @@ public record TestOptions(Map<TestOption<?>, Object> values, Plan plan, Set<Rule
         return isQuietRun() || hasPlan() && plan.hasOwnRequests();
     }
 
-    /** Whether its run on the bench ends with a {@link RecoveryPhase}. That needs all faults to end. */
+    /** Whether its run on the bench ends with a {@code RecoveryPhase}. That needs all faults to end. */
     public boolean hasRecoveryPhase() {
         return follows(Rule.RECOVERY_PHASE) && !hasOwnRequests()
                 && (!hasPlan() || plan.faultsAt(Long.MAX_VALUE).isEmpty());

@@ -33,19 +33,22 @@ import bench.rules.Rule;
 import bench.run.client.Conduct;
 import bench.run.client.Interpreter;
 import bench.run.client.RpcClient;
+import bench.run.closing.ClosingChecks;
+import bench.run.closing.RecoveryPhase;
 import bench.run.result.Judge;
 import bench.run.result.RaftCheck;
 import bench.run.result.RequirementChecker;
 import bench.run.result.RunResult;
 import bench.run.result.ServiceUseChecker;
+import bench.run.simulation.StartTimes;
 import bench.run.stress.Stress;
-import bench.workload.FinalPhase;
 import bench.workload.Workload;
+import bench.workload.generator.FinalPhase;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
  * The parts of one run, connected: nodes, network, services, clients, the nemesis, and the checkers that follow them. A
- * {@link TestRun} or a {@link SteppedRun} decides what happens on it. A node that breaks the run stops its event loop.
+ * {@link TestRun} or a {@link bench.run.simulation.SteppedRun} decides what happens on it. A node that breaks the run stops its event loop.
  */
 public final class Testbed {
 
@@ -65,11 +68,11 @@ public final class Testbed {
     final RandomGenerator random;
     final Fates fates;
     final DeliveryCost deliveryCost;
-    final Network network;
-    final Cluster cluster;
-    final Faults faults;
+    public final Network network;
+    public final Cluster cluster;
+    public final Faults faults;
     final Interpreter interpreter;
-    final History.Recorder recorder = new History.Recorder();
+    public final History.Recorder recorder = new History.Recorder();
     /** What the run is doing, for a progress notice. */
     String phase = "starting";
 
@@ -213,7 +216,7 @@ public final class Testbed {
     }
 
     /** Launches the nodes, and sends them {@code init} and the workload's setup. */
-    void startNodes(Runnable next) {
+    public void startNodes(Runnable next) {
         Executor beforeSetup = workload.setup().isEmpty() ? Runnable::run : setup -> stress.scheduleSetup(loop, setup);
         if (!isSimulated || !options.follows(Rule.STAGGER_STARTS)) {
             nodes().forEach(this::launch);
@@ -314,7 +317,7 @@ public final class Testbed {
     }
 
     /** Runs the event loop until it is stopped, unless a node has broken the run. */
-    void runLoop() {
+    public void runLoop() {
         if (broken == null) {
             loop.run();
             if (!isOver) {
@@ -331,7 +334,7 @@ public final class Testbed {
     }
 
     /** The partial result of a test that will never end because a node is stuck. */
-    RunResult abandon(NodeFailure stuck) {
+    public RunResult abandon(NodeFailure stuck) {
         noteCrash(stuck.node(), stuck.mistake());
         broken = stuck;
         stats = network.stats();
@@ -339,11 +342,11 @@ public final class Testbed {
     }
 
     /** Why the test cannot go on, if a node has broken it. */
-    Optional<NodeFailure> failure() {
+    public Optional<NodeFailure> failure() {
         return Optional.ofNullable(broken);
     }
 
-    RunResult result() {
+    public RunResult result() {
         History history = recorder.history();
         Network.Stats traffic = stats;
         RequirementChecker requirements = new RequirementChecker(options, history, deafNodes, safety, serviceUse,
@@ -379,7 +382,7 @@ public final class Testbed {
                 .at(node, loop.now()).with("seconds", timeout.toSeconds())));
     }
 
-    void killAll() {
+    public void killAll() {
         cluster.killAll();
         launcher.discardPrepared();
     }
@@ -412,7 +415,7 @@ public final class Testbed {
     }
 
     /** Keeps checking for nodes that ended by themselves. They break the test, so it need not go on. */
-    void watch(Runnable afterEachCheck) {
+    public void watch(Runnable afterEachCheck) {
         if (!isOver && !cluster.crashes().isEmpty()) {
             cluster.crashes().forEach(this::noteCrash);
             loop.after(CRASH_NANOS, this::abortIfCrashed);
@@ -435,7 +438,7 @@ public final class Testbed {
         }
     }
 
-    RpcClient newClient() {
+    public RpcClient newClient() {
         return new RpcClient(loop, network, cluster, "c" + ++lastClient, conduct, !hasTimeouts);
     }
 
@@ -453,13 +456,13 @@ public final class Testbed {
         interpreter.hurry();
     }
 
-    void noteFault(Event.Fault fault) {
+    public void noteFault(Event.Fault fault) {
         String f = (fault.begins() ? "start-" : "stop-") + fault.name();
         recorder.add(loop.now(), Op.Type.INFO, Op.NEMESIS, f, fault.target().value(), null, List.of());
         journal.record(loop.now(), fault);
     }
 
-    void restart(String node) {
+    public void restart(String node) {
         launch(node);
         introduction.of(node);
     }

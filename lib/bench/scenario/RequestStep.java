@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.check.RequestExpectation;
 import bench.history.format.Json;
-import bench.workload.Invocation;
+import bench.workload.generator.Invocation;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationFeature;

@@ -7,7 +7,7 @@ import bench.history.format.Edn;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.workload.Invocation;
+import bench.workload.generator.Invocation;
 
 /**
  * A written run: which node gets which operation and when, which faults happen and when, and the expected verdict, if

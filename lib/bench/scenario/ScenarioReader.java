@@ -11,7 +11,7 @@ import bench.history.format.Keyword;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
 import bench.run.result.Reason;
-import bench.workload.Invocation;
+import bench.workload.generator.Invocation;
 
 /** Reads the text of a scenario as people write it, paste it, and send it. {@link Scenario} says what is in it. */
 final class ScenarioReader {

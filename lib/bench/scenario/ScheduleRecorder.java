@@ -9,8 +9,8 @@ import bench.net.Message;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.workload.Invocation;
 import bench.workload.Settings;
+import bench.workload.generator.Invocation;
 
 /** Overhears a run, and makes the plan that repeats it. */
 public final class ScheduleRecorder implements Journal {

@@ -4,7 +4,7 @@ import module java.base;
 import bench.history.Partition;
 import bench.net.Service;
 import bench.node.NodeFactory;
-import bench.run.SteppedRun;
+import bench.run.simulation.SteppedRun;
 import tools.jackson.databind.JsonNode;
 
 /**

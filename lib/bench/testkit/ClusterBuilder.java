@@ -13,9 +13,9 @@ import bench.rules.Rule;
 import bench.rules.SimVersion;
 import bench.run.TestOption;
 import bench.run.TestOptions;
-import bench.verify.TestPlan;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.plan.TestPlan;
 
 /** The settings of a {@link Cluster}. By default it has one node, the seed 1, and no latency. */
 public final class ClusterBuilder {

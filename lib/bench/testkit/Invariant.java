@@ -2,7 +2,7 @@ package bench.testkit;
 
 import module java.base;
 import bench.base.text.Times;
-import bench.run.InvariantChecker.Condition;
+import bench.run.monitor.InvariantChecker.Condition;
 
 /**
  * A property that must hold after every {@link Step} of every run. It often breaks long before a client sees a wrong

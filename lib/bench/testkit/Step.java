@@ -1,7 +1,7 @@
 package bench.testkit;
 
 import module java.base;
-import bench.run.InvariantChecker;
+import bench.run.monitor.InvariantChecker;
 
 /** The cluster right after one node has handled a message or a timer. It is valid only during an invariant's check. */
 public final class Step {

@@ -19,7 +19,7 @@ public record Counterexample(RunResult original, Optional<ShrinkResult> shrunk, 
     /** A counterexample with more operations is worth more time with {@code --shrink}. */
     private static final int FEW_OPERATIONS = 5;
 
-    static Counterexample of(TestSpec spec, RunResult run, CounterexampleSearch search) {
+    public static Counterexample of(TestSpec spec, RunResult run, CounterexampleSearch search) {
         Optional<ShrinkResult> shrunk = search.shrink();
         boolean mayBeSmaller = search.isOver()
                 && shrunk.stream().allMatch(result -> result.operationsAfter() > FEW_OPERATIONS);
@@ -33,7 +33,7 @@ public record Counterexample(RunResult original, Optional<ShrinkResult> shrunk, 
     }
 
     /** Whether a test shrinks this run of the simulator by itself. This is the only place that decides it. */
-    static boolean getsShrunk(TestSpec spec, RunResult run) {
+    public static boolean getsShrunk(TestSpec spec, RunResult run) {
         // Somebody who names a run by its seed or its scenario gets to see that run, except at a level.
         boolean isNamed = run.test().hasPlan() || spec.policy() == Policy.SEEDED && spec.level().isEmpty()
                 || spec.policy() == Policy.DEBUG || spec.asksForShrink();

@@ -42,26 +42,26 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
      */
     public record Entry(Path stem, Optional<TestOptions> run, Optional<TestOptions> scenario) {
 
-        Path commandFile() {
+        public Path commandFile() {
             return file(stem, COMMAND);
         }
 
-        Path scenarioFile() {
+        public Path scenarioFile() {
             return file(stem, SCENARIO);
         }
 
-        boolean isOf(TestOptions test) {
+        public boolean isOf(TestOptions test) {
             return isOfAnySeed(test) && run.orElseThrow().seed() == test.seed();
         }
 
         /** Whether some seed of this test gives the run. */
-        boolean isOfAnySeed(TestOptions test) {
+        public boolean isOfAnySeed(TestOptions test) {
             return run.filter(test::sharesSeedsWith).isPresent();
         }
     }
 
     /** Reads the failures of a test. */
-    static FailureMemory recall(Context context, TestSpec spec, Request request) throws IOException {
+    public static FailureMemory recall(Context context, TestSpec spec, Request request) throws IOException {
         String program = request.isCommand() && request.build().isEmpty() ? spec.bin()
                 : context.shown(request.file()).toString();
         Path folder = context.resolve(FOLDER).resolve(folderName(program));
@@ -160,7 +160,7 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
     }
 
     /** Adds a run under the first free name, unless it is there already. */
-    void keep(TestOptions run) throws IOException {
+    public void keep(TestOptions run) throws IOException {
         if (find(run).isPresent()) {
             return;
         }
@@ -175,14 +175,14 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
     }
 
     /** Gives a run that is remembered its scenario, or another one. */
-    void keepScenario(TestOptions run, TestOptions scenario, List<String> args) throws IOException {
+    public void keepScenario(TestOptions run, TestOptions scenario, List<String> args) throws IOException {
         Optional<Entry> entry = find(run);
         if (entry.isPresent()) {
             AtomicFile.write(entry.get().scenarioFile(), new Scenario("", scenario, args, "").write());
         }
     }
 
-    void forget(Entry entry) throws IOException {
+    public void forget(Entry entry) throws IOException {
         Files.deleteIfExists(entry.commandFile());
         Files.deleteIfExists(entry.scenarioFile());
         try {

@@ -2,6 +2,7 @@ package bench.verify;
 
 import module java.base;
 import bench.report.RunReport;
+import bench.verify.steps.TestState;
 
 /**
  * The runs behind a {@link TestResult}. Only the process that has made them has them.
@@ -17,7 +18,7 @@ public record RetainedRuns(Optional<RunReport> deciding, Optional<TestEvent.Shru
 
     static final RetainedRuns NONE = of(Optional.empty(), Optional.empty());
 
-    static RetainedRuns of(Optional<RunReport> deciding, Optional<TestEvent.Shrunk> shrunk) {
+    public static RetainedRuns of(Optional<RunReport> deciding, Optional<TestEvent.Shrunk> shrunk) {
         return new RetainedRuns(deciding, shrunk, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
@@ -25,7 +26,7 @@ public record RetainedRuns(Optional<RunReport> deciding, Optional<TestEvent.Shru
         return found.showsBug() ? new RetainedRuns(deciding, shrunk, Optional.of(found), official, search) : this;
     }
 
-    RetainedRuns endingWith(TestState last) {
+    public RetainedRuns endingWith(TestState last) {
         return new RetainedRuns(deciding, shrunk, finder, last.official(), Optional.of(last.search()));
     }
 

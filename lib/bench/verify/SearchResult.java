@@ -43,39 +43,39 @@ public record SearchResult(long seed, RunCounts counts, Optional<SwarmResult> sw
                 Optional.empty());
     }
 
-    SearchResult withCounts(RunCounts other) {
+    public SearchResult withCounts(RunCounts other) {
         return new SearchResult(seed, other, swarm, races, evidence, remembered, failure);
     }
 
-    SearchResult withSwarm(SwarmResult result) {
+    public SearchResult withSwarm(SwarmResult result) {
         RunCounts soFar = new RunCounts(result.played(), result.judged(), result.warnings().size());
         return new SearchResult(seed, soFar, Optional.of(result), races, result.evidence().stream().toList(),
                 remembered, result.failure().map(SwarmResult.Failure::run));
     }
 
-    SearchResult withRemembered(Optional<Finding> more) {
+    public SearchResult withRemembered(Optional<Finding> more) {
         return new SearchResult(seed, counts, swarm, races, evidence,
                 Stream.concat(remembered.stream(), more.stream()).distinct().toList(), failure);
     }
 
     /** Leaves out that a remembered failure is fixed, which would mislead beside another failure. */
-    SearchResult withoutFixes() {
+    public SearchResult withoutFixes() {
         return new SearchResult(seed, counts, swarm, races, evidence,
                 remembered.stream().filter(each -> !each.is(Code.REMEMBERED_FAILURE_FIXED)).toList(), failure);
     }
 
-    SearchResult withFailure(RecordedRun run) {
+    public SearchResult withFailure(RecordedRun run) {
         return new SearchResult(seed, counts, swarm, races, evidence, remembered, Optional.of(run));
     }
 
-    SearchResult withRaces(RaceResult found, List<Finding> more, Optional<RecordedRun> failingRun) {
+    public SearchResult withRaces(RaceResult found, List<Finding> more, Optional<RecordedRun> failingRun) {
         SearchResult rest = more.stream().anyMatch(SearchResult::isError) ? withoutFailure() : this;
         return new SearchResult(seed, counts, swarm, Optional.of(found), Stream.concat(rest.evidence.stream(),
                 more.stream()).toList(), remembered, failingRun.or(rest::failure));
     }
 
     /** Leaves out a failure that has been shown, or that another one outranks. */
-    SearchResult withoutFailure() {
+    public SearchResult withoutFailure() {
         return new SearchResult(seed, counts, swarm, races,
                 evidence.stream().filter(each -> !isError(each)).toList(), remembered, Optional.empty());
     }
@@ -85,7 +85,7 @@ public record SearchResult(long seed, RunCounts counts, Optional<SwarmResult> sw
     }
 
     /** Whether it shows a bug beyond an exceeded limit. */
-    boolean hasWrongAnswer() {
+    public boolean hasWrongAnswer() {
         return showsBug() && failure.filter(run -> run.result().cause().isOnlyLimits()).isEmpty();
     }
 
@@ -98,7 +98,7 @@ public record SearchResult(long seed, RunCounts counts, Optional<SwarmResult> sw
     }
 
     /** Errors and warnings. */
-    List<Finding> problems() {
+    public List<Finding> problems() {
         return Stream.concat(evidence.stream(), remembered.stream())
                 .filter(finding -> finding.severity() != Severity.NOTE).toList();
     }

@@ -9,6 +9,7 @@ import bench.report.explain.Explanations;
 import bench.run.result.RunResult;
 import bench.search.shrink.ShrinkResult;
 import bench.search.why.RaceDiagnosis.Race;
+import bench.verify.plan.TestPlan;
 
 /** How far a test has come, as a {@link TestListener} gets it. */
 public sealed interface TestEvent {

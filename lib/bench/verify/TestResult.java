@@ -49,7 +49,7 @@ public record TestResult(String test, String program, String engine, Status endi
                 Optional.empty(), Map.of(), RetainedRuns.NONE, Optional.empty());
     }
 
-    static TestResult of(TestSpec spec, Engine engine, RunReport report) {
+    public static TestResult of(TestSpec spec, Engine engine, RunReport report) {
         RunResult run = report.run();
         EdnMap results = report.results();
         return new TestResult(spec.name(), spec.bin(), engine.name(), run.ending(), report.findings(), Duration.ZERO,
@@ -58,17 +58,17 @@ public record TestResult(String test, String program, String engine, Status endi
     }
 
     /** Adds findings from outside its run. An error comes first, and fails the test. */
-    TestResult and(List<Finding> more) {
+    public TestResult and(List<Finding> more) {
         Explanations added = Explanations.of(more);
         return added.errors().isEmpty() ? and(added) : ledBy(added).withEnding(Status.INVALID);
     }
 
-    TestResult and(Explanations more) {
+    public TestResult and(Explanations more) {
         return with(ending, findings.and(more), runs, wholeRun.map(whole -> whole.and(more)));
     }
 
     /** Puts other findings before its own. */
-    TestResult ledBy(Explanations first) {
+    public TestResult ledBy(Explanations first) {
         return with(ending, first.and(findings), runs, wholeRun.map(whole -> whole.ledBy(first)));
     }
 
@@ -76,21 +76,21 @@ public record TestResult(String test, String program, String engine, Status endi
         return with(other, findings, runs, wholeRun);
     }
 
-    TestResult withFiguresOf(TestResult official) {
+    public TestResult withFiguresOf(TestResult official) {
         return new TestResult(test, program, engine, ending, findings, time, store, results, official.figures, search,
                 official.cases.isEmpty() ? cases : official.cases, runs, wholeRun);
     }
 
     /** This result of a shrunk run, as what is shown after a whole run has failed. */
-    TestResult after(TestResult whole) {
+    public TestResult after(TestResult whole) {
         return with(ending, findings, runs, Optional.of(whole));
     }
 
-    TestResult with(RetainedRuns other) {
+    public TestResult with(RetainedRuns other) {
         return with(ending, findings, other, wholeRun);
     }
 
-    TestResult foundBy(SearchResult finder) {
+    public TestResult foundBy(SearchResult finder) {
         return with(runs.foundBy(finder));
     }
 
@@ -99,7 +99,7 @@ public record TestResult(String test, String program, String engine, Status endi
                 behind, whole);
     }
 
-    TestResult finished(Duration whole, Optional<Search> searched) {
+    public TestResult finished(Duration whole, Optional<Search> searched) {
         return new TestResult(test, program, engine, ending, findings, whole, store, results, figures, searched, cases,
                 runs, wholeRun);
     }
@@ -206,7 +206,7 @@ public record TestResult(String test, String program, String engine, Status endi
     }
 
     /** Whether its run has no wrong answer, but too many messages or too much latency. */
-    boolean exceedsOnlyLimits() {
+    public boolean exceedsOnlyLimits() {
         return run().filter(each -> each.cause().isOnlyLimits()).isPresent();
     }
 

@@ -10,6 +10,13 @@ import bench.program.BuildException;
 import bench.program.BuildMemo;
 import bench.run.TestOptions;
 import bench.search.why.RaceDiagnosis;
+import bench.verify.plan.Planner;
+import bench.verify.plan.SeriesPlanner;
+import bench.verify.plan.TestPlan;
+import bench.verify.steps.Investigation;
+import bench.verify.steps.ParityGate;
+import bench.verify.steps.PlanRunner;
+import bench.verify.steps.TestRuns;
 
 /**
  * Runs tests, one at a time, and prints nothing. An interrupt of the calling thread cancels a test.

@@ -101,7 +101,7 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         return withOptions(options.withSeed(seed));
     }
 
-    /** Makes only the official run, on the simulator, and leaves its failure to an {@link Investigation}. */
+    /** Makes only the official run, on the simulator, and leaves its failure to an {@link bench.verify.steps.Investigation}. */
     public TestSpec askingForShrink() {
         return changed(draft -> draft.asksForShrink = true);
     }

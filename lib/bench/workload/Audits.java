@@ -2,6 +2,7 @@ package bench.workload;
 
 import module java.base;
 import bench.history.History;
+import bench.workload.backlog.Backlog;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

@@ -2,6 +2,7 @@ package bench.workload;
 
 import module java.base;
 import bench.check.KeyAccess;
+import bench.workload.generator.Invocation;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -75,7 +75,7 @@ public sealed interface ClientStep {
         }
 
         /** The field, which must hold an array. As in Maelstrom, null counts as an empty array. */
-        List<?> list() {
+        public List<?> list() {
             JsonNode value = body.get(field);
             if (!value.isArray() && !value.isNull()) {
                 throw malformed("the field \"%s\" must be an array".formatted(field));

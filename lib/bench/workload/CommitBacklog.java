@@ -5,6 +5,7 @@ import bench.base.text.Times;
 import bench.check.Violation;
 import bench.check.kafka.CommittedOffsetsChecker;
 import bench.check.kafka.CommittedOffsetsChecker.MissingCommit;
+import bench.workload.backlog.Backlog;
 
 /** The keys whose committed offsets a node has yet to list after the test. */
 final class CommitBacklog implements Backlog {

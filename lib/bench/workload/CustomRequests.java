@@ -8,6 +8,7 @@ import bench.check.RequestExpectation;
 import bench.check.SafetyChecker;
 import bench.check.Verdict;
 import bench.history.format.Json;
+import bench.workload.generator.Requests;
 import bench.workload.model.Model;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;

@@ -11,6 +11,8 @@ import bench.history.Op;
 import bench.history.format.EdnMap;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
+import bench.workload.generator.Invocation;
+import bench.workload.generator.Requests;
 import bench.workload.model.EchoModel;
 import bench.workload.model.Model;
 import tools.jackson.databind.node.ObjectNode;

@@ -3,6 +3,7 @@ package bench.workload;
 import module java.base;
 import bench.check.KeyAccess;
 import bench.workload.OperationType.FailsOn;
+import bench.workload.generator.Invocation;
 
 /** Maelstrom's grow-only set, {@code g-set}. Its final reads are not flagged as final. */
 public final class GSet extends SetWorkload {

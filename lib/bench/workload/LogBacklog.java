@@ -8,6 +8,7 @@ import bench.check.kafka.OpRecords.Message;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
+import bench.workload.backlog.Backlog;
 
 /**
  * The acknowledged messages that a node's final polls have not returned. Maelstrom's checker is content if any node

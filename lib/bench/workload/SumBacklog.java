@@ -5,6 +5,7 @@ import bench.base.text.Times;
 import bench.check.Violation;
 import bench.history.History;
 import bench.history.Op;
+import bench.workload.backlog.Backlog;
 
 /** The difference between a node's final read of a counter and the sum of the additions. */
 final class SumBacklog implements Backlog {

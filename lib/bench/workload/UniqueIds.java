@@ -9,6 +9,8 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
 import bench.history.format.Keyword;
+import bench.workload.generator.Invocation;
+import bench.workload.generator.Requests;
 import bench.workload.larger.Ranges;
 import bench.workload.model.IdModel;
 import bench.workload.model.Model;

@@ -4,6 +4,8 @@ import module java.base;
 import bench.check.KeyAccess;
 import bench.check.liveness.Coordination;
 import bench.history.Op;
+import bench.workload.generator.Invocation;
+import bench.workload.generator.Requests;
 import bench.workload.model.Model;
 import tools.jackson.databind.node.ObjectNode;
 

@@ -13,10 +13,10 @@ import bench.history.History;
 import bench.history.format.Keyword;
 import bench.net.nemesis.Fates.Latency;
 import bench.workload.Counter;
-import bench.workload.Generator;
 import bench.workload.Settings;
 import bench.workload.Transactions;
 import bench.workload.Workload;
+import bench.workload.generator.Generator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

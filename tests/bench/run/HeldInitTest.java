@@ -6,7 +6,7 @@ import bench.finding.NodeError.Type;
 import bench.history.Journal;
 import bench.node.NodeFactory;
 import bench.node.jvm.Script;
-import bench.run.SteppedRun;
+import bench.run.simulation.SteppedRun;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import module java.base;
 import bench.history.format.Keyword;
 import bench.net.nemesis.Fates.Latency;
-import bench.workload.Generator;
 import bench.workload.Settings;
 import bench.workload.Transactions;
 import bench.workload.Workload;
+import bench.workload.generator.Generator;
 import org.junit.jupiter.api.Test;
 
 /** The transactions that clients ask for. */

@@ -12,13 +12,13 @@ import bench.workload.Broadcast.Topology;
 import bench.workload.Counter;
 import bench.workload.Echo;
 import bench.workload.GSet;
-import bench.workload.Generator;
-import bench.workload.Invocation;
 import bench.workload.LinKv;
 import bench.workload.OperationType;
 import bench.workload.Settings;
 import bench.workload.UniqueIds;
 import bench.workload.Workload;
+import bench.workload.generator.Generator;
+import bench.workload.generator.Invocation;
 import org.junit.jupiter.api.Test;
 
 /** What clients ask in each workload, and how errors end their operations. */

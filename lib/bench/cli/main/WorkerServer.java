@@ -33,12 +33,12 @@ import bench.search.pool.WorkerMessage.Ready;
 import bench.search.pool.WorkerMessage.Spoiled;
 import bench.search.seeds.Tally;
 import bench.verify.BatchTest;
-import bench.verify.Investigation;
 import bench.verify.TestListener;
-import bench.verify.TestPlan;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.UserFacingError;
+import bench.verify.plan.TestPlan;
+import bench.verify.steps.Investigation;
 
 /** The process behind a {@link Worker}: runs the jobs on stdin until it ends. A failure of the bench ends it, too. */
 public final class WorkerServer {

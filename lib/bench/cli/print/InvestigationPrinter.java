@@ -7,7 +7,7 @@ import bench.run.result.RunResult;
 import bench.search.shrink.ShrinkResult;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
-import bench.verify.TestPlan;
+import bench.verify.plan.TestPlan;
 
 /** Shows the progress of {@code why} and {@code --shrink}, and the smallest failure if a signal ends shrinking. */
 public final class InvestigationPrinter implements TestListener {

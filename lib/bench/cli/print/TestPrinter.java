@@ -31,13 +31,13 @@ import bench.run.result.Judge;
 import bench.run.result.RunResult;
 import bench.scenario.SeedText;
 import bench.verify.SearchResult;
-import bench.verify.Step;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
-import bench.verify.TestPlan;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
+import bench.verify.plan.Step;
+import bench.verify.plan.TestPlan;
 
 /**
  * Prints the events and the result of one test. A level or a search has several runs, so what they print is held back

@@ -23,10 +23,10 @@ import bench.search.seeds.Series;
 import bench.search.seeds.SeriesRunner;
 import bench.search.seeds.Tally;
 import bench.search.seeds.Variants;
-import bench.verify.SeriesPlanner;
 import bench.verify.TestListener;
-import bench.verify.TestPlan;
 import bench.verify.TestService;
+import bench.verify.plan.SeriesPlanner;
+import bench.verify.plan.TestPlan;
 
 /**
  * Runs and prints {@code --seeds}, {@code --exhaustive} and {@code --check-determinism}.

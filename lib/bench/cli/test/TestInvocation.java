@@ -25,11 +25,11 @@ import bench.program.Program;
 import bench.program.ShellWords;
 import bench.run.TestOption;
 import bench.scenario.Scenario;
-import bench.verify.TestPlan;
 import bench.verify.TestResult;
 import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
+import bench.verify.plan.TestPlan;
 
 /** Hands the test of one command to the {@link TestService}, and its result to the console and to files. */
 final class TestInvocation {

@@ -7,9 +7,9 @@ import bench.history.Op;
 import bench.history.format.Json;
 import bench.net.Message;
 import bench.workload.ClientStep;
-import bench.workload.Invocation;
 import bench.workload.Settings;
 import bench.workload.Workload;
+import bench.workload.generator.Invocation;
 import tools.jackson.databind.JsonNode;
 
 /**

@@ -6,11 +6,11 @@ import bench.node.NodeDisks;
 import bench.node.NodeFactory;
 import bench.node.threads.ThreadedProgram;
 import bench.node.threads.stall.StallPlaces;
-import bench.run.SimulatedLauncher;
 import bench.run.Simulator;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
+import bench.run.simulation.SimulatedLauncher;
 
 /**
  * Makes a {@link Trial} in virtual time. The instances differ as real runs do: in their random numbers, the speed of

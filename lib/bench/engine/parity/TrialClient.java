@@ -3,7 +3,7 @@ package bench.engine.parity;
 import module java.base;
 import bench.check.RequestExpectation;
 import bench.run.TestOptions;
-import bench.workload.Invocation;
+import bench.workload.generator.Invocation;
 import bench.workload.model.Exchange;
 import bench.workload.model.QuietRun.Transport;
 

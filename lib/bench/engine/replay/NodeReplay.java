@@ -15,7 +15,7 @@ import bench.node.NodeDisks;
 import bench.node.SimulatedNode;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
-import bench.run.SimulatedLauncher;
+import bench.run.simulation.SimulatedLauncher;
 
 /**
  * Gives one node the inputs that it got in a run, and checks that it sends the same messages in the same order.

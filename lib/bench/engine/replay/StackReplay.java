@@ -14,10 +14,10 @@ import bench.node.NodeDisks;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
 import bench.node.SimulatedNode;
-import bench.run.SimulatedLauncher;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.simulation.SimulatedLauncher;
 
 /**
  * Runs the nodes of a {@link ReplayPlan} while they record their stacks. The journal stands in for the network, the

@@ -6,13 +6,13 @@ import bench.history.Journal;
 import bench.net.nemesis.Fates.Dice;
 import bench.node.NodeDisks;
 import bench.node.NodeFactory;
-import bench.run.InvariantChecker;
-import bench.run.LongTurns;
-import bench.run.SimulatedLauncher;
 import bench.run.Simulator;
 import bench.run.TestOptions;
 import bench.run.TestRun;
+import bench.run.monitor.InvariantChecker;
 import bench.run.result.RunResult;
+import bench.run.simulation.LongTurns;
+import bench.run.simulation.SimulatedLauncher;
 
 /** Simulates the nodes of one program many times, as fast as possible: it prints and stores nothing. */
 public record Player(NodeFactory nodes, Duration patience, List<Supplier<InvariantChecker.Condition>> invariants,

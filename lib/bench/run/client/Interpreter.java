@@ -11,10 +11,10 @@ import bench.net.EventLoop;
 import bench.rules.Rule;
 import bench.run.Plan;
 import bench.workload.ClientStep;
-import bench.workload.Generator;
-import bench.workload.Invocation;
 import bench.workload.Settings;
 import bench.workload.Workload;
+import bench.workload.generator.Generator;
+import bench.workload.generator.Invocation;
 import tools.jackson.databind.node.ObjectNode;
 
 /**

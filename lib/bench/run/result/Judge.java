@@ -18,8 +18,8 @@ import bench.history.format.Keyword;
 import bench.net.Network;
 import bench.rules.Rule;
 import bench.run.TestOptions;
-import bench.workload.Backlog;
 import bench.workload.Checkers.Exemptions;
+import bench.workload.backlog.Backlog;
 
 /** Runs all checkers on a finished test and combines their verdicts. */
 public final class Judge {

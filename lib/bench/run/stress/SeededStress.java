@@ -9,15 +9,15 @@ import bench.net.nemesis.Fates.Dice;
 import bench.net.nemesis.Fates.Latency;
 import bench.net.nemesis.Faults;
 import bench.rules.Rule;
-import bench.run.StartTimes;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.client.Stagger;
+import bench.run.simulation.StartTimes;
 import bench.workload.Checkers.Expectation;
-import bench.workload.FinalPhase;
-import bench.workload.Generator;
-import bench.workload.Requests;
 import bench.workload.Workload;
+import bench.workload.generator.FinalPhase;
+import bench.workload.generator.Generator;
+import bench.workload.generator.Requests;
 
 /**
  * What {@code --stress} changes in a run. It asks nothing of a node that Maelstrom does not ask, but makes rare

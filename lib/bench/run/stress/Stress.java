@@ -7,10 +7,10 @@ import bench.net.nemesis.Fates.Delays;
 import bench.net.nemesis.Faults;
 import bench.run.TestOptions;
 import bench.run.client.Stagger;
-import bench.workload.FinalPhase;
-import bench.workload.Generator;
-import bench.workload.Requests;
 import bench.workload.Workload;
+import bench.workload.generator.FinalPhase;
+import bench.workload.generator.Generator;
+import bench.workload.generator.Requests;
 
 /**
  * The points at which {@code --stress} makes a run harder, like FoundationDB's BUGGIFY. Each method is a hook, and its

@@ -10,10 +10,10 @@ import bench.net.Message;
 import bench.net.nemesis.Fates.Mishap;
 import bench.net.nemesis.Faults;
 import bench.run.Plan;
-import bench.run.StartTimes;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.run.result.RunResult;
+import bench.run.simulation.StartTimes;
 import bench.search.exhaustive.ExhaustiveResult.Level;
 import bench.search.pool.SimulationPool;
 

@@ -11,8 +11,8 @@ import bench.net.nemesis.Fingerprint;
 import bench.net.nemesis.MessageFault;
 import bench.net.nemesis.MessageFault.Kind;
 import bench.run.Fingerprinter;
-import bench.run.StartTimes;
 import bench.run.TestOptions;
+import bench.run.simulation.StartTimes;
 
 /** Records what happens to the messages of a replay, and knows each by its fingerprint. */
 final class MessageFaultRecorder implements Journal {

@@ -14,8 +14,8 @@ import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.result.Reason;
 import bench.run.result.RequirementChecker;
-import bench.workload.Invocation;
 import bench.workload.Workload;
+import bench.workload.generator.Invocation;
 
 /**
  * Keeps a failure of liveness from shrinking to requests that a correct node fails, too: during a fault or an election,

@@ -11,12 +11,12 @@ import bench.net.nemesis.Faults;
 import bench.net.nemesis.Fingerprint;
 import bench.net.nemesis.MessageFault;
 import bench.run.Plan;
-import bench.run.StartTimes;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.run.simulation.StartTimes;
 import bench.scenario.ScenarioValidator;
-import bench.workload.Invocation;
 import bench.workload.Workload;
+import bench.workload.generator.Invocation;
 
 /** The ways to make a scenario smaller. None of them runs it. */
 final class Reductions {

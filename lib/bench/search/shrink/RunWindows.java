@@ -1,8 +1,8 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.run.StartTimes;
 import bench.run.TestOptions;
+import bench.run.simulation.StartTimes;
 
 /**
  * Draws short runs that have the faults, delays and operations of the seconds around a proof, right after their start.

@@ -8,7 +8,7 @@ import bench.net.nemesis.MessageFault;
 import bench.rules.Rule;
 import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.workload.Invocation;
+import bench.workload.generator.Invocation;
 
 /**
  * Keeps a part of a run a fair test, which a correct node passes. Nodes and checkers rely on what every whole run has:

@@ -3,8 +3,8 @@ package bench.search.shrink;
 import module java.base;
 import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.workload.Renaming;
-import bench.workload.Requests;
+import bench.workload.generator.Renaming;
+import bench.workload.generator.Requests;
 
 /** Gives a scenario small keys and values. They keep their order, because nodes may compare them. */
 final class SmallNumbers {

@@ -12,7 +12,7 @@ import bench.net.Message;
 import bench.net.nemesis.Faults;
 import bench.run.Plan;
 import bench.run.TestOptions;
-import bench.workload.Generator;
+import bench.workload.generator.Generator;
 
 /**
  * Measures how long nodes wait for each other. It lets a cluster settle, separates all nodes, and gives each a request.

@@ -3,9 +3,9 @@ package bench.workload.larger;
 import module java.base;
 import bench.check.linear.RegisterCall;
 import bench.history.Op;
-import bench.workload.Generator;
-import bench.workload.Invocation;
 import bench.workload.Settings;
+import bench.workload.generator.Generator;
+import bench.workload.generator.Invocation;
 
 /** Generates the operations of a larger run, until that many writes are acknowledged. */
 public final class LargerRunGenerator implements Generator {

@@ -5,9 +5,9 @@ import bench.check.KeyAccess;
 import bench.check.kafka.OpRecords;
 import bench.history.Op;
 import bench.history.format.Keyword;
-import bench.workload.Generator;
-import bench.workload.Invocation;
 import bench.workload.Settings;
+import bench.workload.generator.Generator;
+import bench.workload.generator.Invocation;
 
 /** The operations on logs. Readers often crash and begin again at offset 0, so some are always far behind. */
 public final class LogOperations implements Operations {

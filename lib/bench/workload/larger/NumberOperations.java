@@ -1,9 +1,9 @@
 package bench.workload.larger;
 
 import module java.base;
-import bench.workload.Generator;
-import bench.workload.Invocation;
 import bench.workload.Settings;
+import bench.workload.generator.Generator;
+import bench.workload.generator.Invocation;
 
 /**
  * The operations on a set or a counter: clients add a number, or read what all numbers have come to.

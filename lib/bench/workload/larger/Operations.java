@@ -2,8 +2,8 @@ package bench.workload.larger;
 
 import module java.base;
 import bench.history.Op;
-import bench.workload.Generator;
-import bench.workload.Invocation;
+import bench.workload.generator.Generator;
+import bench.workload.generator.Invocation;
 
 /** A workload's operations in a larger run, whose {@link LargerRunGenerator} says who writes, and when. */
 public interface Operations {

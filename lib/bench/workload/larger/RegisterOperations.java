@@ -4,9 +4,9 @@ import module java.base;
 import bench.check.KeyAccess;
 import bench.check.linear.RegisterCall;
 import bench.history.Op;
-import bench.workload.Generator;
-import bench.workload.Invocation;
 import bench.workload.Settings;
+import bench.workload.generator.Generator;
+import bench.workload.generator.Invocation;
 
 /** The operations of {@code lin-kv}. No value is written twice to a key, so a stale or lost one shows. */
 public final class RegisterOperations implements Operations {

@@ -4,9 +4,9 @@ import module java.base;
 import bench.check.KeyAccess;
 import bench.check.elle.Mop;
 import bench.history.format.Keyword;
-import bench.workload.Generator;
-import bench.workload.Invocation;
 import bench.workload.Settings;
+import bench.workload.generator.Generator;
+import bench.workload.generator.Invocation;
 
 /**
  * Transactions, of which half have the largest length. Each has its own share of writes.

@@ -4,7 +4,7 @@ import module java.base;
 import bench.check.RequestExpectation;
 import bench.check.liveness.Coordination;
 import bench.check.liveness.LivenessChecker;
-import bench.workload.Invocation;
+import bench.workload.generator.Invocation;
 
 /** The one client of a quiet run. It sends the requests of a model's script, and repeats those that may be retried. */
 public final class QuietClient {

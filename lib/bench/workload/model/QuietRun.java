@@ -7,9 +7,9 @@ import bench.check.Violation;
 import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
-import bench.workload.Invocation;
 import bench.workload.Settings;
 import bench.workload.Workload;
+import bench.workload.generator.Invocation;
 
 /**
  * Drives a quiet run with a workload's model, and checks its history.

@@ -5,7 +5,7 @@ import module java.base;
 import bench.check.Status;
 import bench.finding.Finding;
 import bench.history.Op;
-import bench.run.StartTimes;
+import bench.run.simulation.StartTimes;
 import org.junit.jupiter.api.Test;
 
 /**
