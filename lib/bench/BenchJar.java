@@ -13,6 +13,7 @@ import javax.tools.ToolProvider;
 
 /** What one compiler needs. Each also reads the declarations in the files of the others. */
 static final long COMPILER_BYTES = 300_000_000;
+
 static final int MIN_FILES_OF_COMPILER = 100;
 
 void main(String[] args) throws IOException, InterruptedException, NoSuchAlgorithmException {
@@ -35,8 +36,10 @@ void main(String[] args) throws IOException, InterruptedException, NoSuchAlgorit
 /** The bench and the helper. */
 List<Path> sources(Path lib) throws IOException {
     try (Stream<Path> bench = Files.walk(lib.resolve("bench"))) {
-        return Stream.concat(bench.filter(file -> file.toString().endsWith(".java")),
-                Stream.of(lib.resolve("Maelstrom.java"))).toList();
+        return Stream.concat(
+                        bench.filter(file -> file.toString().endsWith(".java")),
+                        Stream.of(lib.resolve("Maelstrom.java")))
+                .toList();
     }
 }
 
@@ -55,8 +58,14 @@ boolean compile(Path lib, List<Path> sources, List<Path> libraries, Path classes
         files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
         files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of(lib, lib.resolve("bench")));
         List<String> options = List.of("-g", "-parameters", "-proc:none", "-nowarn", "-implicit:none");
-        return compiler.getTask(null, withSourcesOnlyIn(lib.resolve("bench"), files), null, options, null,
-                files.getJavaFileObjectsFromPaths(sources)).call();
+        return compiler.getTask(
+                        null,
+                        withSourcesOnlyIn(lib.resolve("bench"), files),
+                        null,
+                        options,
+                        null,
+                        files.getJavaFileObjectsFromPaths(sources))
+                .call();
     } catch (IOException e) {
         throw new UncheckedIOException(e);
     }
@@ -66,14 +75,16 @@ boolean compile(Path lib, List<Path> sources, List<Path> libraries, Path classes
 JavaFileManager withSourcesOnlyIn(Path bench, StandardJavaFileManager files) {
     return new ForwardingJavaFileManager<>(files) {
         @Override
-        public Iterable<JavaFileObject> list(Location location, String packageName, Set<JavaFileObject.Kind> kinds,
-                                             boolean recurse) throws IOException {
+        public Iterable<JavaFileObject> list(
+                Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse)
+                throws IOException {
             Iterable<JavaFileObject> all = super.list(location, packageName, kinds, recurse);
             if (location != StandardLocation.SOURCE_PATH) {
                 return all;
             }
             return StreamSupport.stream(all.spliterator(), false)
-                    .filter(file -> files.asPath(file).startsWith(bench)).toList();
+                    .filter(file -> files.asPath(file).startsWith(bench))
+                    .toList();
         }
     };
 }
@@ -99,9 +110,18 @@ void copyFiles(Path bench, Path classes) throws IOException {
 void copyLibrary(Path from, Path to) throws IOException {
     try (JarFile jar = new JarFile(from.toFile())) {
         List<JarEntry> entries = Collections.list(jar.entries());
-        ClassFile modern = ClassFile.of(StackMapsOption.GENERATE_STACK_MAPS, ClassHierarchyResolverOption.of(
-                ClassHierarchyResolver.ofResourceParsing(name -> open(jar, name.packageName().replace('.', '/')
-                        + "/" + name.displayName() + ".class")).orElse(ClassHierarchyResolver.defaultResolver())));
+        ClassFile modern =
+                ClassFile.of(
+                        StackMapsOption.GENERATE_STACK_MAPS,
+                        ClassHierarchyResolverOption.of(
+                                ClassHierarchyResolver.ofResourceParsing(name ->
+                                                open(
+                                                        jar,
+                                                        name.packageName().replace('.', '/')
+                                                                + "/"
+                                                                + name.displayName()
+                                                                + ".class"))
+                                        .orElse(ClassHierarchyResolver.defaultResolver())));
         if (entries.stream().noneMatch(entry -> entry.getName().endsWith(".class") && isOld(read(jar, entry)))) {
             Files.copy(from, to);
             return;
@@ -122,8 +142,9 @@ boolean isOld(byte[] type) {
 
 byte[] modernized(byte[] type, ClassFile modern) {
     ClassTransform methods = ClassTransform.transformingMethodBodies((code, element) -> code.with(element));
-    return modern.transformClass(modern.parse(type), methods.andThen(ClassTransform.endHandler(
-            each -> each.withVersion(ClassFile.latestMajorVersion(), 0))));
+    return modern.transformClass(
+            modern.parse(type),
+            methods.andThen(ClassTransform.endHandler(each -> each.withVersion(ClassFile.latestMajorVersion(), 0))));
 }
 
 InputStream open(JarFile jar, String name) {
@@ -145,8 +166,10 @@ void pack(Path classes, List<Path> libraries, Path jar) throws IOException {
     manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, "Bench");
     // Otherwise Java warns of scripts whose libraries have parts in C, such as SQLite's.
     manifest.getMainAttributes().put(new Attributes.Name("Enable-Native-Access"), "ALL-UNNAMED");
-    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, libraries.stream()
-            .map(library -> "lib/" + library.getFileName()).collect(Collectors.joining(" ")));
+    manifest.getMainAttributes()
+            .put(
+                    Attributes.Name.CLASS_PATH,
+                    libraries.stream().map(library -> "lib/" + library.getFileName()).collect(Collectors.joining(" ")));
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest);
             Stream<Path> files = Files.walk(classes)) {
         write(files, classes, out);

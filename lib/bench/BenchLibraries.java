@@ -22,18 +22,22 @@ record BenchLibraries(Path lib, Path repository) {
 
         String asMavenDependency() {
             return """
-                    <dependency>
-                      <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>
-                      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
-                    </dependency>
-                    """.formatted((Object[]) coordinates().split(":"));
+            <dependency>
+              <groupId>%s</groupId><artifactId>%s</artifactId><version>%s</version>
+              <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+            </dependency>
+            """
+                    .formatted((Object[]) coordinates().split(":"));
         }
     }
 
     /** The pinned jars, with verified checksums. Maven or JBang runs only if the local repository lacks one. */
     List<Path> jars(Path work) throws IOException, InterruptedException, NoSuchAlgorithmException {
-        List<Library> pinned = Files.readAllLines(lib.resolve("bench/libraries.sha256")).stream()
-                .map(line -> line.split(" +")).map(fields -> new Library(fields[0], Path.of(fields[1]))).toList();
+        List<Library> pinned =
+                Files.readAllLines(lib.resolve("bench/libraries.sha256")).stream()
+                        .map(line -> line.split(" +"))
+                        .map(fields -> new Library(fields[0], Path.of(fields[1])))
+                        .toList();
         List<Path> local = pinned.stream().map(library -> repository.resolve(library.path)).toList();
         boolean needsDownload = !local.stream().allMatch(Files::exists);
         if (needsDownload && !IS_WINDOWS && isOnPath("mvn")) {
@@ -42,8 +46,12 @@ record BenchLibraries(Path lib, Path repository) {
         List<Path> available = local.stream().allMatch(Files::exists) ? local : resolveWithJBang(pinned);
         List<Path> jars = new ArrayList<>();
         for (Library library : pinned) {
-            Path jar = available.stream().filter(file -> file.endsWith(library.path)).findFirst()
-                    .orElseThrow(() -> new IOException("JBang's class path lacks " + library.path + ": " + available));
+            Path jar =
+                    available.stream()
+                            .filter(file -> file.endsWith(library.path))
+                            .findFirst()
+                            .orElseThrow(() ->
+                                    new IOException("JBang's class path lacks " + library.path + ": " + available));
             byte[] digest = MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(jar));
             if (!HexFormat.of().formatHex(digest).equals(library.sha256)) {
                 fail("will not use " + jar + ": its checksum is wrong. Delete it, and try again");
@@ -60,17 +68,35 @@ record BenchLibraries(Path lib, Path repository) {
     private void downloadWithMaven(List<Library> libraries, Path work) throws IOException, InterruptedException {
         System.err.println("maelstrom: downloading the bench's libraries with Maven");
         String dependencies = libraries.stream().map(Library::asMavenDependency).collect(Collectors.joining());
-        Path pom = Files.writeString(Files.createDirectories(work).resolve("pom.xml"), Files.readString(
-                lib.resolve("bin/jbang-pom.xml")).replaceFirst("(?s)<dependency>.*</dependency>", dependencies));
-        ProcessBuilder builder = new ProcessBuilder("mvn", "--batch-mode", "--quiet", "--update-snapshots", "--file",
-                pom.toString(), "-Dmaven.repo.local=" + repository, "-Daether.connector.basic.threads=1");
-        builder.environment().merge("JAVA_TOOL_OPTIONS", System.getenv().getOrDefault("JBANG_JAVA_OPTIONS", ""),
-                (given, forDownloads) -> given + " " + forDownloads);
+        Path pom =
+                Files.writeString(
+                        Files.createDirectories(work).resolve("pom.xml"),
+                        Files.readString(lib.resolve("bin/jbang-pom.xml"))
+                                .replaceFirst("(?s)<dependency>.*</dependency>", dependencies));
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                        "mvn",
+                        "--batch-mode",
+                        "--quiet",
+                        "--update-snapshots",
+                        "--file",
+                        pom.toString(),
+                        "-Dmaven.repo.local=" + repository,
+                        "-Daether.connector.basic.threads=1");
+        builder.environment()
+                .merge(
+                        "JAVA_TOOL_OPTIONS",
+                        System.getenv().getOrDefault("JBANG_JAVA_OPTIONS", ""),
+                        (given, forDownloads) -> given + " " + forDownloads);
         Process maven = builder.redirectErrorStream(true).start();
         List<String> log = maven.inputReader().readAllLines();
         if (maven.waitFor() != 0) {
-            System.err.println("maelstrom: Maven failed: " + log.stream().filter(line -> line.contains("ERROR"))
-                    .findFirst().orElse("status " + maven.exitValue()));
+            System.err.println(
+                    "maelstrom: Maven failed: "
+                            + log.stream()
+                                    .filter(line -> line.contains("ERROR"))
+                                    .findFirst()
+                                    .orElse("status " + maven.exitValue()));
         }
         Files.delete(pom);
     }
@@ -78,15 +104,24 @@ record BenchLibraries(Path lib, Path repository) {
     /** The first library stands in for the script that JBang expects. With --fresh, it retries what failed before. */
     private List<Path> resolveWithJBang(List<Library> libraries) throws IOException, InterruptedException {
         if (IS_WINDOWS && !isOnPath("jbang.exe", "jbang.cmd", "jbang.bat")) { // elsewhere, lib/bin/jbang fetches it
-            fail("on Windows, a clone needs JBang to download its libraries. Install JBang (https://www.jbang.dev), or "
-                    + "use a package that maelstrom package has built");
+            fail(
+                    "on Windows, a clone needs JBang to download its libraries. Install JBang (https://www.jbang.dev), or "
+                            + "use a package that maelstrom package has built");
         }
         System.err.println("maelstrom: downloading the bench's libraries with JBang");
         String coordinates = libraries.stream().map(Library::asJBangDependency).collect(Collectors.joining(","));
-        List<String> command = new ArrayList<>(IS_WINDOWS ? List.of("cmd", "/c", "jbang")
-                : List.of("sh", lib + "/bin/jbang"));
-        command.addAll(List.of("--quiet", "--fresh", "info", "classpath", "--deps-only", "--deps", coordinates,
-                libraries.getFirst().coordinates()));
+        List<String> command =
+                new ArrayList<>(IS_WINDOWS ? List.of("cmd", "/c", "jbang") : List.of("sh", lib + "/bin/jbang"));
+        command.addAll(
+                List.of(
+                        "--quiet",
+                        "--fresh",
+                        "info",
+                        "classpath",
+                        "--deps-only",
+                        "--deps",
+                        coordinates,
+                        libraries.getFirst().coordinates()));
         Process jbang = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
         String classpath = jbang.inputReader().readAllAsString().strip();
         if (jbang.waitFor() != 0 || classpath.isEmpty()) {
@@ -97,8 +132,8 @@ record BenchLibraries(Path lib, Path repository) {
 
     private static boolean isOnPath(String... names) {
         String path = Objects.requireNonNullElse(System.getenv("PATH"), "").replace("\"", "");
-        return Stream.of(path.split(File.pathSeparator)).anyMatch(folder ->
-                Stream.of(names).anyMatch(name -> new File(folder, name).isFile()));
+        return Stream.of(path.split(File.pathSeparator))
+                .anyMatch(folder -> Stream.of(names).anyMatch(name -> new File(folder, name).isFile()));
     }
 
     private static void fail(String message) {

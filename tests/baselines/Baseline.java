@@ -23,8 +23,10 @@ final class Baseline {
     private final boolean isRewriting;
     private final List<String> stepsBack = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+
     /** By subject and miss. */
     private final Map<List<String>, String> reasons = new HashMap<>();
+
     private int subjects;
     private boolean hasUncomparedMisses;
 
@@ -35,8 +37,7 @@ final class Baseline {
 
     /** The baseline of this name in tests/baselines. {@code REWRITE=1} rewrites it. */
     static Baseline named(String name) {
-        return new Baseline(Shell.home().resolve("tests/baselines/" + name + ".txt"),
-                TestSwitch.REWRITE.isOnForTool());
+        return new Baseline(Shell.home().resolve("tests/baselines/" + name + ".txt"), TestSwitch.REWRITE.isOnForTool());
     }
 
     void add(String subject, List<String> misses) throws IOException {
@@ -62,12 +63,13 @@ final class Baseline {
         }
         subjects++;
         Map<String, Long> known = recorded.get(subject);
-        count(misses.stream()).forEach((miss, now) -> {
-            long before = known.getOrDefault(miss, 0L);
-            if (now > before) {
-                stepsBack.add("Regression: %s: %s (now %d, recorded %d)".formatted(subject, miss, now, before));
-            }
-        });
+        count(misses.stream())
+                .forEach((miss, now) -> {
+                    long before = known.getOrDefault(miss, 0L);
+                    if (now > before) {
+                        stepsBack.add("Regression: %s: %s (now %d, recorded %d)".formatted(subject, miss, now, before));
+                    }
+                });
         if (total(possible) < total(known)) {
             notes.add("Fewer misses than recorded: " + subject);
         }
@@ -77,8 +79,11 @@ final class Baseline {
     int report(Consumer<String> out) {
         notes.forEach(out);
         stepsBack.forEach(out);
-        out.accept(isRewriting ? "Subjects written to %s: %d. Read the diff.".formatted(file, subjects)
-                : "Subjects compared with %s: %d. Regressions: %d.".formatted(file, subjects, stepsBack.size()));
+        out.accept(
+                isRewriting
+                        ? "Subjects written to %s: %d. Read the diff.".formatted(file, subjects)
+                        : "Subjects compared with %s: %d. Regressions: %d."
+                                .formatted(file, subjects, stepsBack.size()));
         if (!stepsBack.isEmpty()) {
             return 1;
         }

@@ -9,7 +9,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** A measuring tool fails on a step back from its baseline, and only then. */
 class BaselineTest {
 
-    private static final String RECORDED = """
+    private static final String RECORDED =
+            """
             easy
             hard
                 2 passes the search
@@ -47,7 +48,10 @@ class BaselineTest {
     void progressDoesNotMakeUpForANewMiss() throws IOException {
         baseline.add("easy", List.of("passes the search"));
         baseline.add("hard", List.of("has no trace"));
-        assertReport(1, "Fewer misses than recorded: hard", "Regression: easy: passes the search (now 1, recorded 0)",
+        assertReport(
+                1,
+                "Fewer misses than recorded: hard",
+                "Regression: easy: passes the search (now 1, recorded 0)",
                 "Regression: hard: has no trace (now 1, recorded 0)");
     }
 
@@ -77,19 +81,23 @@ class BaselineTest {
         baseline.add("easy", List.of("b", "a", "b"));
         baseline.add("fresh", List.of());
         assertReport(0);
-        assertEquals("""
+        assertEquals(
+                """
                 easy
                     1 a
                     2 b
                 fresh
                 hard
                     2 passes the search
-                """, Files.readString(file));
+                """,
+                Files.readString(file));
     }
 
     @Test
     void aReasonStaysAsLongAsItsMiss() throws IOException {
-        Files.writeString(file, """
+        Files.writeString(
+                file,
+                """
                 hard
                     1 a
                         Why a.
@@ -99,12 +107,14 @@ class BaselineTest {
         baseline.add("hard", List.of("a", "b"));
         assertReport(0);
         new Baseline(file, true).add("hard", List.of("b", "b", "c"));
-        assertEquals("""
+        assertEquals(
+                """
                 hard
                     2 b
                         Why b.
                     1 c
-                """, Files.readString(file));
+                """,
+                Files.readString(file));
     }
 
     @Test

@@ -12,28 +12,33 @@ class DocsTest {
 
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)]+)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)");
+
     /** How output, comments and scripts name a page of the manual. */
     private static final Pattern MENTION = Pattern.compile("(?:lib|\\.\\.)/docs/([\\w/-]+\\.md(?:#[\\w-]+)?)");
 
     /** In a block of code, or in a line of text. */
-    private static final Pattern COMMAND = Pattern.compile("(?<=^ {4}.{0,20}|`|^\\$ )maelstrom ([a-z][^`\n]*)",
-            Pattern.MULTILINE);
+    private static final Pattern COMMAND =
+            Pattern.compile("(?<=^ {4}.{0,20}|`|^\\$ )maelstrom ([a-z][^`\n]*)", Pattern.MULTILINE);
+
     private static final Pattern CHALLENGE = Pattern.compile("^challenge \\S+ (?=\\S)");
     private static final Pattern JAVA = Pattern.compile("(?s)```java\n(.*?)```");
+
     /** A command's arguments, and its output. */
     private static final Pattern CONSOLE = Pattern.compile("(?s)```console\n\\$ lib/bin/maelstrom (.*?)\n(.*?)```");
+
     private static final Pattern OPTION = Pattern.compile("(?<= )--?[a-z][a-z-]*");
 
     private static final Path MANUAL = Shell.home().resolve("lib/docs");
     private static final Path README = Shell.home().resolve("README.md");
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     @Test
     void theReadmeShowsTheEchoScriptAsItIs() throws IOException {
-        List<String> script = Files.readAllLines(Shell.home().resolve("echo.java")).stream()
-                .filter(line -> !line.isEmpty() && !line.matches("//( .*|DESCRIPTION.*)?")).toList();
+        List<String> script =
+                Files.readAllLines(Shell.home().resolve("echo.java")).stream()
+                        .filter(line -> !line.isEmpty() && !line.matches("//( .*|DESCRIPTION.*)?"))
+                        .toList();
         String shown = javaBlocks(README).getFirst();
         assertEquals(script, shown.lines().filter(line -> !line.isEmpty()).toList());
     }
@@ -43,8 +48,8 @@ class DocsTest {
         for (String name : List.of("lib", "broadcast.java")) {
             Files.createSymbolicLink(WORKPLACE.folder().resolve(name), Shell.home().resolve(name));
         }
-        String command = Files.readAllLines(README).stream().filter(line -> line.startsWith("    ")).findFirst()
-                .orElseThrow();
+        String command =
+                Files.readAllLines(README).stream().filter(line -> line.startsWith("    ")).findFirst().orElseThrow();
         Shell.Result result = Shell.in(WORKPLACE.folder()).run("", "sh", "-c", command + " --engine sim");
         assertEquals(0, result.status(), result::toString);
         assertTrue(result.out().contains("Everything looks good!"), result::toString);
@@ -59,15 +64,20 @@ class DocsTest {
         MatchResult shown = CONSOLE.matcher(Files.readString(README)).results().findFirst().orElseThrow();
         Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), shown.group(1).split(" "));
         assertEquals(1, result.status(), result::toString);
-        assertEquals(shown.group(2), result.out().replaceAll(Shell.Result.PROGRESS_LINE, "")
-                .replaceFirst("[^/]+/report\\.html", "…/report.html"));
+        assertEquals(
+                shown.group(2),
+                result.out()
+                        .replaceAll(Shell.Result.PROGRESS_LINE, "")
+                        .replaceFirst("[^/]+/report\\.html", "…/report.html"));
     }
 
     @Test
     void everyLinkLeadsToAFileAndItsHeading() throws IOException {
         List<String> dead = new ArrayList<>();
         for (Path page : pages()) {
-            LINK.matcher(Files.readString(page)).results().map(link -> link.group(1))
+            LINK.matcher(Files.readString(page))
+                    .results()
+                    .map(link -> link.group(1))
                     .filter(link -> !resolves(page, link))
                     .forEach(link -> dead.add(Shell.home().relativize(page) + ": " + link));
         }
@@ -79,7 +89,8 @@ class DocsTest {
         Set<String> named = new TreeSet<>();
         try (Stream<Path> lib = Files.walk(Shell.home().resolve("lib"))) {
             for (Path file : lib.filter(Files::isRegularFile).toList()) {
-                MENTION.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).results()
+                MENTION.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                        .results()
                         .forEach(found -> named.add(found.group(1)));
             }
         }
@@ -92,9 +103,13 @@ class DocsTest {
         String[] parts = link.split("#", 2);
         Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
         try {
-            return Files.exists(target) && (parts.length == 1 || HEADING.matcher(Files.readString(target)).results()
-                    .map(heading -> heading.group(1).toLowerCase().replaceAll("[^\\w -]", "").replace(' ', '-'))
-                    .anyMatch(parts[1]::equals));
+            return Files.exists(target)
+                    && (parts.length == 1
+                            || HEADING.matcher(Files.readString(target))
+                                    .results()
+                                    .map(heading ->
+                                            heading.group(1).toLowerCase().replaceAll("[^\\w -]", "").replace(' ', '-'))
+                                    .anyMatch(parts[1]::equals));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -103,8 +118,12 @@ class DocsTest {
     @Test
     void theReadmeLinksToEveryPageOfTheManual() throws IOException {
         String readme = Files.readString(README);
-        assertEquals(List.of(), pages().stream().filter(page -> page.startsWith(MANUAL))
-                .filter(page -> !readme.contains("(lib/docs/" + MANUAL.relativize(page) + ")")).toList());
+        assertEquals(
+                List.of(),
+                pages().stream()
+                        .filter(page -> page.startsWith(MANUAL))
+                        .filter(page -> !readme.contains("(lib/docs/" + MANUAL.relativize(page) + ")"))
+                        .toList());
     }
 
     @Test
@@ -119,8 +138,12 @@ class DocsTest {
         String terms = help("terms").replaceAll("\\s+", " ");
         Set<String> rows = matches("(?m)^\\| (?!term |---)(.*) \\|$", Files.readString(MANUAL.resolve("glossary.md")));
         assertFalse(rows.isEmpty());
-        assertEquals(List.of(), rows.stream().map(row -> row.replace(" | ", " ").replace("`", ""))
-                .filter(row -> !terms.contains(row)).toList());
+        assertEquals(
+                List.of(),
+                rows.stream()
+                        .map(row -> row.replace(" | ", " ").replace("`", ""))
+                        .filter(row -> !terms.contains(row))
+                        .toList());
     }
 
     @Test
@@ -133,8 +156,12 @@ class DocsTest {
 
     /** The first group of each match; there must be one. */
     private static Set<String> matches(String pattern, String text) {
-        Set<String> found = Pattern.compile(pattern).matcher(text).results().map(match -> match.group(1))
-                .collect(Collectors.toCollection(TreeSet::new));
+        Set<String> found =
+                Pattern.compile(pattern)
+                        .matcher(text)
+                        .results()
+                        .map(match -> match.group(1))
+                        .collect(Collectors.toCollection(TreeSet::new));
         assertTrue(!found.isEmpty(), () -> pattern + " is not in " + text);
         return found;
     }
@@ -158,9 +185,10 @@ class DocsTest {
             for (MatchResult found : COMMAND.matcher(Files.readString(page).replace("\\\n", "")).results().toList()) {
                 String command = CHALLENGE.matcher(found.group(1)).replaceFirst("test "); // a test gets its options
                 String text = help.computeIfAbsent(command.replaceFirst("\\W.*", ""), DocsTest::help);
-                OPTION.matcher(command.replaceFirst(" -- .*", "")).results().map(MatchResult::group)
-                        .filter(option -> !Pattern.compile("(?<![\\w-])" + option + "(?![\\w-])")
-                                .matcher(text).find())
+                OPTION.matcher(command.replaceFirst(" -- .*", ""))
+                        .results()
+                        .map(MatchResult::group)
+                        .filter(option -> !Pattern.compile("(?<![\\w-])" + option + "(?![\\w-])").matcher(text).find())
                         .forEach(option -> unknown.add(Shell.home().relativize(page) + ": " + command));
                 commands++;
             }
@@ -198,39 +226,74 @@ class DocsTest {
     void theWholeNodeOfTheHelpersPageIsACorrectCounter() throws IOException {
         Files.createSymbolicLink(WORKPLACE.folder().resolve("lib"), Shell.home().resolve("lib"));
         Files.writeString(WORKPLACE.folder().resolve("sum.java"), javaBlocks(MANUAL.resolve("helper.md")).getFirst());
-        Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), "test", "-w", "g-counter", "--bin", "sum.java",
-                "--node-count", "2", "--time-limit", "2", "--require", "liveness,safety", "--seed", "1v5");
+        Shell.Result result =
+                MaelstromCommand.run(
+                        WORKPLACE.folder(),
+                        "test",
+                        "-w",
+                        "g-counter",
+                        "--bin",
+                        "sum.java",
+                        "--node-count",
+                        "2",
+                        "--time-limit",
+                        "2",
+                        "--require",
+                        "liveness,safety",
+                        "--seed",
+                        "1v5");
         assertEquals(0, result.status(), result::toString);
     }
 
     @Test
     void theScenarioOfTheHelpersPagePassesWithAScriptThatUsesAService() throws IOException {
-        List<String> lines = Files.readAllLines(MANUAL.resolve("helper.md")).stream()
-                .dropWhile(line -> !line.startsWith("    test ")).takeWhile(line -> !line.isEmpty())
-                .map(String::strip).toList();
+        List<String> lines =
+                Files.readAllLines(MANUAL.resolve("helper.md")).stream()
+                        .dropWhile(line -> !line.startsWith("    test "))
+                        .takeWhile(line -> !line.isEmpty())
+                        .map(String::strip)
+                        .toList();
         Path scenario = Files.write(WORKPLACE.folder().resolve("by-hand.scenario"), lines);
-        Shell.Result result = MaelstromCommand.run(WORKPLACE.folder(), "test", "--scenario", scenario.toString(),
-                "--bin", Shell.home().resolve("kafka.java").toString());
+        Shell.Result result =
+                MaelstromCommand.run(
+                        WORKPLACE.folder(),
+                        "test",
+                        "--scenario",
+                        scenario.toString(),
+                        "--bin",
+                        Shell.home().resolve("kafka.java").toString());
         assertEquals(0, result.status(), result::toString);
     }
 
     @Test
     void theOtherExamplesOfTheHelpersPageWork() throws IOException {
-        List<String> examples = javaBlocks(MANUAL.resolve("helper.md")).stream().skip(1)
-                .sorted(Comparator.comparing(code -> !code.startsWith("import"))).toList();
-        Scripts script = Scripts.compile("examples", String.join("", examples) + """
-                void main() {
-                    Maelstrom.serve(node -> {
-                        node.on(Ballot.class, ballot -> ballot.term() > 1 ? new Granted() : new Denied(1));
-                        node.after(0, () -> node.log(List.of(add(node, 1), add(node, 2), add(node, 1),
-                                votesForMe(node, "n0", 1), votesForMe(node, "n0", 2)).toString()));
-                    });
-                }
-                """, WORKPLACE.folder());
+        List<String> examples =
+                javaBlocks(MANUAL.resolve("helper.md")).stream()
+                        .skip(1)
+                        .sorted(Comparator.comparing(code -> !code.startsWith("import")))
+                        .toList();
+        Scripts script =
+                Scripts.compile(
+                        "examples",
+                        String.join("", examples)
+                                + """
+                                void main() {
+                                    Maelstrom.serve(node -> {
+                                        node.on(Ballot.class, ballot -> ballot.term() > 1 ? new Granted() : new Denied(1));
+                                        node.after(0, () -> node.log(List.of(add(node, 1), add(node, 2), add(node, 1),
+                                                votesForMe(node, "n0", 1), votesForMe(node, "n0", 2)).toString()));
+                                    });
+                                }
+                                """,
+                        WORKPLACE.folder());
         List<String> log = new ArrayList<>();
-        script.run("examples", List.of("-w", "echo", "--node-count", "1", "--time-limit", "1"), 1,
+        script.run(
+                "examples",
+                List.of("-w", "echo", "--node-count", "1", "--time-limit", "1"),
+                1,
                 (_, line) -> log.add(line));
-        assertEquals(List.of("[[1], [1, 2], [1, 2], false, true]"),
+        assertEquals(
+                List.of("[[1], [1, 2], [1, 2], false, true]"),
                 log.stream().filter(line -> !line.startsWith("[error-reply c")).toList()); // it has no echo handler
     }
 
@@ -240,12 +303,15 @@ class DocsTest {
     void allExamplesOfTheJUnitPagePassWithCorrectNodes() throws IOException {
         Path folder = WORKPLACE.folder();
         List<String> blocks = javaBlocks(MANUAL.resolve("junit.md"));
-        String tests = IntStream.range(1, blocks.size())
-                .mapToObj(i -> "@Test void block%d() {%n%s}%n".formatted(i, blocks.get(i)))
-                .collect(Collectors.joining());
-        String source = blocks.getFirst().replace("import module", "import bench.testkit.Invariant;\nimport module")
-                + "class OtherTest { record Add(long delta) {} record Read() {} record ReadOk(long value) {}\n"
-                + tests + "}";
+        String tests =
+                IntStream.range(1, blocks.size())
+                        .mapToObj(i -> "@Test void block%d() {%n%s}%n".formatted(i, blocks.get(i)))
+                        .collect(Collectors.joining());
+        String source =
+                blocks.getFirst().replace("import module", "import bench.testkit.Invariant;\nimport module")
+                        + "class OtherTest { record Add(long delta) {} record Read() {} record ReadOk(long value) {}\n"
+                        + tests
+                        + "}";
         for (String node : List.of("broadcast.java", "counter.java", "lib/examples/raft.java")) {
             source = source.replace("my_" + Path.of(node).getFileName(), Shell.home().resolve(node).toString());
         }
@@ -264,8 +330,10 @@ class DocsTest {
 
     private static List<Path> pages() throws IOException {
         try (Stream<Path> lib = Files.walk(Shell.home().resolve("lib"))) {
-            return Stream.concat(Stream.of(README, Shell.home().resolve("tests/differential/agreement.md")),
-                    lib.filter(file -> file.toString().endsWith(".md"))).toList();
+            return Stream.concat(
+                            Stream.of(README, Shell.home().resolve("tests/differential/agreement.md")),
+                            lib.filter(file -> file.toString().endsWith(".md")))
+                    .toList();
         }
     }
 }

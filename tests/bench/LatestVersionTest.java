@@ -21,8 +21,10 @@ class LatestVersionTest {
     private static final Pattern BARE_SEED = Pattern.compile("--seeds?[\",=\\s]+\\d[\\d.]*+(?!v)");
     private static final Pattern VERSION =
             Pattern.compile("(?:seeds?[\",=\\s]+[\\d.]+v|--sim-version[\",=\\s]+|simVersion\\()(\\d+)");
+
     /** The comment of a top-level class, or the comment lines at the top of a text file. */
     private static final Pattern OPENING_COMMENT = Pattern.compile("(?ms)^/\\*\\*.*?\\*/|\\A(#[^\n]*\n)+");
+
     /** In tests/expected, a line that is no part of a command. */
     private static final Pattern OUTPUT_LINE = Pattern.compile("(?m)^(?![$>] ).+");
 
@@ -42,14 +44,17 @@ class LatestVersionTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            --seed 17                            | 1
-            "--seeds", "1..20"                   | 1
-            --search-seed 3v2                    | 1
-            simVersion(2) --sim-version=1        | 2
-            --seed 17vLATEST --search-seed 3     | 0
-            --seed 17 // about an older version  | 0
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --seed 17                            | 1
+                    "--seeds", "1..20"                   | 1
+                    --search-seed 3v2                    | 1
+                    simVersion(2) --sim-version=1        | 2
+                    --seed 17vLATEST --search-seed 3     | 0
+                    --seed 17 // about an older version  | 0
+                    """)
     void findsLiteralSeedsAndVersions(String text, int count) {
         assertEquals(count, olderVersionsIn(text.replace("LATEST", Integer.toString(SimVersion.LATEST))).size());
     }
@@ -65,10 +70,14 @@ class LatestVersionTest {
         if (opening.find() && opening.group().contains(EXCUSE)) {
             return List.of();
         }
-        String rest = Stream.of(source.split("\n\n")).filter(paragraph -> !paragraph.contains(EXCUSE))
-                .collect(Collectors.joining("\n\n"));
-        Stream<MatchResult> named = VERSION.matcher(rest).results()
-                .filter(version -> Integer.parseInt(version.group(1)) < SimVersion.LATEST);
+        String rest =
+                Stream.of(source.split("\n\n"))
+                        .filter(paragraph -> !paragraph.contains(EXCUSE))
+                        .collect(Collectors.joining("\n\n"));
+        Stream<MatchResult> named =
+                VERSION.matcher(rest)
+                        .results()
+                        .filter(version -> Integer.parseInt(version.group(1)) < SimVersion.LATEST);
         return Stream.concat(BARE_SEED.matcher(rest).results(), named).map(MatchResult::group).toList();
     }
 }

@@ -32,8 +32,7 @@ class ReleasedFilesTest {
     private static final Path WITH_TRACES = Shell.home().resolve("tests/released/61818b76");
     private static final Path WITH_POWER_LOSS = Shell.home().resolve("tests/released/3a1580cd");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     /** A copy, because a report is written into the run's folder. */
     private List<StoredRun> runs(Path release) throws IOException {
@@ -85,7 +84,8 @@ class ReleasedFilesTest {
         replace(run.folder().resolve("why.json"), "\"sentence\" : \"At 0.002 s, when ", "\"step\" : \"");
         assertEquals(List.of("8 is lost."), stories(run));
         String page = Files.readString(run.report(Contexts.installation()));
-        assertTrue(page.contains("8 is lost.") && page.contains("\"sentence\":\"At 0.002 s, when the message from n0"),
+        assertTrue(
+                page.contains("8 is lost.") && page.contains("\"sentence\":\"At 0.002 s, when the message from n0"),
                 "the page has both");
     }
 
@@ -96,8 +96,8 @@ class ReleasedFilesTest {
         for (StoredRun run : StoredRun.allIn(SECOND.resolve("stored"))) {
             Scenario scenario = Scripts.scenario(Files.readString(run.folder().resolve("shrunk.scenario")));
             List<String> options = scenario.command().subList(1, scenario.command().size());
-            Scripts.Run played = scripts.run("forgetful",
-                    CommandReader.parse(options).withPlan(scenario.plan()), Journal.NOBODY);
+            Scripts.Run played =
+                    scripts.run("forgetful", CommandReader.parse(options).withPlan(scenario.plan()), Journal.NOBODY);
             assertEquals("invalid: lost", scenario.expected());
             assertEquals(scenario.expected(), played.outcome().reason().toString());
         }
@@ -130,15 +130,16 @@ class ReleasedFilesTest {
     @Tag("slow")
     @Test
     void aRememberedPowerFailureIsStillReplayed() throws IOException {
-        assertReplaysRememberedFailure(WITH_POWER_LOSS, "disk.java",
-                "test", "--bin", "disk.java", "--power-loss", "--", "buggy");
+        assertReplaysRememberedFailure(
+                WITH_POWER_LOSS, "disk.java", "test", "--bin", "disk.java", "--power-loss", "--", "buggy");
     }
 
     private void assertReplaysRememberedFailure(Path release, String script, String... command) throws IOException {
         Files.createDirectory(folder.resolve(".maelstrom-failures"));
         Shell.in(folder).run("", "cp", "-r", release.resolve("failures"), ".maelstrom-failures/" + script);
         Files.copy(release.resolve("stored").resolve(script), folder.resolve(script));
-        Files.copy(Shell.home().resolve("lib/Maelstrom.java"),
+        Files.copy(
+                Shell.home().resolve("lib/Maelstrom.java"),
                 Files.createDirectory(folder.resolve("lib")).resolve("Maelstrom.java"));
         Shell.Result result = MaelstromCommand.run(folder, command);
         assertEquals(1, result.status(), result::toString);
@@ -151,7 +152,7 @@ class ReleasedFilesTest {
     void aLedgerKeepsItsRunsAndFailures() throws IOException {
         Ledger ledger = new Ledger();
         Path file = Files.copy(SECOND.resolve("ledger.jsonl"), folder.resolve("ledger.jsonl"));
-        LedgerFile.open(file, ledger::add, _ -> { }).close();
+        LedgerFile.open(file, ledger::add, _ -> {}).close();
         assertEquals(List.of(20L, 20L, 10L), ledger.totals().stream().map(Tally::ran).toList());
         assertEquals(6, ledger.totals().getLast().failures().size());
         assertEquals(-1, Files.mismatch(file, SECOND.resolve("ledger.jsonl")));
@@ -160,7 +161,8 @@ class ReleasedFilesTest {
     @Test
     void aComparisonKeepsItsRowAndMayLackReplays() throws IOException {
         Path file = Files.copy(SECOND.resolve("comparisons.jsonl"), folder.resolve("comparisons.jsonl"));
-        assertEquals("invalid 2: lost 2",
+        assertEquals(
+                "invalid 2: lost 2",
                 Comparison.verdicts(new ComparisonTable(Optional.of(file)).all().getFirst().runs()));
         Files.writeString(file, Files.readString(file).replaceAll("\"replays\":\\[.*?\\}\\}\\],", ""));
         assertEquals(List.of(), new ComparisonTable(Optional.of(file)).all().getFirst().replays());
@@ -171,8 +173,8 @@ class ReleasedFilesTest {
     @Test
     void passedLevelsStayPassed() throws IOException {
         runs(SECOND);
-        new ProgressFiles(folder, _ -> { }).update(progress -> progress.withHint("3c", 2));
-        assertEquals(Set.of("1", "2"), new ProgressFiles(folder, _ -> { }).read().passed().keySet());
+        new ProgressFiles(folder, _ -> {}).update(progress -> progress.withHint("3c", 2));
+        assertEquals(Set.of("1", "2"), new ProgressFiles(folder, _ -> {}).read().passed().keySet());
         assertTrue(Files.readString(folder.resolve("store/progress.json")).contains("\"version\" : 1"));
     }
 
@@ -180,7 +182,7 @@ class ReleasedFilesTest {
     @ValueSource(strings = {"", "\n", "null"})
     void anEmptyFileIsNoProgress(String text) throws IOException {
         Path file = Files.writeString(Files.createDirectory(folder.resolve("store")).resolve("progress.json"), text);
-        new ProgressFiles(folder, _ -> { }).update(progress -> progress.withHint("3c", 2));
+        new ProgressFiles(folder, _ -> {}).update(progress -> progress.withHint("3c", 2));
         assertTrue(Files.readString(file).contains("\"3c\" : 2"), "it is noted again");
     }
 
@@ -192,7 +194,7 @@ class ReleasedFilesTest {
             Files.copy(SECOND.resolve("stored/progress.json"), file, StandardCopyOption.REPLACE_EXISTING);
             replace(file, "\"last\" : \"2\"", damage);
             String before = Files.readString(file);
-            new ProgressFiles(folder, _ -> { }).update(progress -> progress.withLast("1"));
+            new ProgressFiles(folder, _ -> {}).update(progress -> progress.withLast("1"));
             assertEquals(before, Files.readString(file));
         }
     }
@@ -209,7 +211,7 @@ class ReleasedFilesTest {
         replace(ledger, "\"faults\":25", "\"faults\":25,\"version\":2");
         String before = Files.readString(ledger);
         List<Tally> known = new ArrayList<>();
-        assertThrows(Version.Newer.class, () -> LedgerFile.open(ledger, known::add, _ -> { }));
+        assertThrows(Version.Newer.class, () -> LedgerFile.open(ledger, known::add, _ -> {}));
         assertEquals(before, Files.readString(ledger));
     }
 }

@@ -22,14 +22,18 @@ final class CommandSandbox {
         for (Path file : Releases.files(TableRow.FOLDER.resolve("nodes"))) {
             Files.copy(file, folder.resolve(file.getFileName()));
         }
-        Files.copy(home.resolve("lib/Maelstrom.java"),
+        Files.copy(
+                home.resolve("lib/Maelstrom.java"),
                 Files.createDirectory(folder.resolve("lib")).resolve("Maelstrom.java"));
         Scripts.compile(List.of(folder.resolve("plain_threads.java")), folder.resolve("classes")); // for plain_start.sh
         for (String program : List.of("upstream/maelstrom", "bin/dot", "bin/git", "bin/gnuplot")) {
             Shell.program(folder.resolve(program), "exit 0");
         }
-        this.shell = Shell.in(this.folder).with("CI", "false").with("JAVA_HOME", System.getProperty("java.home"))
-                .with("PATH", this.folder.resolve("bin") + File.pathSeparator + Shell.path());
+        this.shell =
+                Shell.in(this.folder)
+                        .with("CI", "false")
+                        .with("JAVA_HOME", System.getProperty("java.home"))
+                        .with("PATH", this.folder.resolve("bin") + File.pathSeparator + Shell.path());
     }
 
     /** Runs a command as if it were the first in this folder, and returns what programs can read of it. */
@@ -41,7 +45,8 @@ final class CommandSandbox {
         }
         List<String> arguments = new ArrayList<>(command.arguments());
         if (command.acceptsJson()) {
-            arguments.addAll(arguments.contains("--") ? arguments.indexOf("--") : arguments.size(),
+            arguments.addAll(
+                    arguments.contains("--") ? arguments.indexOf("--") : arguments.size(),
                     List.of("--json", JSON_FILE));
         }
         Shell.Result result = maelstrom.apply(own, arguments.toArray(String[]::new));

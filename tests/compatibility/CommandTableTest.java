@@ -8,13 +8,33 @@ import org.junit.jupiter.api.Test;
 class CommandTableTest {
 
     /** At most one of each group fits into a command. */
-    private static final List<List<String>> ALTERNATIVES = List.of(List.of("test", "challenge", "why"),
-            List.of("--engine sim", "--engine live", "--engine jepsen"));
+    private static final List<List<String>> ALTERNATIVES =
+            List.of(List.of("test", "challenge", "why"), List.of("--engine sim", "--engine live", "--engine jepsen"));
 
-    private static final List<String> OPTIONS = Stream.concat(ALTERNATIVES.stream().flatMap(List::stream), Stream.of(
-            "--seed", "--seeds", "--search-seed", "--once", "--require", "--without", "--stress", "--quiet-run",
-            "--scenario", "--shrink", "--exhaustive", "--check-determinism", "--test-count", "--other-runs", "--grade",
-            "--rate 0", "--let-nodes-end", "CI=true", "MAELSTROM_HOME=upstream")).toList();
+    private static final List<String> OPTIONS =
+            Stream.concat(
+                            ALTERNATIVES.stream().flatMap(List::stream),
+                            Stream.of(
+                                    "--seed",
+                                    "--seeds",
+                                    "--search-seed",
+                                    "--once",
+                                    "--require",
+                                    "--without",
+                                    "--stress",
+                                    "--quiet-run",
+                                    "--scenario",
+                                    "--shrink",
+                                    "--exhaustive",
+                                    "--check-determinism",
+                                    "--test-count",
+                                    "--other-runs",
+                                    "--grade",
+                                    "--rate 0",
+                                    "--let-nodes-end",
+                                    "CI=true",
+                                    "MAELSTROM_HOME=upstream"))
+                    .toList();
 
     /** Options that work only together with another. */
     private static final Map<String, String> NEEDS =
@@ -23,12 +43,16 @@ class CommandTableTest {
     @Test
     void everyPairIsRunOrRefusedOrImpossible() throws IOException {
         List<TableRow> rows = acceptedRows();
-        Set<Set<String>> refused = TableRow.all().stream().filter(TableRow::isRefused)
-                .map(CommandTableTest::lastTwoOptions).collect(Collectors.toSet());
+        Set<Set<String>> refused =
+                TableRow.all().stream()
+                        .filter(TableRow::isRefused)
+                        .map(CommandTableTest::lastTwoOptions)
+                        .collect(Collectors.toSet());
         Set<Set<String>> missing = new HashSet<>();
         forEachPair((first, second) -> {
             Set<String> pair = Set.of(first, second);
-            if (rows.stream().noneMatch(row -> row.hasAny(first) && row.hasAny(second)) && !refused.contains(pair)
+            if (rows.stream().noneMatch(row -> row.hasAny(first) && row.hasAny(second))
+                    && !refused.contains(pair)
                     && ALTERNATIVES.stream().noneMatch(group -> group.containsAll(pair))) {
                 missing.add(pair);
             }
@@ -53,10 +77,15 @@ class CommandTableTest {
     @Test
     void theReleasesRefuseExactlyTheRowsThatSaySo() throws IOException {
         for (ReleaseRecord release : ReleaseRecord.all()) {
-            assertEquals(List.of(), TableRow.allCommands().stream().filter(release::knows)
-                    .filter(command -> command.isRefused()
-                            != (release.of(command).get("status").asInt() == Status.REFUSED.status()))
-                    .toList(), release.commit());
+            assertEquals(
+                    List.of(),
+                    TableRow.allCommands().stream()
+                            .filter(release::knows)
+                            .filter(command ->
+                                    command.isRefused()
+                                            != (release.of(command).get("status").asInt() == Status.REFUSED.status()))
+                            .toList(),
+                    release.commit());
         }
     }
 
@@ -64,14 +93,23 @@ class CommandTableTest {
     @Test
     void someReleaseKnowsEachCommand() throws IOException {
         List<ReleaseRecord> releases = ReleaseRecord.all();
-        assertEquals(List.of(), TableRow.allCommands().stream()
-                .filter(command -> releases.stream().noneMatch(release -> release.knows(command))).toList());
+        assertEquals(
+                List.of(),
+                TableRow.allCommands().stream()
+                        .filter(command -> releases.stream().noneMatch(release -> release.knows(command)))
+                        .toList());
     }
 
     @Test
     void eachVersionOfTheSimulatorHasSeededCommands() throws IOException {
-        assertEquals(IntStream.rangeClosed(1, Releases.all().getLast().simVersion()).boxed().toList(), acceptedRows()
-                .stream().filter(TableRow::isSeeded).map(TableRow::simVersion).distinct().sorted().toList());
+        assertEquals(
+                IntStream.rangeClosed(1, Releases.all().getLast().simVersion()).boxed().toList(),
+                acceptedRows().stream()
+                        .filter(TableRow::isSeeded)
+                        .map(TableRow::simVersion)
+                        .distinct()
+                        .sorted()
+                        .toList());
     }
 
     private static List<TableRow> acceptedRows() throws IOException {
@@ -86,7 +124,10 @@ class CommandTableTest {
 
     private static Set<String> lastTwoOptions(TableRow row) {
         List<String> needed = NEEDS.keySet().stream().filter(row::hasAny).map(NEEDS::get).toList();
-        return OPTIONS.stream().filter(option -> row.hasAny(option) && !needed.contains(option))
-                .sorted(Comparator.comparing(row::indexOf).reversed()).limit(2).collect(Collectors.toSet());
+        return OPTIONS.stream()
+                .filter(option -> row.hasAny(option) && !needed.contains(option))
+                .sorted(Comparator.comparing(row::indexOf).reversed())
+                .limit(2)
+                .collect(Collectors.toSet());
     }
 }

@@ -13,13 +13,20 @@ record Correction(List<String> releases, String wrongResult, List<String> fields
     }
 
     private static Correction parse(String block) {
-        Map<String, List<String>> values = block.lines().map(line -> line.split(" +", 2)).collect(
-                Collectors.groupingBy(line -> line[0], Collectors.mapping(line -> line[1], Collectors.toList())));
+        Map<String, List<String>> values =
+                block.lines()
+                        .map(line -> line.split(" +", 2))
+                        .collect(
+                                Collectors.groupingBy(
+                                        line -> line[0], Collectors.mapping(line -> line[1], Collectors.toList())));
         if (!values.keySet().equals(Set.of("release", "wrong", "fields", "$"))) {
             throw new IllegalArgumentException("A correction has the lines release, wrong, fields and $:\n" + block);
         }
-        return new Correction(words(values.get("release")), String.join(" ", values.get("wrong")),
-                words(values.get("fields")), values.get("$"));
+        return new Correction(
+                words(values.get("release")),
+                String.join(" ", values.get("wrong")),
+                words(values.get("fields")),
+                values.get("$"));
     }
 
     private static List<String> words(List<String> lines) {

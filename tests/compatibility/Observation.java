@@ -28,22 +28,28 @@ final class Observation {
 
     /** Their lists grow with the run. The first elements show the format, and the checksum covers the others. */
     private static final List<String> WITH_LONG_LISTS = List.of("workload", "profile");
+
     private static final int KEPT_ELEMENTS = 2;
 
     private static final Pattern ENGINE_LINE = Pattern.compile("(?m)^Engine: .*");
     private static final Pattern UNKNOWN_OPTION_LINE = Pattern.compile("(?m)^Unknown options?: '(--[\\w-]+)'");
     private static final int CHECKSUM_BYTES = 6;
 
-    private Observation() {
-    }
+    private Observation() {}
 
     /** @param folder where the command has run */
     static JsonNode of(TableRow command, Shell.Result result, Path folder, Path jsonFile) throws IOException {
         ObjectNode seen = JsonMapper.shared().createObjectNode().put("status", result.status());
-        UNKNOWN_OPTION_LINE.matcher(result.err()).results().findFirst()
+        UNKNOWN_OPTION_LINE
+                .matcher(result.err())
+                .results()
+                .findFirst()
                 .ifPresent(line -> seen.put(UNKNOWN_OPTION, line.group(1)));
         if (command.isSeeded()) {
-            ENGINE_LINE.matcher(result.out()).results().findFirst()
+            ENGINE_LINE
+                    .matcher(result.out())
+                    .results()
+                    .findFirst()
                     .ifPresent(line -> seen.put("in-bench-jvm", line.group().contains("in this JVM")));
             Optional<Path> first = firstHistory(folder);
             if (first.isPresent() && !command.hasAny("why")) {
@@ -84,8 +90,15 @@ final class Observation {
 
     private static JsonNode storedRun(TableRow command, Path run) throws IOException {
         Path history = run.resolve("history.edn");
-        ObjectNode stored = JsonMapper.shared().createObjectNode().put("operations",
-                (int) Files.readAllLines(history).stream().filter(line -> line.contains(":type :invoke")).count());
+        ObjectNode stored =
+                JsonMapper.shared()
+                        .createObjectNode()
+                        .put(
+                                "operations",
+                                (int)
+                                        Files.readAllLines(history).stream()
+                                                .filter(line -> line.contains(":type :invoke"))
+                                                .count());
         return command.isSeeded() ? stored.put("history", checksum(command, history)) : stored;
     }
 
@@ -94,8 +107,8 @@ final class Observation {
         String text = Files.readString(history);
         boolean hasProcesses = command.needsPreloadedLibrary() && command.simVersion() == 1;
         String fixed = hasProcesses ? text.replaceAll(":time \\d+, ", "") : text;
-        return HexFormat.of().formatHex(Cache.sha256().digest(fixed.getBytes(StandardCharsets.UTF_8)), 0,
-                CHECKSUM_BYTES);
+        return HexFormat.of()
+                .formatHex(Cache.sha256().digest(fixed.getBytes(StandardCharsets.UTF_8)), 0, CHECKSUM_BYTES);
     }
 
     private static void removeTextsAndTimes(JsonNode json) {

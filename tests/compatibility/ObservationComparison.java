@@ -18,22 +18,49 @@ final class ObservationComparison {
     }
 
     /** The fields that may change in a command without a seed. The longest path that contains a field counts. */
-    private static final Map<String, Freedom> WITHOUT_SEED = Stream.of(
-            fields(Freedom.SIZE, "stats.count", "store.operations", "profile.operations", "workload.attempt-count",
-                    "net.clients.msg-count"),
-            fields(Freedom.METRICS, "search-seed", "randomized-runs", "msgs-per-op", "median-ms", "max-ms",
-                    "ok-fraction", "stats", "availability", "workload", "net", "limits", "profile",
-                    "findings.operations", "findings.messages", "findings.nodes"),
-            fields(Freedom.CHANCE, "workload.stale", "workload.worst-stale", "workload.results",
-                    "profile.median-value", "profile.slowest-values"))
-            .flatMap(Function.identity()).collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    private static final Map<String, Freedom> WITHOUT_SEED =
+            Stream.of(
+                            fields(
+                                    Freedom.SIZE,
+                                    "stats.count",
+                                    "store.operations",
+                                    "profile.operations",
+                                    "workload.attempt-count",
+                                    "net.clients.msg-count"),
+                            fields(
+                                    Freedom.METRICS,
+                                    "search-seed",
+                                    "randomized-runs",
+                                    "msgs-per-op",
+                                    "median-ms",
+                                    "max-ms",
+                                    "ok-fraction",
+                                    "stats",
+                                    "availability",
+                                    "workload",
+                                    "net",
+                                    "limits",
+                                    "profile",
+                                    "findings.operations",
+                                    "findings.messages",
+                                    "findings.nodes"),
+                            fields(
+                                    Freedom.CHANCE,
+                                    "workload.stale",
+                                    "workload.worst-stale",
+                                    "workload.results",
+                                    "profile.median-value",
+                                    "profile.slowest-values"))
+                    .flatMap(Function.identity())
+                    .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 
     /** Fields that agree if they describe the same run. Where they did so in a release, they still must. */
-    private static final Map<String, String> OF_ONE_RUN = Map.of(
-            "store.operations", "stats.count",
-            "profile.operations", "stats.count",
-            "msgs-per-op", "net.servers.msgs-per-op",
-            "max-ms", "workload.stable-latencies.1");
+    private static final Map<String, String> OF_ONE_RUN =
+            Map.of(
+                    "store.operations", "stats.count",
+                    "profile.operations", "stats.count",
+                    "msgs-per-op", "net.servers.msgs-per-op",
+                    "max-ms", "workload.stable-latencies.1");
 
     /** Official runs of the table differ by a fifth from seed to seed, and are ten times as long as a shrunk run. */
     private static final int SIZE_FACTOR = 3;
@@ -68,8 +95,8 @@ final class ObservationComparison {
     private static void removeNewNotes(JsonNode released, JsonNode now) {
         List<JsonNode> codes = released.path("findings").findValues("code");
         if (now.get("findings") instanceof ArrayNode findings) {
-            findings.removeIf(finding -> finding.get("severity").asString().equals("note")
-                    && !codes.contains(finding.get("code")));
+            findings.removeIf(finding ->
+                    finding.get("severity").asString().equals("note") && !codes.contains(finding.get("code")));
         }
     }
 
@@ -93,8 +120,7 @@ final class ObservationComparison {
         } else if (released.isArray() && now.isArray() && freedom == Freedom.NONE && released.size() == now.size()) {
             IntStream.range(0, released.size()).forEach(i -> compare(field, released.get(i), now.get(i)));
         } else if (!isKept(freedom, released, now)) {
-            found.add(new Difference(field, released.toString(),
-                    now.isMissingNode() ? "missing" : now.toString()));
+            found.add(new Difference(field, released.toString(), now.isMissingNode() ? "missing" : now.toString()));
         }
     }
 
@@ -116,7 +142,10 @@ final class ObservationComparison {
             return Freedom.NONE;
         }
         String ofRun = field.replaceFirst("^shrunk\\.", ""); // a shrunk run has the fields of a whole one
-        return WITHOUT_SEED.keySet().stream().filter(outer -> Difference.isWithin(ofRun, outer))
-                .max(Comparator.comparing(String::length)).map(WITHOUT_SEED::get).orElse(Freedom.NONE);
+        return WITHOUT_SEED.keySet().stream()
+                .filter(outer -> Difference.isWithin(ofRun, outer))
+                .max(Comparator.comparing(String::length))
+                .map(WITHOUT_SEED::get)
+                .orElse(Freedom.NONE);
     }
 }

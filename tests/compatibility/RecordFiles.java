@@ -14,6 +14,7 @@ record RecordFiles(Path folder) {
 
     /** Earlier releases lack too many of the table's options. */
     private static final String FIRST_RECORDED = "7b68b538";
+
     private static final String PROMPT = "$ ";
 
     /** The whole record of each release, oldest first. A release without a file gets a record without commands. */
@@ -65,7 +66,8 @@ record RecordFiles(Path folder) {
             JsonNode earlier = observationOf(command, before);
             lines.add(PROMPT + command);
             earlier.propertyNames().stream().filter(name -> !seen.has(name)).forEach(lines::add);
-            seen.propertyStream().filter(field -> !field.getValue().equals(earlier.get(field.getKey())))
+            seen.propertyStream()
+                    .filter(field -> !field.getValue().equals(earlier.get(field.getKey())))
                     .forEach(field -> lines.add(field.getKey() + " " + field.getValue()));
         });
         return lines;

@@ -39,11 +39,11 @@ import org.junit.jupiter.params.provider.MethodSource;
 class RecordedRunsTest {
 
     private static final String ARROW = " => ";
+
     /** Has the scripts that have changed since their runs were recorded. */
     private static final Path RECORDED_SCRIPTS = Shell.home().resolve("tests/released/f79d5ab8");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
     private final Map<String, Player> players = new HashMap<>();
 
     private interface Summary {
@@ -59,43 +59,53 @@ class RecordedRunsTest {
     @ParameterizedTest
     @MethodSource("versions")
     void searchesPlanTheSameRuns(int version) throws Exception {
-        compare("plans.txt", version, (player, official) -> {
-            StringJoiner summary = new StringJoiner(" ");
-            for (CostModel costs : CostModel.values()) {
-                SwarmPlan plan = SwarmSearch.of(official, player, costs).plan();
-                Digest commands = new Digest();
-                for (int i = 0; i < 2 * plan.size(); i++) {
-                    commands.add(CommandWriter.write(plan.run(i), true, List.of(), List.of()));
-                }
-                summary.add(plan.size() + "/" + plan.earlyRuns() + "/" + commands);
-            }
-            return summary.toString();
-        });
+        compare(
+                "plans.txt",
+                version,
+                (player, official) -> {
+                    StringJoiner summary = new StringJoiner(" ");
+                    for (CostModel costs : CostModel.values()) {
+                        SwarmPlan plan = SwarmSearch.of(official, player, costs).plan();
+                        Digest commands = new Digest();
+                        for (int i = 0; i < 2 * plan.size(); i++) {
+                            commands.add(CommandWriter.write(plan.run(i), true, List.of(), List.of()));
+                        }
+                        summary.add(plan.size() + "/" + plan.earlyRuns() + "/" + commands);
+                    }
+                    return summary.toString();
+                });
     }
 
     @ParameterizedTest
     @MethodSource("versions")
     void costlyNodesGetTheSamePartOfTheirPlan(int version) throws Exception {
-        compare("budgets.txt", version, (player, official) -> {
-            SwarmSearch search = SwarmSearch.of(official, player, CostModel.IN_JVM);
-            try (SimulationPool pool = new SimulationPool(1, () -> player)) {
-                SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
-                return "%d of %d runs, %d valid, %d cut short".formatted(result.played(), search.plan().size(),
-                        result.valid(), result.cutShort());
-            }
-        });
+        compare(
+                "budgets.txt",
+                version,
+                (player, official) -> {
+                    SwarmSearch search = SwarmSearch.of(official, player, CostModel.IN_JVM);
+                    try (SimulationPool pool = new SimulationPool(1, () -> player)) {
+                        SwarmResult result =
+                                search.play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
+                        return "%d of %d runs, %d valid, %d cut short"
+                                .formatted(result.played(), search.plan().size(), result.valid(), result.cutShort());
+                    }
+                });
     }
 
     @ParameterizedTest
     @MethodSource("versions")
     void runsAndTheirScenariosHaveTheSameEvents(int version) throws Exception {
-        compare("histories.txt", version, (player, test) -> {
-            Digest drawn = new Digest();
-            Digest replayed = new Digest();
-            RecordedRun run = RecordedRun.of(test, player, drawn);
-            RunResult replay = player.play(run.scenario(), replayed);
-            return drawn + " " + run.result().reason() + "; " + replayed + " " + replay.reason();
-        });
+        compare(
+                "histories.txt",
+                version,
+                (player, test) -> {
+                    Digest drawn = new Digest();
+                    Digest replayed = new Digest();
+                    RecordedRun run = RecordedRun.of(test, player, drawn);
+                    RunResult replay = player.play(run.scenario(), replayed);
+                    return drawn + " " + run.result().reason() + "; " + replayed + " " + replay.reason();
+                });
     }
 
     private void compare(String name, int version, Summary summary) throws IOException, InterruptedException {
@@ -105,8 +115,12 @@ class RecordedRunsTest {
         for (String line : lines) {
             String input = line.split(ARROW)[0];
             List<String> arguments = List.of(input.split(" "));
-            String actual = input + ARROW + summary.of(player(arguments.getFirst(), version),
-                    CommandReader.parse(arguments.subList(1, arguments.size())));
+            String actual =
+                    input
+                            + ARROW
+                            + summary.of(
+                                    player(arguments.getFirst(), version),
+                                    CommandReader.parse(arguments.subList(1, arguments.size())));
             if (TestSwitch.REWRITE.isOn() && line.equals(input)) {
                 replace(name, line, actual);
             } else {
@@ -117,7 +131,8 @@ class RecordedRunsTest {
     }
 
     private static synchronized List<String> linesOf(String name, int version) throws IOException {
-        return TableRow.linesOf("runs/" + name).stream().filter(line -> TableRow.parse(line).simVersion() == version)
+        return TableRow.linesOf("runs/" + name).stream()
+                .filter(line -> TableRow.parse(line).simVersion() == version)
                 .toList();
     }
 
@@ -131,8 +146,11 @@ class RecordedRunsTest {
             Path released = RECORDED_SCRIPTS.resolve(script.replaceFirst("^lib/", ""));
             Path file = Files.exists(released) ? released : Shell.home().resolve(script);
             String name = file.getFileName().toString().replace(".java", "");
-            players.put(script, script.startsWith("tests/races/") ? RacyNode.named(name).build(folder, version)
-                    : Scripts.compile(List.of(file), Files.createTempDirectory(folder, name)).player(name));
+            players.put(
+                    script,
+                    script.startsWith("tests/races/")
+                            ? RacyNode.named(name).build(folder, version)
+                            : Scripts.compile(List.of(file), Files.createTempDirectory(folder, name)).player(name));
         }
         return players.get(script);
     }
@@ -151,7 +169,7 @@ class RecordedRunsTest {
                 case Event.Send send -> add(nanos, send.src(), send.dest(), send.body());
                 case Event.Recv recv -> add(nanos, recv.id());
                 case Event.Operation each -> add(nanos, each.op().process(), each.op().type(), each.op().f());
-                default -> { }
+                default -> {}
             }
         }
 

@@ -21,8 +21,13 @@ record ReleaseRecord(Release release, SequencedMap<String, JsonNode> observation
     }
 
     JsonNode of(TableRow command) {
-        return Objects.requireNonNull(observations.get(command.toString()), () -> "There is no record of '"
-                + command + "'. Make it with: lib/bin/jbang tests/tools/Run.java RecordRelease " + commit());
+        return Objects.requireNonNull(
+                observations.get(command.toString()),
+                () ->
+                        "There is no record of '"
+                                + command
+                                + "'. Make it with: lib/bin/jbang tests/tools/Run.java RecordRelease "
+                                + commit());
     }
 
     /** False if the command has an option or a version of a later release, about which this one promised nothing. */
@@ -34,14 +39,20 @@ record ReleaseRecord(Release release, SequencedMap<String, JsonNode> observation
     List<String> complaints(TableRow command, JsonNode now, List<Correction> corrections) {
         List<Difference> differences =
                 knows(command) ? ObservationComparison.differences(command, of(command), now) : List.of();
-        List<Correction> listed = corrections.stream().filter(each -> each.releases().contains(commit()))
-                .filter(each -> each.commands().contains(command.toString())).toList();
-        Stream<String> unexplained = differences.stream()
-                .filter(difference -> listed.stream().noneMatch(correction -> correction.explains(difference)))
-                .map(Difference::toString);
-        Stream<String> unused = listed.stream()
-                .filter(correction -> differences.stream().noneMatch(correction::explains))
-                .map(correction -> "this is listed as corrected, but nothing has changed: " + correction.wrongResult());
+        List<Correction> listed =
+                corrections.stream()
+                        .filter(each -> each.releases().contains(commit()))
+                        .filter(each -> each.commands().contains(command.toString()))
+                        .toList();
+        Stream<String> unexplained =
+                differences.stream()
+                        .filter(difference -> listed.stream().noneMatch(correction -> correction.explains(difference)))
+                        .map(Difference::toString);
+        Stream<String> unused =
+                listed.stream()
+                        .filter(correction -> differences.stream().noneMatch(correction::explains))
+                        .map(correction ->
+                                "this is listed as corrected, but nothing has changed: " + correction.wrongResult());
         return Stream.concat(unexplained, unused).map(complaint -> commit() + ": " + complaint).toList();
     }
 }

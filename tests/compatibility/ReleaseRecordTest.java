@@ -25,17 +25,23 @@ class ReleaseRecordTest {
 
     @Test
     void findsThatSeedsIgnoredWithout() throws IOException {
-        TableRow command = TableRow.parse(
-                "test --bin register.java --seeds 1..2 --require liveness,safety --without cas -- correct");
-        assertEquals(List.of("7b68b538: status was 0, and is 1"),
+        TableRow command =
+                TableRow.parse(
+                        "test --bin register.java --seeds 1..2 --require liveness,safety --without cas -- correct");
+        assertEquals(
+                List.of("7b68b538: status was 0, and is 1"),
                 older.complaints(command, newer.of(command), Correction.all()));
     }
 
     @Test
     void findsThatJsonMixedTwoRuns() throws IOException {
         String complaints = String.join("\n", older.complaints(UNSEEDED, newer.of(UNSEEDED), Correction.all()));
-        for (String expected : List.of("stats.count was \\d{3}, and is 2", "store.operations was \\d{3}, and is 2",
-                "workload.stable-latencies was .*, and is missing", "equals net.servers.msgs-per-op was true")) {
+        for (String expected :
+                List.of(
+                        "stats.count was \\d{3}, and is 2",
+                        "store.operations was \\d{3}, and is 2",
+                        "workload.stable-latencies was .*, and is missing",
+                        "equals net.servers.msgs-per-op was true")) {
             assertTrue(Pattern.compile(expected).matcher(complaints).find(), expected + " in:\n" + complaints);
         }
     }
@@ -50,9 +56,10 @@ class ReleaseRecordTest {
     void withoutASeedMetricsMayChangeButNotVanish() {
         assertEquals(List.of(), changedFields(UNSEEDED, now -> now.put("median-ms", 1).put("randomized-runs", 99)));
         assertEquals(List.of("median-ms"), changedFields(UNSEEDED, now -> now.putNull("median-ms")));
-        assertEquals(List.of("workload.lost"),
-                changedFields(UNSEEDED, now -> now.withObject("workload").putArray("lost")));
-        assertEquals(List.of("workload.valid?"),
+        assertEquals(
+                List.of("workload.lost"), changedFields(UNSEEDED, now -> now.withObject("workload").putArray("lost")));
+        assertEquals(
+                List.of("workload.valid?"),
                 changedFields(UNSEEDED, now -> now.withObject("workload").put("valid?", true)));
     }
 
@@ -65,11 +72,14 @@ class ReleaseRecordTest {
 
     @Test
     void aCorrectionExplainsOnlyItsOwnFieldsAndMustExplainSomething() {
-        List<Correction> listed = List.of(
-                new Correction(List.of("7b68b538"), "a wrong engine", List.of("engine"), List.of(SEEDED.toString())));
+        List<Correction> listed =
+                List.of(
+                        new Correction(
+                                List.of("7b68b538"), "a wrong engine", List.of("engine"), List.of(SEEDED.toString())));
         JsonNode now = changed(SEEDED, each -> each.put("engine", "live").put("status", 2));
         assertEquals(List.of("7b68b538: status was 1, and is 2"), older.complaints(SEEDED, now, listed));
-        assertEquals(List.of("7b68b538: this is listed as corrected, but nothing has changed: a wrong engine"),
+        assertEquals(
+                List.of("7b68b538: this is listed as corrected, but nothing has changed: a wrong engine"),
                 older.complaints(SEEDED, older.of(SEEDED), listed));
     }
 
@@ -79,7 +89,8 @@ class ReleaseRecordTest {
         JsonNode now = release.of(UNSEEDED).deepCopy();
         addFinding(now.withObject("shrunk"), "note");
         now.withObject("/shrunk/workload").put("lost-count", 2).put("valid?", true);
-        assertEquals(List.of("db319b3d: shrunk.workload.valid? was false, and is true"),
+        assertEquals(
+                List.of("db319b3d: shrunk.workload.valid? was false, and is true"),
                 release.complaints(UNSEEDED, now, List.of()));
     }
 
@@ -88,7 +99,8 @@ class ReleaseRecordTest {
         TableRow command = TableRow.parse("test --bin slow.java --allow-slow --seed 3 -- correct");
         ReleaseRecord withOption = ReleaseRecord.read("db319b3d");
         assertEquals(List.of(), older.complaints(command, withOption.of(command), List.of()));
-        assertEquals("db319b3d: status was 0, and is 254",
+        assertEquals(
+                "db319b3d: status was 0, and is 254",
                 withOption.complaints(command, older.of(command), List.of()).getFirst());
     }
 
@@ -123,6 +135,7 @@ class ReleaseRecordTest {
 
     private List<String> changedFields(TableRow command, Consumer<ObjectNode> change) {
         return ObservationComparison.differences(command, older.of(command), changed(command, change)).stream()
-                .map(Difference::field).toList();
+                .map(Difference::field)
+                .toList();
     }
 }

@@ -15,15 +15,26 @@ import tools.jackson.databind.JsonNode;
 class ReleasedCommandsTest {
 
     private static CommandSandbox sandbox;
+
     /** The bench trusts the libraries on its own class path, and that of the tests has Guava. */
     private static CommandSandbox outsideThisJvm;
+
     private static List<ReleaseRecord> releases;
 
     @BeforeAll
     static void prepare(@TempDir Path folder, @TempDir Path other) throws IOException {
         sandbox = new CommandSandbox(folder, Shell.home(), MaelstromCommand::run);
-        outsideThisJvm = new CommandSandbox(other, Shell.home(), (shell, arguments) -> shell.run("",
-                Stream.concat(Stream.of(Shell.home().resolve("lib/bin/maelstrom")), Stream.of(arguments)).toArray()));
+        outsideThisJvm =
+                new CommandSandbox(
+                        other,
+                        Shell.home(),
+                        (shell, arguments) ->
+                                shell.run(
+                                        "",
+                                        Stream.concat(
+                                                        Stream.of(Shell.home().resolve("lib/bin/maelstrom")),
+                                                        Stream.of(arguments))
+                                                .toArray()));
         releases = ReleaseRecord.all();
     }
 

@@ -24,7 +24,8 @@ record TableRow(List<String> words, boolean isRefused) {
     /** The lines of a file in this folder, without comments and empty lines. */
     static List<String> linesOf(String file) throws IOException {
         return Files.readAllLines(FOLDER.resolve(file)).stream()
-                .filter(line -> !line.isBlank() && !line.startsWith("#")).toList();
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .toList();
     }
 
     static TableRow parse(String line) {
@@ -37,7 +38,9 @@ record TableRow(List<String> words, boolean isRefused) {
     }
 
     Map<String, String> variables() {
-        return words.stream().takeWhile(TableRow::isVariable).map(word -> word.split("="))
+        return words.stream()
+                .takeWhile(TableRow::isVariable)
+                .map(word -> word.split("="))
                 .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
     }
 

@@ -5,20 +5,19 @@ record Chapter(String name, String text) {
 
     static final Path FOLDER = Shell.home().resolve("lib/docs/guide");
 
-    private static final Pattern PART = Pattern.compile("(?ms)^\\$ ([^\n]*)\n(.*?)(?=^\\$ |^```)"
-            + "|!\\[[^\n]*]\\((pictures/[^)]+)\\)(?:\n<!--([^\n]*)-->)?");
+    private static final Pattern PART =
+            Pattern.compile(
+                    "(?ms)^\\$ ([^\n]*)\n(.*?)(?=^\\$ |^```)"
+                            + "|!\\[[^\n]*]\\((pictures/[^)]+)\\)(?:\n<!--([^\n]*)-->)?");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)#]+\\.java)");
 
-    sealed interface Part {
-    }
+    sealed interface Part {}
 
     /** @param output some of its lines, in which {@code …} stands for any text */
-    record Command(String line, List<String> output) implements Part {
-    }
+    record Command(String line, List<String> output) implements Part {}
 
     /** @param focus the comment below it, which {@link Focus} reads; may be empty */
-    record Picture(Path file, String focus) implements Part {
-    }
+    record Picture(Path file, String focus) implements Part {}
 
     static List<Chapter> all() throws IOException {
         List<Chapter> chapters = new ArrayList<>();
@@ -38,14 +37,21 @@ record Chapter(String name, String text) {
 
     /** Its commands and pictures, in their order. */
     List<Part> parts() {
-        return PART.matcher(text.replaceAll("\\\\\n *", "")).results().<Part>map(part -> part.group(3) == null
-                ? new Command(part.group(1), part.group(2).lines().toList())
-                : new Picture(FOLDER.resolve(part.group(3)), Objects.toString(part.group(4), ""))).toList();
+        return PART.matcher(text.replaceAll("\\\\\n *", ""))
+                .results()
+                .<Part>map(part ->
+                        part.group(3) == null
+                                ? new Command(part.group(1), part.group(2).lines().toList())
+                                : new Picture(FOLDER.resolve(part.group(3)), Objects.toString(part.group(4), "")))
+                .toList();
     }
 
     List<String> blocks(String language) {
-        return Pattern.compile("(?s)```" + language + "\n(.*?)```").matcher(text).results()
-                .map(block -> block.group(1)).toList();
+        return Pattern.compile("(?s)```" + language + "\n(.*?)```")
+                .matcher(text)
+                .results()
+                .map(block -> block.group(1))
+                .toList();
     }
 
     List<Path> linkedFiles() {

@@ -7,18 +7,18 @@ final class CostPlot {
     static final List<String> LEVELS = List.of("3d", "3e");
 
     private static final int LEFT = 60;
+
     /** The designs are named to the right of the plot, where no line crosses their names. */
     private static final int RIGHT = 500;
+
     private static final int TOP = 40;
     private static final int BOTTOM = 520;
     private static final List<Integer> MILLIS = List.of(50, 100, 200, 500, 1_000, 2_000);
     private static final List<Integer> MESSAGES = List.of(1, 2, 5, 10, 20, 50);
 
-    record Design(String name, double messagesPerOp, double medianMillis, double maxMillis) {
-    }
+    record Design(String name, double messagesPerOp, double medianMillis, double maxMillis) {}
 
-    private CostPlot() {
-    }
+    private CostPlot() {}
 
     static String draw(List<Design> designs) {
         Svg svg = new Svg();

@@ -7,14 +7,15 @@ final class CycleDiagram {
 
     private static final Pattern REASON = Pattern.compile("(?:But )?(.*), so (T[12]) comes before (T[12])\\.");
     private static final int MIDDLE = Svg.WIDTH / 2;
+
     /** From the middle of the picture to that of a box. */
     private static final int DISTANCE = 220;
+
     private static final int BOX_WIDTH = 200;
     private static final int BOX_TOP = 96;
     private static final int LINE_HEIGHT = 20;
 
-    private CycleDiagram() {
-    }
+    private CycleDiagram() {}
 
     static String draw(Explanation cycle, Focus focus) {
         List<MatchResult> reasons = cycle.lines().stream().flatMap(line -> REASON.matcher(line).results()).toList();
@@ -46,8 +47,11 @@ final class CycleDiagram {
     }
 
     private static List<String> linesOf(String name, Trace trace, Focus focus) {
-        Trace.Step step = trace.steps().stream().filter(each -> each.flow().orElseThrow().from().contains(name))
-                .findFirst().orElseThrow();
+        Trace.Step step =
+                trace.steps().stream()
+                        .filter(each -> each.flow().orElseThrow().from().contains(name))
+                        .findFirst()
+                        .orElseThrow();
         String title = name + ", on " + step.flow().orElseThrow().to().getFirst();
         return Stream.concat(Stream.of(title), focus.readsAndWritesOf(step).stream()).toList();
     }

@@ -9,10 +9,13 @@ import bench.report.explain.trace.Trace;
 final class Focus {
 
     private static final Pattern INCARNATION = Pattern.compile("\\b(n\\d+)-[0-9a-z]{6,}");
+
     /** The simulator's wall clock starts at 2,000,000,000,000 ms. */
     private static final Pattern WALL_CLOCK = Pattern.compile("\\b20000000+(?=\\d)");
+
     private static final Pattern RANDOM_ID = Pattern.compile("-?\\d{15,}");
     private static final Pattern READ_OR_WRITE = Pattern.compile("\\[\"([rw])\",(\\w+),(\\w+)]");
+
     /** A value in a trace's text: a string, a word, or up to three levels of brackets. */
     private static final String VALUE =
             "(?:\"[^\"]*\"|[\\w-]+|[\\[{](?:[^\\[\\]{}]|[\\[{](?:[^\\[\\]{}]|[\\[{][^\\[\\]{}]*[]}])*[]}])*[]}])";
@@ -29,8 +32,11 @@ final class Focus {
     }
 
     private static List<String> wordsAfter(String verb, String comment) {
-        return Stream.of(comment.split(";")).map(String::strip).filter(part -> part.startsWith(verb + " "))
-                .flatMap(part -> Stream.of(part.split(" +")).skip(1)).toList();
+        return Stream.of(comment.split(";"))
+                .map(String::strip)
+                .filter(part -> part.startsWith(verb + " "))
+                .flatMap(part -> Stream.of(part.split(" +")).skip(1))
+                .toList();
     }
 
     /** The set-up is never shown, and the failure always. */
@@ -48,8 +54,11 @@ final class Focus {
     }
 
     private static boolean hasStep(List<String> words, int number) {
-        return words.stream().filter(word -> word.matches("\\d+(-\\d+)?")).map(range -> range.split("-")).anyMatch(
-                ends -> Integer.parseInt(ends[0]) <= number && number <= Integer.parseInt(ends[ends.length - 1]));
+        return words.stream()
+                .filter(word -> word.matches("\\d+(-\\d+)?"))
+                .map(range -> range.split("-"))
+                .anyMatch(ends ->
+                        Integer.parseInt(ends[0]) <= number && number <= Integer.parseInt(ends[ends.length - 1]));
     }
 
     /** Its message, and the reply if that is part of the step. A transaction is said once, with what it has read. */
@@ -62,18 +71,26 @@ final class Focus {
     }
 
     List<String> readsAndWritesOf(Trace.Step transaction) {
-        return READ_OR_WRITE.matcher(transaction.wording().reply()).results().map(each ->
-                (each.group(1).equals("r") ? "read " : "write ")
-                        + (hidden.contains("key") ? "" : "key " + each.group(2) + " = ") + each.group(3)).toList();
+        return READ_OR_WRITE
+                .matcher(transaction.wording().reply())
+                .results()
+                .map(each ->
+                        (each.group(1).equals("r") ? "read " : "write ")
+                                + (hidden.contains("key") ? "" : "key " + each.group(2) + " = ")
+                                + each.group(3))
+                .toList();
     }
 
     /** Where the key is hidden, so is the index of a map, as in {@code n0.registers[1]}. */
     List<String> changesOf(Trace.Step step) {
         return step.execution().changes().stream()
-                .filter(change -> Stream.of(change.split(": ")[0].split("\\.")).skip(1)
-                        .noneMatch(field -> hidden.contains(field.replaceFirst("\\[.*", ""))))
+                .filter(change ->
+                        Stream.of(change.split(": ")[0].split("\\."))
+                                .skip(1)
+                                .noneMatch(field -> hidden.contains(field.replaceFirst("\\[.*", ""))))
                 .map(change -> hidden.contains("key") ? change.replaceFirst("^([\\w.]+)\\[[^]]*]", "$1") : change)
-                .map(this::shorten).toList();
+                .map(this::shorten)
+                .toList();
     }
 
     private String shorten(String whole) {

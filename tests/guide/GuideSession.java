@@ -40,11 +40,18 @@ final class GuideSession {
         }
         JsonResult result = JsonResult.run(folder, Stream.of(words).skip(1).toArray(String[]::new));
         if (words[1].equals("challenge") && CostPlot.LEVELS.contains(words[2])) {
-            String name = line.replaceAll("^.* 3[de] (\\S*/)?| --seed \\S+", "").replace(" --topology", ",")
-                    .replaceFirst(" -- \\d+", "") + batchesOf(result);
+            String name =
+                    line.replaceAll("^.* 3[de] (\\S*/)?| --seed \\S+", "")
+                                    .replace(" --topology", ",")
+                                    .replaceFirst(" -- \\d+", "")
+                            + batchesOf(result);
             JsonNode json = result.json();
-            designs.add(new CostPlot.Design(name, json.get("msgs-per-op").asDouble(),
-                    json.get("median-ms").asDouble(), json.get("max-ms").asDouble()));
+            designs.add(
+                    new CostPlot.Design(
+                            name,
+                            json.get("msgs-per-op").asDouble(),
+                            json.get("median-ms").asDouble(),
+                            json.get("max-ms").asDouble()));
         }
         return result.output().out() + result.output().err();
     }
@@ -59,19 +66,26 @@ final class GuideSession {
     boolean hasSent(String message) {
         Set<JsonNode> sent = new HashSet<>();
         for (StoredRun run : StoredRun.allIn(folder.resolve("store"))) {
-            JournalFile.read(run.folder().resolve("journal.jsonl"), (_, event) -> {
-                if (event instanceof Event.Send send) {
-                    sent.add(JsonMapper.shared().createObjectNode().put("src", send.src()).put("dest", send.dest())
-                            .set("body", JsonMapper.shared().readTree(send.body())));
-                }
-            });
+            JournalFile.read(
+                    run.folder().resolve("journal.jsonl"),
+                    (_, event) -> {
+                        if (event instanceof Event.Send send) {
+                            sent.add(
+                                    JsonMapper.shared()
+                                            .createObjectNode()
+                                            .put("src", send.src())
+                                            .put("dest", send.dest())
+                                            .set("body", JsonMapper.shared().readTree(send.body())));
+                        }
+                    });
         }
         return sent.contains(JsonMapper.shared().readTree(message));
     }
 
     /** The plot has all designs so far. Any other picture shows the latest run. */
     String draw(Path picture, Focus focus) throws IOException {
-        return picture.endsWith(COST_PLOT) ? CostPlot.draw(designs)
+        return picture.endsWith(COST_PLOT)
+                ? CostPlot.draw(designs)
                 : draw(folder.resolve("store/latest"), picture.toString(), focus);
     }
 
@@ -86,7 +100,8 @@ final class GuideSession {
         } else if (name.endsWith("-cycle.svg")) {
             return CycleDiagram.draw(shown, focus);
         }
-        return shown.trace().raft().isEmpty() ? SequenceDiagram.draw(shown.trace(), journal, focus)
+        return shown.trace().raft().isEmpty()
+                ? SequenceDiagram.draw(shown.trace(), journal, focus)
                 : LogPanels.draw(shown);
     }
 }

@@ -61,9 +61,12 @@ class GuideTest {
 
     @Test
     void noPictureIsUnused() throws IOException {
-        List<Path> used = Chapter.all().stream().flatMap(chapter -> chapter.parts().stream())
-                .flatMap(part -> part instanceof Chapter.Picture(Path file, _) ? Stream.of(file) : Stream.empty())
-                .toList();
+        List<Path> used =
+                Chapter.all().stream()
+                        .flatMap(chapter -> chapter.parts().stream())
+                        .flatMap(part ->
+                                part instanceof Chapter.Picture(Path file, _) ? Stream.of(file) : Stream.empty())
+                        .toList();
         try (Stream<Path> files = Files.list(Chapter.FOLDER.resolve("pictures"))) {
             assertEquals(List.of(), files.filter(file -> !used.contains(file)).toList());
         }
@@ -94,16 +97,22 @@ class GuideTest {
                 }
             }
         }
-        MEASURED.matcher(chapter.prose()).results().map(MatchResult::group).filter(number -> !has(printed, number))
+        MEASURED.matcher(chapter.prose())
+                .results()
+                .map(MatchResult::group)
+                .filter(number -> !has(printed, number))
                 .forEach(number -> problems.add("no command prints " + number));
-        chapter.blocks("json").stream().flatMap(String::lines).filter(message -> !session.hasSent(message))
+        chapter.blocks("json").stream()
+                .flatMap(String::lines)
+                .filter(message -> !session.hasSent(message))
                 .forEach(message -> problems.add("no run has " + message));
         assertEquals("", String.join("\n", problems));
     }
 
     private static boolean has(CharSequence text, String number) {
         return Pattern.compile("(?<![\\d.])" + number.replace(".", "\\.").replace(",", ",?") + "(?!\\.?\\d)")
-                .matcher(text).find();
+                .matcher(text)
+                .find();
     }
 
     /** The first of these pieces that does not follow the earlier ones in the text. Spacing does not count. */

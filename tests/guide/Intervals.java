@@ -16,8 +16,10 @@ final class Intervals {
     private static final String NO_VALUE = "nothing";
 
     private final Svg svg = new Svg();
+
     /** The requests to the store, their arrivals, and the arrivals of the replies. */
     private final List<Event> axis = new ArrayList<>();
+
     private final Map<Long, Event.Send> replies = new HashMap<>(); // by their requests
     private final List<Event.Send> requests = new ArrayList<>();
 

@@ -30,8 +30,7 @@ final class LogPanels {
     private final Svg svg = new Svg();
     private int top = LINE_HEIGHT + PADDING;
 
-    private record Line(String time, String style, String text) {
-    }
+    private record Line(String time, String style, String text) {}
 
     private LogPanels() {
         svg.text("dim", PADDING, 20, "time/s");
@@ -87,9 +86,11 @@ final class LogPanels {
     private static List<Line> linesOf(Trace.Step step) {
         Flow flow = step.flow().orElseThrow();
         boolean fails = step.role() == Trace.Role.FAILURE;
-        String message = TELLING
-                .matcher(step.wording().text().replaceFirst("^\\w+: ", "").replaceFirst("entries=\\[.*]", ""))
-                .results().map(MatchResult::group).collect(Collectors.joining(" "));
+        String message =
+                TELLING.matcher(step.wording().text().replaceFirst("^\\w+: ", "").replaceFirst("entries=\\[.*]", ""))
+                        .results()
+                        .map(MatchResult::group)
+                        .collect(Collectors.joining(" "));
         long entries = Pattern.compile("\\{\"term\"").matcher(step.wording().text()).results().count();
         message += entries == 0 ? "" : ", with " + entries + (entries == 1 ? " entry" : " entries");
         String text;
@@ -104,8 +105,8 @@ final class LogPanels {
         }
         List<Line> lines = new ArrayList<>();
         for (String line : Svg.wrap(text, TEXT_COLUMNS)) {
-            lines.add(new Line(lines.isEmpty() ? Times.exact(step.place().nanos()) : "", fails ? "bad bold" : "",
-                    line));
+            lines.add(
+                    new Line(lines.isEmpty() ? Times.exact(step.place().nanos()) : "", fails ? "bad bold" : "", line));
         }
         return lines;
     }
@@ -131,7 +132,10 @@ final class LogPanels {
     /** What has not changed since the panel before is dim. */
     private void drawRow(RaftTable.Row row, RaftTable.Row earlier, int y) {
         svg.text("bold", NODE_X, y, row.node());
-        svg.text(row.role().equals("leader") ? "bold" : row.role().equals(earlier.role()) ? "dim" : "", ROLE_X, y,
+        svg.text(
+                row.role().equals("leader") ? "bold" : row.role().equals(earlier.role()) ? "dim" : "",
+                ROLE_X,
+                y,
                 row.role());
         svg.text(row.term() == earlier.term() ? "dim" : "", TERM_X, y, Long.toString(row.term()));
         svg.text(row.vote().equals(earlier.vote()) && row.term() == earlier.term() ? "dim" : "", VOTE_X, y, row.vote());
@@ -141,7 +145,10 @@ final class LogPanels {
                 svg.box("accent", x, y - 14, ENTRY_WIDTH - 4, 18);
             }
             svg.path("accent", "M%d %dh%dv18h-%<dz", x, y - 14, ENTRY_WIDTH - 4);
-            svg.text(i < row.committed() ? "paper bold middle" : "middle", x + ENTRY_WIDTH / 2 - 2, y,
+            svg.text(
+                    i < row.committed() ? "paper bold middle" : "middle",
+                    x + ENTRY_WIDTH / 2 - 2,
+                    y,
                     row.terms().get(i));
         }
     }

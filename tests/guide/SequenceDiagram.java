@@ -12,8 +12,10 @@ final class SequenceDiagram {
 
     private static final int FIRST_LANE_X = 116;
     private static final int MAX_LANE_WIDTH = 64;
+
     /** Of all lanes together, so that the text has room for 43 characters. */
     private static final int MAX_LANES_WIDTH = 290;
+
     private static final int HEADER_HEIGHT = 32;
     private static final int LINE_HEIGHT = 17;
     private static final int PADDING = 7;
@@ -28,8 +30,7 @@ final class SequenceDiagram {
     private final List<Row> rows = new ArrayList<>();
     private int bottom = HEADER_HEIGHT;
 
-    private record Line(String style, String text) {
-    }
+    private record Line(String style, String text) {}
 
     /** @param number that of its step in the terminal, where no step is hidden */
     private record Row(int number, Trace.Step step, List<Line> lines, int top) {
@@ -39,8 +40,9 @@ final class SequenceDiagram {
         }
 
         int height() {
-            return Math.max(lines.size() * LINE_HEIGHT,
-                    step.wording().reply().isEmpty() ? 0 : LINE_HEIGHT + REPLY_OFFSET)
+            return Math.max(
+                            lines.size() * LINE_HEIGHT,
+                            step.wording().reply().isEmpty() ? 0 : LINE_HEIGHT + REPLY_OFFSET)
                     + 2 * PADDING;
         }
 
@@ -56,8 +58,10 @@ final class SequenceDiagram {
         SortedMap<Integer, Trace.Step> shown = new TreeMap<>();
         trace.steps().forEach(step -> shown.put(shown.size() + 1, step));
         shown.entrySet().removeIf(step -> !focus.shows(step.getKey(), step.getValue()));
-        this.lanes = lanesOf(shown.values().stream().map(step -> step.flow().orElseThrow()).toList(),
-                trace.steps().getFirst().flow().orElseThrow().to());
+        this.lanes =
+                lanesOf(
+                        shown.values().stream().map(step -> step.flow().orElseThrow()).toList(),
+                        trace.steps().getFirst().flow().orElseThrow().to());
         this.laneWidth = Math.min(MAX_LANE_WIDTH, MAX_LANES_WIDTH / Math.max(1, lanes.size() - 1));
         shown.forEach((number, step) -> {
             rows.add(new Row(number, step, linesOf(step), bottom));
@@ -67,21 +71,27 @@ final class SequenceDiagram {
 
     /** Few arrows pass other lanes if a service follows the first node, and only that node's clients are left of it. */
     private static List<String> lanesOf(List<Flow> flows, List<String> nodes) {
-        ToIntFunction<String> place = name -> {
-            if (nodes.contains(name)) {
-                return name.equals(nodes.getFirst()) ? 2 : 4;
-            } else if (Service.NAMES.contains(name)) {
-                return 3;
-            } else if (name.equals("bench")) {
-                return 0;
-            }
-            return flows.stream().anyMatch(flow -> flow.from().contains(name) && flow.to().contains(nodes.getFirst()))
-                    ? 1 : 5;
-        };
-        return Stream.concat(nodes.stream(),
+        ToIntFunction<String> place =
+                name -> {
+                    if (nodes.contains(name)) {
+                        return name.equals(nodes.getFirst()) ? 2 : 4;
+                    } else if (Service.NAMES.contains(name)) {
+                        return 3;
+                    } else if (name.equals("bench")) {
+                        return 0;
+                    }
+                    return flows.stream()
+                                    .anyMatch(
+                                            flow -> flow.from().contains(name) && flow.to().contains(nodes.getFirst()))
+                            ? 1
+                            : 5;
+                };
+        return Stream.concat(
+                        nodes.stream(),
                         flows.stream().flatMap(flow -> Stream.concat(flow.from().stream(), flow.to().stream())))
                 .distinct()
-                .sorted(Comparator.comparingInt(place).thenComparing(name -> name)).toList();
+                .sorted(Comparator.comparingInt(place).thenComparing(name -> name))
+                .toList();
     }
 
     static String draw(Trace trace, List<Event> journal, Focus focus) {
@@ -127,9 +137,13 @@ final class SequenceDiagram {
     private List<Line> linesOf(Trace.Step step) {
         Flow flow = step.flow().orElseThrow();
         String text = focus.textOf(step);
-        List<Line> lines = new ArrayList<>(wrap(flow.isFault() || step.role() == Trace.Role.FAILURE ? "bad" : "",
-                text.length() > columns() ? text.replace(" ⇒", "\n⇒") : text));
-        flow.remarks().stream().filter(remark -> !remark.text().contains("sent before step"))
+        List<Line> lines =
+                new ArrayList<>(
+                        wrap(
+                                flow.isFault() || step.role() == Trace.Role.FAILURE ? "bad" : "",
+                                text.length() > columns() ? text.replace(" ⇒", "\n⇒") : text));
+        flow.remarks().stream()
+                .filter(remark -> !remark.text().contains("sent before step"))
                 .forEach(remark -> lines.addAll(wrap(remark.isFault() ? "bad" : "dim", remark.text())));
         focus.changesOf(step).forEach(change -> lines.addAll(wrap("accent", change)));
         return lines;
@@ -141,8 +155,12 @@ final class SequenceDiagram {
 
     /** A partition is a wall between the lanes that it separates. Any other fault covers the lanes that it hits. */
     private void shade(Row row, Event.Fault fault) {
-        int end = IntStream.range((int) row.step.place().position() + 1, journal.size())
-                .filter(position -> ends(fault, journal.get(position))).mapToObj(this::yOf).findFirst().orElse(bottom);
+        int end =
+                IntStream.range((int) row.step.place().position() + 1, journal.size())
+                        .filter(position -> ends(fault, journal.get(position)))
+                        .mapToObj(this::yOf)
+                        .findFirst()
+                        .orElse(bottom);
         String previous = null;
         for (String node : lanes.stream().filter(fault.target().nodes()::contains).toList()) {
             int x = xOf(node) - SHADE_WIDTH / 2;
@@ -157,7 +175,8 @@ final class SequenceDiagram {
 
     private static boolean ends(Event.Fault fault, Event later) {
         return later instanceof Event.NodeChange change && fault.isEndedBy(change)
-                || later instanceof Event.Fault other && other.name().equals(fault.name())
+                || later instanceof Event.Fault other
+                        && other.name().equals(fault.name())
                         && (!other.begins() || fault.target() instanceof Partition);
     }
 
@@ -177,8 +196,10 @@ final class SequenceDiagram {
     /** A message between servers begins at the arrival that caused it, so two that cross are drawn crossing. */
     private int sentY(Row row) {
         for (int position = 0; position < row.step.place().position(); position++) {
-            if (journal.get(position) instanceof Event.Send send && send.id() == row.step.place().messages().getFirst()
-                    && !send.src().startsWith("c") && !send.dest().startsWith("c")) {
+            if (journal.get(position) instanceof Event.Send send
+                    && send.id() == row.step.place().messages().getFirst()
+                    && !send.src().startsWith("c")
+                    && !send.dest().startsWith("c")) {
                 return causeY(send, position).orElse(Math.min(yOf(position), row.y()));
             }
         }
@@ -200,8 +221,11 @@ final class SequenceDiagram {
 
     /** An event without a row of its own is on the border between two rows. */
     private int yOf(int position) {
-        return rows.stream().filter(row -> row.step.place().position() >= position).findFirst()
-                .map(row -> row.step.place().position() == position ? row.y() : row.top).orElse(bottom);
+        return rows.stream()
+                .filter(row -> row.step.place().position() >= position)
+                .findFirst()
+                .map(row -> row.step.place().position() == position ? row.y() : row.top)
+                .orElse(bottom);
     }
 
     private Event eventOf(Row row) {

@@ -4,10 +4,12 @@ import module java.base;
 final class Svg {
 
     static final int WIDTH = 780;
+
     /** No common monospaced font is wider at this size. */
     static final double CHARACTER_WIDTH = 7.9;
 
-    private static final String HEAD = """
+    private static final String HEAD =
+            """
             <svg xmlns="http://www.w3.org/2000/svg" width="%1$d" height="%2$d" viewBox="0 0 %1$d %2$d">
             <style>
             svg{font:13px ui-monospace,Menlo,Consolas,"DejaVu Sans Mono",monospace;color:#1f2328}
@@ -25,12 +27,20 @@ final class Svg {
 
     /** Breaks after a space or, inside JSON, after a comma. */
     static List<String> wrap(String text, int columns) {
-        return Pattern.compile("(?m).{1,%d}(?:$|(?<=[ ,]))|.{%<d}".formatted(columns)).matcher(text).results()
-                .map(line -> line.group().strip()).toList();
+        return Pattern.compile("(?m).{1,%d}(?:$|(?<=[ ,]))|.{%<d}".formatted(columns))
+                .matcher(text)
+                .results()
+                .map(line -> line.group().strip())
+                .toList();
     }
 
     void text(String style, int x, int y, String text) {
-        add("text", style, "x=\"%d\" y=\"%d\">%s</text>", x, y,
+        add(
+                "text",
+                style,
+                "x=\"%d\" y=\"%d\">%s</text>",
+                x,
+                y,
                 text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;"));
     }
 
@@ -44,8 +54,15 @@ final class Svg {
         double length = Math.hypot(toX - fromX, toY - fromY);
         double x = (fromX - toX) / length;
         double y = (fromY - toY) / length;
-        path(style.replace("dashed", ""), "M%d %dL%d %dl%d %d", toX + Math.round(7 * x - 4 * y),
-                toY + Math.round(7 * y + 4 * x), toX, toY, Math.round(7 * x + 4 * y), Math.round(7 * y - 4 * x));
+        path(
+                style.replace("dashed", ""),
+                "M%d %dL%d %dl%d %d",
+                toX + Math.round(7 * x - 4 * y),
+                toY + Math.round(7 * y + 4 * x),
+                toX,
+                toY,
+                Math.round(7 * x + 4 * y),
+                Math.round(7 * y - 4 * x));
     }
 
     void box(String style, int x, int y, int width, int height) {
@@ -57,8 +74,11 @@ final class Svg {
     }
 
     private void add(String element, String style, String rest, Object... values) {
-        elements.append('<').append(element).append(style.isBlank() ? " " : " class=\"" + style.strip() + "\" ")
-                .append(rest.formatted(values)).append('\n');
+        elements.append('<')
+                .append(element)
+                .append(style.isBlank() ? " " : " class=\"" + style.strip() + "\" ")
+                .append(rest.formatted(values))
+                .append('\n');
     }
 
     String finish(int height) {

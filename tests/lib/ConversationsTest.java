@@ -31,17 +31,22 @@ class ConversationsTest {
     @MethodSource("cases")
     void aNodeSaysWhatIsExpected(String text) throws IOException {
         node.takeLog();
-        FILE.check(text, line -> line.isEmpty() || line.startsWith("#") || text.startsWith("What ") ? List.of()
-                : answers(line));
+        FILE.check(
+                text,
+                line -> line.isEmpty() || line.startsWith("#") || text.startsWith("What ") ? List.of() : answers(line));
     }
 
     private List<String> answers(String line) {
         String[] words = line.split(" ", 2);
         switch (words[0]) {
-            case "new" -> node = HandHeldNode.running(Long.parseLong(words[1]), () -> {
-                Maelstrom.serve(Talker::serve);
-                return null;
-            });
+            case "new" ->
+                    node =
+                            HandHeldNode.running(
+                                    Long.parseLong(words[1]),
+                                    () -> {
+                                        Maelstrom.serve(Talker::serve);
+                                        return null;
+                                    });
             case "pass" -> node.pass(Long.parseLong(words[1]));
             case "late" -> {
                 String[] message = words[1].split(" ", 3);
@@ -51,12 +56,17 @@ class ConversationsTest {
         }
         List<String> sent = node.sent();
         boolean isRefused = sent.toString().contains("'type': 'error'"); // and the log says the same
-        return Stream.concat(node.takeLog().stream().filter(log -> !isRefused || !log.startsWith("[error-reply "))
-                .map(ConversationsTest::shown), sent.stream()).toList();
+        return Stream.concat(
+                        node.takeLog().stream()
+                                .filter(log -> !isRefused || !log.startsWith("[error-reply "))
+                                .map(ConversationsTest::shown),
+                        sent.stream())
+                .toList();
     }
 
     private static String shown(String log) {
-        return "log " + log.lines().findFirst().orElse("").replaceAll("\\w+\\.java:\\d+", "Talker.java:…")
+        return "log "
+                + log.lines().findFirst().orElse("").replaceAll("\\w+\\.java:\\d+", "Talker.java:…")
                 + (log.contains("\n\tat ") ? " …" : "");
     }
 }

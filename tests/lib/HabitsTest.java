@@ -10,9 +10,13 @@ import org.junit.jupiter.api.Test;
 class HabitsTest {
 
     private record Ping() {}
+
     private record PingRequest() {}
+
     private record PingResponse() {}
+
     private record PingOk(String type, long inReplyTo) {}
+
     private final class Inner {}
 
     private static final String PING = "{'type': 'ping', 'msg_id': 1}";
@@ -21,7 +25,8 @@ class HabitsTest {
         HandHeldNode node = HandHeldNode.started(setup::accept);
         node.receive("c1", PING);
         node.receive("c2", PING);
-        assertLinesMatch(Stream.of(expected).map("\\[misuse] HabitsTest.java:\\d+: mistake: "::concat),
+        assertLinesMatch(
+                Stream.of(expected).map("\\[misuse] HabitsTest.java:\\d+: mistake: "::concat),
                 node.logged().lines().filter(line -> line.contains("mistake: ")));
     }
 
@@ -33,12 +38,13 @@ class HabitsTest {
 
     @Test
     void aReplyToASentMessageIsAMistakeUnlessClientsNeedIt() {
-        record Broadcast() { }
-        record BroadcastOk() { }
-        HandHeldNode node = HandHeldNode.started(n -> {
-            n.on(Ping.class, _ -> new PingOk(null, 0));
-            n.on(Broadcast.class, _ -> new BroadcastOk());
-        });
+        record Broadcast() {}
+        record BroadcastOk() {}
+        HandHeldNode node =
+                HandHeldNode.started(n -> {
+                    n.on(Ping.class, _ -> new PingOk(null, 0));
+                    n.on(Broadcast.class, _ -> new BroadcastOk());
+                });
         Stream.of("ping", "ping", "broadcast").forEach(type -> node.receive("n1", "{'type': '" + type + "'}"));
         assertLinesMatch(
                 Stream.of(".misuse. HabitsTest.java:\\d+: mistake: PingOk is never sent, .*node.rpc.*node.hear.*"),
@@ -47,27 +53,32 @@ class HabitsTest {
 
     @Test
     void aReplyToASentRequestIsAMistakeIfAHandlerWaitsForIt() {
-        record Add() { }
-        record AddOk() { }
-        HandHeldNode node = HandHeldNode.started(n -> {
-            n.on(Add.class, _ -> new AddOk());
-            n.hear(AddOk.class, (_, _) -> { });
-        });
+        record Add() {}
+        record AddOk() {}
+        HandHeldNode node =
+                HandHeldNode.started(n -> {
+                    n.on(Add.class, _ -> new AddOk());
+                    n.hear(AddOk.class, (_, _) -> {});
+                });
         node.receive("n1", "{'type': 'add'}");
         assertLinesMatch(Stream.of(".*mistake: AddOk is never sent.*"), node.logged().lines());
     }
 
     @Test
     void aClientWithoutAMsgIdIsToldToAddOne() {
-        record Broadcast() { }
-        record BroadcastOk() { }
-        HandHeldNode node = HandHeldNode.started(n -> {
-            n.on(Ping.class, _ -> new PingOk(null, 0));
-            n.on(Broadcast.class, _ -> new BroadcastOk());
-        });
+        record Broadcast() {}
+        record BroadcastOk() {}
+        HandHeldNode node =
+                HandHeldNode.started(n -> {
+                    n.on(Ping.class, _ -> new PingOk(null, 0));
+                    n.on(Broadcast.class, _ -> new BroadcastOk());
+                });
         Stream.of("ping", "ping", "broadcast").forEach(type -> node.receive("c1", "{'type': '" + type + "'}"));
-        assertLinesMatch(Stream.of("PingOk", "BroadcastOk")
-                .map(".*mistake: %s is never sent, because the client's request has no msg_id. Add .*"::formatted),
+        assertLinesMatch(
+                Stream.of("PingOk", "BroadcastOk")
+                        .map(
+                                ".*mistake: %s is never sent, because the client's request has no msg_id. Add .*"
+                                        ::formatted),
                 node.logged().lines());
     }
 
@@ -82,8 +93,8 @@ class HabitsTest {
         HandHeldNode node = HandHeldNode.started(n -> n.on(Ping.class, _ -> n.linKv().read("k", Inner.class)));
         node.receive("c1", PING);
         node.receive("lin-kv", "{'type': 'read_ok', 'in_reply_to': 1, 'value': {}}");
-        assertLinesMatch(List.of(".misuse. HabitsTest.java:\\d+: mistake: Inner is an inner class.*", ">>>>"),
-                node.takeLog());
+        assertLinesMatch(
+                List.of(".misuse. HabitsTest.java:\\d+: mistake: Inner is an inner class.*", ">>>>"), node.takeLog());
     }
 
     @Test
@@ -98,16 +109,20 @@ class HabitsTest {
         HandHeldNode node = HandHeldNode.started(n -> n.on(Ping.class, _ -> null));
         node.receive("n1", PING);
         node.receive("c1", PING);
-        assertLinesMatch(Stream.of(".handler. HabitsTest.java:\\d+: the handler of Ping returned null.*"),
+        assertLinesMatch(
+                Stream.of(".handler. HabitsTest.java:\\d+: the handler of Ping returned null.*"),
                 node.logged().lines());
     }
 
     @Test
     void aNodeWhoseSetupFailedServesNobody() {
-        HandHeldNode node = HandHeldNode.running(0, () -> {
-            Maelstrom.serve(_ -> List.of().getFirst());
-            return null;
-        });
+        HandHeldNode node =
+                HandHeldNode.running(
+                        0,
+                        () -> {
+                            Maelstrom.serve(_ -> List.of().getFirst());
+                            return null;
+                        });
         node.receive("c0", "{'type': 'init', 'msg_id': 1, 'node_id': 'n0', 'node_ids': ['n0']}");
         assertEquals(1, node.sent().size());
         node.receive("c1", PING);
@@ -117,8 +132,8 @@ class HabitsTest {
     @Test
     void aListFromAStoreHasTheTypeOfItsElements() {
         List<List<Long>> read = new ArrayList<>();
-        HandHeldNode node = HandHeldNode.started(n ->
-                n.hear(Ping.class, (_, _) -> read.add(n.linKv().readList("k", Long.class))));
+        HandHeldNode node =
+                HandHeldNode.started(n -> n.hear(Ping.class, (_, _) -> read.add(n.linKv().readList("k", Long.class))));
         node.receive("n1", PING);
         node.receive("lin-kv", "{'type': 'read_ok', 'in_reply_to': 1, 'value': [7]}");
         node.receive("n1", PING);
@@ -128,20 +143,21 @@ class HabitsTest {
 
     @Test
     void aDefaultThatTellsNoTypesIsAMistakeOnceTheKeyExists() {
-        List<Consumer<Maelstrom.Kv>> calls = List.of(store -> store.readOr("k", null),
-                store -> store.update("k", new HashSet<Long>(), set -> set));
+        List<Consumer<Maelstrom.Kv>> calls =
+                List.of(store -> store.readOr("k", null), store -> store.update("k", new HashSet<Long>(), set -> set));
         for (Consumer<Maelstrom.Kv> call : calls) {
             HandHeldNode node = HandHeldNode.started(n -> n.hear(Ping.class, (_, _) -> call.accept(n.linKv())));
             node.receive("n1", PING);
             node.receive("lin-kv", "{'type': 'read_ok', 'in_reply_to': 1, 'value': [1, 2]}");
-            assertLinesMatch(Stream.of(".misuse. HabitsTest.java:\\d+: mistake: .* Add the type after it.*"),
+            assertLinesMatch(
+                    Stream.of(".misuse. HabitsTest.java:\\d+: mistake: .* Add the type after it.*"),
                     node.logged().lines().filter(line -> line.contains("mistake: ")));
         }
     }
 
     @Test
     void aForwardedRequestGetsItsReply() {
-        record CountOk(int count) { }
+        record CountOk(int count) {}
         HandHeldNode node = HandHeldNode.started(n -> n.on(Ping.class, ping -> n.forward("n1", ping, CountOk.class)));
         node.receive("c1", PING);
         node.sent();
@@ -162,7 +178,7 @@ class HabitsTest {
 
     @Test
     void aForwardedRequestOfLinKvTimesOutWhileItsClientWaits() {
-        record Read(Object key) { }
+        record Read(Object key) {}
         HandHeldNode node = HandHeldNode.started(n -> n.on(Read.class, read -> n.forward("n1", read, PingOk.class)));
         node.receive("c1", "{'type': 'read', 'msg_id': 1, 'key': 0}");
         node.sent();
@@ -173,7 +189,7 @@ class HabitsTest {
 
     @Test
     void aClientOfLinKvGetsNoLateError() {
-        record Read(Object key) { }
+        record Read(Object key) {}
         HandHeldNode node = HandHeldNode.started(n -> n.on(Read.class, _ -> n.waitUntil(() -> false, 9_000)));
         node.receive("c1", "{'type': 'read', 'msg_id': 1, 'key': 0}");
         node.pass(5_000);

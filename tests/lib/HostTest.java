@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 @Tag("quick")
 class HostTest {
 
-    private record Ping() { }
+    private record Ping() {}
 
     private final List<String> calls = new ArrayList<>();
     private Collection<?> handlers = List.of();
@@ -87,28 +87,34 @@ class HostTest {
     }
 
     private HandHeldNode start(Maelstrom.Setup setup) {
-        return HandHeldNode.running(() -> {
-            ScopedValue.where(Maelstrom.HOST, new Recorder()).run(() -> Maelstrom.serve(setup));
-            return null;
-        }).initialized();
+        return HandHeldNode.running(
+                        () -> {
+                            ScopedValue.where(Maelstrom.HOST, new Recorder()).run(() -> Maelstrom.serve(setup));
+                            return null;
+                        })
+                .initialized();
     }
 
     @Test
     void aTaskRunsWaitsAndGoesOnAfterItsTimeout() {
         start(node -> node.after(10, () -> node.rpc("n1", new Ping(), Ping.class, 50))).pass(100);
-        assertEquals(List.of("runs @10", "waits in rpc [n1]", "runs @60", "runs @10", "fails with 0 after 50 ms"),
-                calls);
+        assertEquals(
+                List.of("runs @10", "waits in rpc [n1]", "runs @60", "runs @10", "fails with 0 after 50 ms"), calls);
     }
 
     @Test
     void anErrorOfRpcKeepsItsCodeInsideAnotherException() {
-        HandHeldNode node = start(n -> n.after(10, () -> {
-            try {
-                n.rpc("n1", new Ping(), Ping.class, 50);
-            } catch (Maelstrom.RpcError e) {
-                throw new IllegalStateException(e);
-            }
-        }));
+        HandHeldNode node =
+                start(n ->
+                        n.after(
+                                10,
+                                () -> {
+                                    try {
+                                        n.rpc("n1", new Ping(), Ping.class, 50);
+                                    } catch (Maelstrom.RpcError e) {
+                                        throw new IllegalStateException(e);
+                                    }
+                                }));
         node.pass(100);
         assertEquals("fails with 0 after 50 ms", calls.getLast());
         assertTrue(node.logged().startsWith("[uncaught-error 0 50] "), node.logged());
@@ -116,11 +122,20 @@ class HostTest {
 
     @Test
     void onlyTheFirstCancelOfATimerThatIsStillDueCounts() {
-        start(node -> {
-            List<Maelstrom.Timer> timers = List.of(node.after(10, () -> { }), node.after(200, () -> { }),
-                    node.every(300, () -> { }));
-            node.after(100, () -> Stream.concat(timers.stream(), timers.stream()).forEach(Maelstrom.Timer::cancel));
-        }).pass(150);
+        start(
+                        node -> {
+                            List<Maelstrom.Timer> timers =
+                                    List.of(
+                                            node.after(10, () -> {}),
+                                            node.after(200, () -> {}),
+                                            node.every(300, () -> {}));
+                            node.after(
+                                    100,
+                                    () ->
+                                            Stream.concat(timers.stream(), timers.stream())
+                                                    .forEach(Maelstrom.Timer::cancel));
+                        })
+                .pass(150);
         assertEquals(List.of("runs @10", "runs @100", "cancels @200", "cancels @300"), calls);
     }
 

@@ -15,9 +15,11 @@ import tools.jackson.databind.node.JsonNodeFactory;
 @Tag("quick")
 class LockKeysTest {
 
-    private record Name(String topic, long partition) { }
-    private record Holder(List<Long> items) { }
-    private record Wrapper(Object key) { }
+    private record Name(String topic, long partition) {}
+
+    private record Holder(List<Long> items) {}
+
+    private record Wrapper(Object key) {}
 
     /** A key that never changes, and counts how often it is compared. */
     private record Counted(Object value) {
@@ -55,19 +57,26 @@ class LockKeysTest {
     }
 
     private static final long HOLD_MILLIS = 100;
-    private static final Runnable NO_CHANGE = () -> { };
+    private static final Runnable NO_CHANGE = () -> {};
 
     private final List<Consumer<Maelstrom.Node>> timers = new ArrayList<>();
+
     /** When each call got its lock, in milliseconds. */
     private final List<Long> entered = new ArrayList<>();
 
     /** Plans a call that takes the lock, makes the change, and keeps the lock for a while. */
     private void lockAt(long millis, Object key, Runnable change) {
-        timers.add(node -> node.after(millis, () -> node.withLock(key, () -> {
-            entered.add(node.now());
-            change.run();
-            node.sleep(HOLD_MILLIS);
-        })));
+        timers.add(node ->
+                node.after(
+                        millis,
+                        () ->
+                                node.withLock(
+                                        key,
+                                        () -> {
+                                            entered.add(node.now());
+                                            change.run();
+                                            node.sleep(HOLD_MILLIS);
+                                        })));
     }
 
     /** Runs the planned calls, and returns the log. */
@@ -103,10 +112,16 @@ class LockKeysTest {
     @ParameterizedTest
     @MethodSource("changingKeys")
     void aHandlerCannotTakeItsOwnLockAfterTheKeyHasChanged(Object key, Runnable change) {
-        timers.add(node -> node.after(0, () -> node.withLock(key, () -> {
-            change.run();
-            node.withLock(key, () -> entered.add(node.now()));
-        })));
+        timers.add(node ->
+                node.after(
+                        0,
+                        () ->
+                                node.withLock(
+                                        key,
+                                        () -> {
+                                            change.run();
+                                            node.withLock(key, () -> entered.add(node.now()));
+                                        })));
         assertTrue(run().contains("would wait for itself"));
         assertEquals(List.of(), entered);
     }
@@ -170,7 +185,8 @@ class LockKeysTest {
     void twoEmptyMapsShareALockByMistake() {
         lockAt(0, new HashMap<>(), NO_CHANGE);
         lockAt(10, new HashMap<>(), NO_CHANGE);
-        assertLinesMatch(Stream.of(".misuse. LockKeysTest.java:\\d+: mistake: this HashMap shares .* Give each lock.*"),
+        assertLinesMatch(
+                Stream.of(".misuse. LockKeysTest.java:\\d+: mistake: this HashMap shares .* Give each lock.*"),
                 run().lines());
         assertEquals(List.of(0L, 100L), entered);
     }
@@ -214,11 +230,17 @@ class LockKeysTest {
     void aHandlerCannotWaitBehindACallThatWaitsForIt() {
         List<Long> first = new ArrayList<>();
         List<Long> second = new ArrayList<>();
-        timers.add(node -> node.after(0, () -> node.withLock(first, () -> {
-            node.sleep(20);
-            first.add(1L);
-            node.withLock(second, () -> entered.add(-1L));
-        })));
+        timers.add(node ->
+                node.after(
+                        0,
+                        () ->
+                                node.withLock(
+                                        first,
+                                        () -> {
+                                            node.sleep(20);
+                                            first.add(1L);
+                                            node.withLock(second, () -> entered.add(-1L));
+                                        })));
         lockAt(10, second, NO_CHANGE);
         assertTrue(run().contains("would wait for itself"));
         assertEquals(List.of(20L), entered);
@@ -226,19 +248,35 @@ class LockKeysTest {
 
     @Test
     void aSlowTaskThatHoldsALockMayWaitForThatOfItsHandler() {
-        timers.add(node -> node.after(0, () -> node.withLock("handler", () -> {
-            node.gather(List.of(true, false), isSlow -> !isSlow || node.withLock("task", () -> {
-                node.sleep(10);
-                return node.withLock("handler", () -> entered.add(node.now()));
-            }), results -> !results.isEmpty());
-            node.sleep(50);
-        })));
+        timers.add(node ->
+                node.after(
+                        0,
+                        () ->
+                                node.withLock(
+                                        "handler",
+                                        () -> {
+                                            node.gather(
+                                                    List.of(true, false),
+                                                    isSlow ->
+                                                            !isSlow
+                                                                    || node.withLock(
+                                                                            "task",
+                                                                            () -> {
+                                                                                node.sleep(10);
+                                                                                return node.withLock(
+                                                                                        "handler",
+                                                                                        () -> entered.add(node.now()));
+                                                                            }),
+                                                    results -> !results.isEmpty());
+                                            node.sleep(50);
+                                        })));
         assertEquals("", run());
         assertEquals(List.of(50L), entered);
     }
 
     static Stream<IntFunction<Object>> constantKeys() {
-        return Stream.of(number -> List.of("a", new Counted(number)),
+        return Stream.of(
+                number -> List.of("a", new Counted(number)),
                 number -> new Counted(BigInteger.valueOf(number)),
                 number -> new Counted(BigDecimal.valueOf(number)),
                 number -> new Counted(new UUID(0, number)),
@@ -263,18 +301,21 @@ class LockKeysTest {
         lockAt(0, "a", NO_CHANGE);
         timers.add(node -> node.after(10, () -> node.withLock("a", 1, () -> entered.add(-1L))));
         List<Object> compared = new ArrayList<>();
-        lockAt(900, new ArrayList<>() { // a mutable key is compared with the keys of all locks
-            @Override
-            public boolean equals(Object other) {
-                compared.add(other);
-                return false;
-            }
+        lockAt(
+                900,
+                new ArrayList<>() { // a mutable key is compared with the keys of all locks
+                    @Override
+                    public boolean equals(Object other) {
+                        compared.add(other);
+                        return false;
+                    }
 
-            @Override
-            public int hashCode() {
-                throw new AssertionError("the hash of a growing list takes ever longer");
-            }
-        }, NO_CHANGE);
+                    @Override
+                    public int hashCode() {
+                        throw new AssertionError("the hash of a growing list takes ever longer");
+                    }
+                },
+                NO_CHANGE);
         run();
         assertEquals(900, entered.getLast());
         assertEquals(List.of(), compared);

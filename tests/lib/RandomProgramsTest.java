@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 class RandomProgramsTest {
 
     private static final int SEEDS = 60;
+
     /** Longer than any program takes. */
     private static final long RUN_MILLIS = 3_000;
 

@@ -13,26 +13,33 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 @Tag("quick")
 class RepliesTest {
 
-    private record Ballot() { }
+    private record Ballot() {}
 
-    private sealed interface Vote { }
-    private sealed interface Refusal extends Vote { }
-    private record Granted(long term) implements Vote { }
-    private record Denied(long term) implements Refusal { }
-    private record NotReady() implements Refusal, Vote { }
+    private sealed interface Vote {}
+
+    private sealed interface Refusal extends Vote {}
+
+    private record Granted(long term) implements Vote {}
+
+    private record Denied(long term) implements Refusal {}
+
+    private record NotReady() implements Refusal, Vote {}
 
     @JsonTypeInfo(use = JsonTypeInfo.Id.SIMPLE_NAME, property = "kind")
-    private sealed interface Shape { }
-    private record Circle(int radius) implements Shape { }
+    private sealed interface Shape {}
+
+    private record Circle(int radius) implements Shape {}
 
     @JsonDeserialize(as = Numbered.class)
-    private sealed interface Term { }
-    private record Numbered(long term) implements Term { }
+    private sealed interface Term {}
+
+    private record Numbered(long term) implements Term {}
 
     private sealed interface Ambiguous {
-        record Granted() implements Ambiguous { }
+        record Granted() implements Ambiguous {}
+
         interface Other {
-            record Granted() implements Ambiguous { }
+            record Granted() implements Ambiguous {}
         }
     }
 
@@ -40,8 +47,8 @@ class RepliesTest {
 
     /** Asks once for each reply, and returns the log. */
     private String ask(String whom, Class<?> type, String... replies) {
-        HandHeldNode node = HandHeldNode.started(n ->
-                n.hear(Ballot.class, (ballot, _) -> results.add(n.rpc(whom, ballot, type))));
+        HandHeldNode node =
+                HandHeldNode.started(n -> n.hear(Ballot.class, (ballot, _) -> results.add(n.rpc(whom, ballot, type))));
         for (int i = 0; i < replies.length; i++) {
             node.receive("n2", "{'type': 'ballot'}");
             node.receive(whom, "{'in_reply_to': %d, %s}".formatted(i + 1, replies[i]));
@@ -51,8 +58,14 @@ class RepliesTest {
 
     @Test
     void theTypeOfAReplyChoosesTheRecordOfASealedInterface() {
-        assertEquals("", ask("n1", Vote.class, "'type': 'granted', 'term': 1", "'type': 'denied', 'term': 2",
-                "'type': 'not_ready'"));
+        assertEquals(
+                "",
+                ask(
+                        "n1",
+                        Vote.class,
+                        "'type': 'granted', 'term': 1",
+                        "'type': 'denied', 'term': 2",
+                        "'type': 'not_ready'"));
         assertEquals(List.of(new Granted(1), new Denied(2), new NotReady()), results);
     }
 
@@ -66,8 +79,13 @@ class RepliesTest {
 
     @Test
     void aReplyThatFitsNoRecordIsRefused() {
-        String log = ask("n1", Refusal.class, "'type': 'granted', 'term': 1", "'type': 'denied'",
-                "'type': 'error', 'code': 14, 'text': 'no'");
+        String log =
+                ask(
+                        "n1",
+                        Refusal.class,
+                        "'type': 'granted', 'term': 1",
+                        "'type': 'denied'",
+                        "'type': 'error', 'code': 14, 'text': 'no'");
         assertTrue(log.contains("not a valid Refusal: the type is none of [denied, not_ready] in {"), log);
         assertTrue(log.contains("not a valid Denied: \"term\" is missing"), log);
         assertTrue(log.contains("[uncaught-error 14 0]"), log);
@@ -90,16 +108,24 @@ class RepliesTest {
 
     @Test
     void anotherRecordIsReadAsAskedAndLoggedOnce() {
-        String log = ask("n1", Granted.class, "'type': 'granted', 'term': 1", "'type': 'denied', 'term': 2",
-                "'type': 'denied', 'term': 3");
-        assertLinesMatch(Stream.of(".misuse. RepliesTest.java:\\d+: mistake: the reply Denied is read as Granted, .*"
-                + "sealed interface.*"), log.lines());
+        String log =
+                ask(
+                        "n1",
+                        Granted.class,
+                        "'type': 'granted', 'term': 1",
+                        "'type': 'denied', 'term': 2",
+                        "'type': 'denied', 'term': 3");
+        assertLinesMatch(
+                Stream.of(
+                        ".misuse. RepliesTest.java:\\d+: mistake: the reply Denied is read as Granted, .*"
+                                + "sealed interface.*"),
+                log.lines());
         assertEquals(List.of(new Granted(1), new Granted(2), new Granted(3)), results);
     }
 
     @Test
     void aTypeThatIsMeantForAnyReplyIsNoMistake() {
-        record AnyVote(String type, long term) { }
+        record AnyVote(String type, long term) {}
         for (Class<?> type : List.of(JsonNode.class, Map.class, Object.class, AnyVote.class)) {
             assertEquals("", ask("n1", type, "'type': 'denied', 'term': 2"));
         }
@@ -108,7 +134,7 @@ class RepliesTest {
 
     @Test
     void theReplyOfAServiceMayBeReadAsAnyRecord() {
-        record Stored(long value) { }
+        record Stored(long value) {}
         assertEquals("", ask("lin-kv", Stored.class, "'type': 'read_ok', 'value': 2"));
         assertEquals(List.of(new Stored(2)), results);
     }

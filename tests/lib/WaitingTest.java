@@ -10,8 +10,9 @@ import org.junit.jupiter.api.Test;
 @Tag("quick")
 class WaitingTest {
 
-    private record Work(String key, long millis) { }
-    private record WorkOk() { }
+    private record Work(String key, long millis) {}
+
+    private record WorkOk() {}
 
     private final List<String> events = new ArrayList<>();
 
@@ -21,65 +22,90 @@ class WaitingTest {
 
     @Test
     void aCancelledTimerDoesNotFire() {
-        HandHeldNode.started(n -> {
-            Maelstrom.Timer once = n.after(250, () -> events.add("once"));
-            Maelstrom.Timer done = n.after(50, () -> events.add("done"));
-            Maelstrom.Timer again = n.every(100, () -> events.add("again"));
-            n.after(220, () -> Stream.of(once, done, again, again).forEach(Maelstrom.Timer::cancel));
-        }).pass(1_000);
+        HandHeldNode.started(
+                        n -> {
+                            Maelstrom.Timer once = n.after(250, () -> events.add("once"));
+                            Maelstrom.Timer done = n.after(50, () -> events.add("done"));
+                            Maelstrom.Timer again = n.every(100, () -> events.add("again"));
+                            n.after(220, () -> Stream.of(once, done, again, again).forEach(Maelstrom.Timer::cancel));
+                        })
+                .pass(1_000);
         assertEquals(List.of("done", "again", "again"), events);
     }
 
     @Test
     void aRepeatingTimerCanCancelItselfWhileItWaits() {
         AtomicReference<Maelstrom.Timer> timer = new AtomicReference<>();
-        HandHeldNode.started(n -> timer.set(n.every(100, () -> {
-            timer.get().cancel();
-            n.sleep(10);
-            events.add("ended");
-        }))).pass(1_000);
+        HandHeldNode.started(n ->
+                        timer.set(
+                                n.every(
+                                        100,
+                                        () -> {
+                                            timer.get().cancel();
+                                            n.sleep(10);
+                                            events.add("ended");
+                                        })))
+                .pass(1_000);
         assertEquals(List.of("ended"), events);
     }
 
     @Test
     void timersStillFitWhereNoResultIsExpected() {
-        HandHeldNode.started(n -> {
-            BiConsumer<Long, Runnable> after = n::after;
-            Consumer<Maelstrom.Action> every = action -> n.every(100, action);
-            after.accept(50L, () -> events.add("after"));
-            every.accept(() -> events.add("every"));
-        }).pass(150);
+        HandHeldNode.started(
+                        n -> {
+                            BiConsumer<Long, Runnable> after = n::after;
+                            Consumer<Maelstrom.Action> every = action -> n.every(100, action);
+                            after.accept(50L, () -> events.add("after"));
+                            every.accept(() -> events.add("every"));
+                        })
+                .pass(150);
         assertEquals(List.of("after", "every"), events);
     }
 
     @Test
     void aLockGoesToTheFirstInLineAlsoAfterAnException() {
-        HandHeldNode node = HandHeldNode.started(n -> n.on(Work.class, (work, from) -> n.withLock(work.key(), () -> {
-            events.add(from + " begins");
-            n.sleep(Math.abs(work.millis()));
-            events.add(from + " ends");
-            if (work.millis() < 0) {
-                throw new IOException("fails");
-            }
-            return new WorkOk();
-        })));
+        HandHeldNode node =
+                HandHeldNode.started(n ->
+                        n.on(
+                                Work.class,
+                                (work, from) ->
+                                        n.withLock(
+                                                work.key(),
+                                                () -> {
+                                                    events.add(from + " begins");
+                                                    n.sleep(Math.abs(work.millis()));
+                                                    events.add(from + " ends");
+                                                    if (work.millis() < 0) {
+                                                        throw new IOException("fails");
+                                                    }
+                                                    return new WorkOk();
+                                                })));
         work(node, "c1", "a", -100);
         work(node, "c2", "a", 50);
         work(node, "c3", "b", 10);
         work(node, "c4", "a", 1);
         node.pass(1_000);
-        assertEquals(List.of("c1 begins", "c3 begins", "c3 ends", "c1 ends", "c2 begins", "c2 ends", "c4 begins",
-                "c4 ends"), events);
-        assertLinesMatch(List.of("c3 .*work_ok.*", "c1 .*'code': 13.*", "c2 .*work_ok.*", "c4 .*work_ok.*"),
-                node.sent());
+        assertEquals(
+                List.of("c1 begins", "c3 begins", "c3 ends", "c1 ends", "c2 begins", "c2 ends", "c4 begins", "c4 ends"),
+                events);
+        assertLinesMatch(
+                List.of("c3 .*work_ok.*", "c1 .*'code': 13.*", "c2 .*work_ok.*", "c4 .*work_ok.*"), node.sent());
     }
 
     @Test
     void aHandlerThatGivesUpLeavesTheLine() {
-        HandHeldNode node = HandHeldNode.started(n -> n.on(Work.class, (work, from) -> n.withLock("", 100, () -> {
-            n.sleep(work.millis());
-            return new WorkOk();
-        })));
+        HandHeldNode node =
+                HandHeldNode.started(n ->
+                        n.on(
+                                Work.class,
+                                (work, from) ->
+                                        n.withLock(
+                                                "",
+                                                100,
+                                                () -> {
+                                                    n.sleep(work.millis());
+                                                    return new WorkOk();
+                                                })));
         work(node, "c1", "", 150);
         work(node, "c2", "", 1);
         node.pass(120);
@@ -90,11 +116,33 @@ class WaitingTest {
 
     @Test
     void aHandlerThatWouldWaitForItselfIsTold() {
-        HandHeldNode node = HandHeldNode.started(n -> n.on(Work.class, work -> n.withLock("a", () -> {
-            n.together(List.of(1, 2), _ -> n.withLock(work.key(), () -> n.waitUntil(() -> false, 10)));
-            n.withLock("c", () -> n.after(0, () -> n.withLock("a", () -> events.add("a timer may wait"))));
-            return n.withLock(work.millis() > 0 ? "a" : "b", WorkOk::new);
-        })));
+        HandHeldNode node =
+                HandHeldNode.started(n ->
+                        n.on(
+                                Work.class,
+                                work ->
+                                        n.withLock(
+                                                "a",
+                                                () -> {
+                                                    n.together(
+                                                            List.of(1, 2),
+                                                            _ ->
+                                                                    n.withLock(
+                                                                            work.key(),
+                                                                            () -> n.waitUntil(() -> false, 10)));
+                                                    n.withLock(
+                                                            "c",
+                                                            () ->
+                                                                    n.after(
+                                                                            0,
+                                                                            () ->
+                                                                                    n.withLock(
+                                                                                            "a",
+                                                                                            () ->
+                                                                                                    events.add(
+                                                                                                            "a timer may wait"))));
+                                                    return n.withLock(work.millis() > 0 ? "a" : "b", WorkOk::new);
+                                                })));
         for (Work work : List.of(new Work("a", 0), new Work("b", 1), new Work("b", 0))) {
             work(node, "c1", work.key(), work.millis());
             node.pass(100);
@@ -106,25 +154,45 @@ class WaitingTest {
 
     @Test
     void aSlowTaskOfGatherMayWaitForTheLockOfItsHandler() {
-        HandHeldNode.started(n -> n.after(0, () -> n.withLock("a", 100, () -> {
-            n.gather(List.of(1L, 20L), millis -> {
-                n.sleep(millis);
-                return millis == 1 || n.withLock("a", () -> events.add("slow task"));
-            }, all -> !all.isEmpty());
-            n.sleep(50);
-            events.add("handler");
-        }))).pass(100);
+        HandHeldNode.started(n ->
+                        n.after(
+                                0,
+                                () ->
+                                        n.withLock(
+                                                "a",
+                                                100,
+                                                () -> {
+                                                    n.gather(
+                                                            List.of(1L, 20L),
+                                                            millis -> {
+                                                                n.sleep(millis);
+                                                                return millis == 1
+                                                                        || n.withLock(
+                                                                                "a", () -> events.add("slow task"));
+                                                            },
+                                                            all -> !all.isEmpty());
+                                                    n.sleep(50);
+                                                    events.add("handler");
+                                                })))
+                .pass(100);
         assertEquals(List.of("handler", "slow task"), events);
     }
 
     @Test
     void anEndlessTaskDoesNotHideTheFailedAssertionOfAnother() {
-        HandHeldNode node = HandHeldNode.started(n -> n.after(0, () -> n.together(List.of(true, false), isEndless -> {
-            if (isEndless) {
-                return n.waitUntil(() -> false, Long.MAX_VALUE);
-            }
-            throw new AssertionError("must hold");
-        })));
+        HandHeldNode node =
+                HandHeldNode.started(n ->
+                        n.after(
+                                0,
+                                () ->
+                                        n.together(
+                                                List.of(true, false),
+                                                isEndless -> {
+                                                    if (isEndless) {
+                                                        return n.waitUntil(() -> false, Long.MAX_VALUE);
+                                                    }
+                                                    throw new AssertionError("must hold");
+                                                })));
         node.pass(100);
         assertTrue(node.logged().contains("a task failed: java.lang.AssertionError: must hold"), node.logged());
     }
@@ -132,20 +200,30 @@ class WaitingTest {
     @Test
     void gatherReturnsAsSoonAsEnoughHaveAnsweredOrAllHaveEnded() {
         Map<String, Long> millis = Map.of("slow", 300L, "quick", 10L, "refuses", 20L, "crashes", 30L, "later", 50L);
-        HandHeldNode node = HandHeldNode.started(n -> n.hear(Work.class, (work, _) -> {
-            long begin = n.now();
-            List<String> results = n.gather(millis.keySet().stream().sorted().toList(), name -> {
-                n.sleep(millis.get(name));
-                return switch (name) {
-                    case "refuses" -> throw new Maelstrom.RpcError(Maelstrom.Code.ABORT, "no");
-                    case "crashes" -> throw new IllegalStateException("a bug");
-                    default -> name;
-                };
-            }, all -> all.size() >= work.millis());
-            long waited = n.now() - begin;
-            n.sleep(500);
-            events.add(results + " after " + waited);
-        }));
+        HandHeldNode node =
+                HandHeldNode.started(n ->
+                        n.hear(
+                                Work.class,
+                                (work, _) -> {
+                                    long begin = n.now();
+                                    List<String> results =
+                                            n.gather(
+                                                    millis.keySet().stream().sorted().toList(),
+                                                    name -> {
+                                                        n.sleep(millis.get(name));
+                                                        return switch (name) {
+                                                            case "refuses" ->
+                                                                    throw new Maelstrom.RpcError(
+                                                                            Maelstrom.Code.ABORT, "no");
+                                                            case "crashes" -> throw new IllegalStateException("a bug");
+                                                            default -> name;
+                                                        };
+                                                    },
+                                                    all -> all.size() >= work.millis());
+                                    long waited = n.now() - begin;
+                                    n.sleep(500);
+                                    events.add(results + " after " + waited);
+                                }));
         work(node, "n1", "", 2);
         work(node, "n1", "", 4);
         node.pass(1_000);

@@ -3,9 +3,11 @@ import module java.base;
 /** Counts how often the screen of a detected mutant leads to the mutated line. */
 record ExplanationTally(List<Case> cases) {
 
-    static final String HEAD = """
+    static final String HEAD =
+            """
             | level | detected | step on the screen | line on the screen | median operations | at most 10 operations |
-            | --- | ---: | ---: | ---: | ---: | ---: |""";
+            | --- | ---: | ---: | ---: | ---: | ---: |\
+            """;
 
     private static final int FEW_OPERATIONS = 10;
     private static final String NO_STEP = "no step on the screen has the line";
@@ -71,30 +73,49 @@ record ExplanationTally(List<Case> cases) {
             if (flaws.isEmpty()) {
                 return "ok   %s (%s): %d ms".formatted(file, mutant.change(), screen.millis());
             }
-            return "MISS %s (%s): %s (%d steps, %d operations%s%s)".formatted(file, mutant.change(),
-                    String.join("; ", flaws), screen.steps(), screen.operations(),
-                    screen.isShrunk() ? "" : ", not shrunk",
-                    screen.reachable().contains(mutant.line()) ? "" : ", not executed by the unmutated script");
+            return "MISS %s (%s): %s (%d steps, %d operations%s%s)"
+                    .formatted(
+                            file,
+                            mutant.change(),
+                            String.join("; ", flaws),
+                            screen.steps(),
+                            screen.operations(),
+                            screen.isShrunk() ? "" : ", not shrunk",
+                            screen.reachable().contains(mutant.line()) ? "" : ", not executed by the unmutated script");
         }
     }
 
     String row(String name) {
-        return "| %s | %d | %d | %d | %d | %d |".formatted(name, cases.size(), count(Case::hasStep),
-                count(Case::hasLine), median(Screen::operations), count(Case::isSmall));
+        return "| %s | %d | %d | %d | %d | %d |"
+                .formatted(
+                        name,
+                        cases.size(),
+                        count(Case::hasStep),
+                        count(Case::hasLine),
+                        median(Screen::operations),
+                        count(Case::isSmall));
     }
 
     String summary() {
         return """
-                Step on the screen: %.0f %%; %d mutants execute the line, and %d would have
-                Line on the screen: %.0f %%
-                Operations: median %d; at most 10 in %.0f %%
-                From the verdict to the trace: median %d ms, in a warm JVM
-                The unmutated script passes %d of %d shrunk scenarios
-                Traces with a step that the journal contradicts: %d""".formatted(percent(Case::hasStep),
-                count(Case::executesLine), count(Case::hasStep) - count(Case::executesLine), percent(Case::hasLine),
-                median(Screen::operations), percent(Case::isSmall), median(Screen::millis),
-                count(each -> each.screen.isShrunk() && each.screen.isFair()), count(each -> each.screen.isShrunk()),
-                count(Case::hasFalseStep));
+        Step on the screen: %.0f %%; %d mutants execute the line, and %d would have
+        Line on the screen: %.0f %%
+        Operations: median %d; at most 10 in %.0f %%
+        From the verdict to the trace: median %d ms, in a warm JVM
+        The unmutated script passes %d of %d shrunk scenarios
+        Traces with a step that the journal contradicts: %d\
+        """
+                .formatted(
+                        percent(Case::hasStep),
+                        count(Case::executesLine),
+                        count(Case::hasStep) - count(Case::executesLine),
+                        percent(Case::hasLine),
+                        median(Screen::operations),
+                        percent(Case::isSmall),
+                        median(Screen::millis),
+                        count(each -> each.screen.isShrunk() && each.screen.isFair()),
+                        count(each -> each.screen.isShrunk()),
+                        count(Case::hasFalseStep));
     }
 
     private long count(Predicate<Case> condition) {

@@ -34,10 +34,13 @@ import bench.verify.plan.TestPlan;
 final class ExplanationTrial {
 
     private static final long SEED = 1;
+
     /** A whole search would spend most of the time on mutants that are correct. */
     private static final int RANDOMIZED_RUNS = 30;
+
     /** The first row of a step, with its number and its time. A row of a profile has more blanks behind those. */
     private static final Pattern STEP = Pattern.compile("(?m)^[✗ ] +(\\d+) +\\d+\\.\\d+  \\S");
+
     private static final Pattern LISTED_LINE = Pattern.compile("(?m)^[ >,…\\d]* (\\d+) \\| ");
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -50,7 +53,8 @@ final class ExplanationTrial {
 
         Set<Integer> numbersOf(Stream<Frame> lines) {
             return lines.filter(line -> Path.of(line.file()).endsWith(plan.request().file().getFileName()))
-                    .map(Frame::line).collect(Collectors.toSet());
+                    .map(Frame::line)
+                    .collect(Collectors.toSet());
         }
     }
 
@@ -70,9 +74,11 @@ final class ExplanationTrial {
             String[] job = line.split(" ", 2);
             out.println("run " + job[0]);
             try {
-                out.println(trial.explain(job[0], Path.of(job[1]))
-                        .map(screen -> (AbandonedThreads.pollRunning() ? "spoilt " : "convicted ") + screen.toJson())
-                        .orElse("survived"));
+                out.println(
+                        trial.explain(job[0], Path.of(job[1]))
+                                .map(screen ->
+                                        (AbandonedThreads.pollRunning() ? "spoilt " : "convicted ") + screen.toJson())
+                                .orElse("survived"));
             } catch (RuntimeException e) { // a bug of the bench
                 StringWriter stack = new StringWriter();
                 e.printStackTrace(new PrintWriter(stack));
@@ -86,8 +92,9 @@ final class ExplanationTrial {
         printed.reset();
         Original original = original(level);
         Observer observer = new Observer(new TestPrinter(context, "", false));
-        TestResult result = service.carryOut(withClasses(original.plan, FileTree.children(classes).toList()), observer)
-                .orElseThrow();
+        TestResult result =
+                service.carryOut(withClasses(original.plan, FileTree.children(classes).toList()), observer)
+                        .orElseThrow();
         if (!result.ending().isFailure()) {
             return Optional.empty();
         }
@@ -98,15 +105,25 @@ final class ExplanationTrial {
         String screen = output().substring(start);
 
         RunResult run = result.run().orElseThrow();
-        List<Trace.Step> steps = numbers(STEP, screen).stream()
-                .map(number -> result.findings().trace().steps().get(number - 1)).toList();
+        List<Trace.Step> steps =
+                numbers(STEP, screen).stream()
+                        .map(number -> result.findings().trace().steps().get(number - 1))
+                        .toList();
         UnmutatedRun unmutated = UnmutatedRun.of(run.test(), original.player);
-        return Optional.of(new Screen(output() + "\nThe unmutated script: " + unmutated.result().reason() + "\n",
-                steps.size(), original.numbersOf(steps.stream().flatMap(Trace.Step::allLines)),
-                original.numbersOf(unmutated.linesOfStepsLike(steps, run)), original.numbersOf(unmutated.lines()),
-                numbers(LISTED_LINE, screen), operations(run, observer.shrunk), observer.shrunk.isPresent(),
-                !unmutated.result().ending().isFailure(), millis,
-                new TraceOracle(run.store().orElseThrow().recording()::replay).falseSteps(result.findings().trace())));
+        return Optional.of(
+                new Screen(
+                        output() + "\nThe unmutated script: " + unmutated.result().reason() + "\n",
+                        steps.size(),
+                        original.numbersOf(steps.stream().flatMap(Trace.Step::allLines)),
+                        original.numbersOf(unmutated.linesOfStepsLike(steps, run)),
+                        original.numbersOf(unmutated.lines()),
+                        numbers(LISTED_LINE, screen),
+                        operations(run, observer.shrunk),
+                        observer.shrunk.isPresent(),
+                        !unmutated.result().ending().isFailure(),
+                        millis,
+                        new TraceOracle(run.store().orElseThrow().recording()::replay)
+                                .falseSteps(result.findings().trace())));
     }
 
     private String output() {
@@ -116,8 +133,13 @@ final class ExplanationTrial {
     private Original original(String level) throws IOException {
         if (!originals.containsKey(level)) {
             String script = Shell.home().resolve(Solution.of(level).script()).toString();
-            TestPlan plan = service.prepare(Catalogue.require(level).benchSpec(context, script, SEED)
-                    .withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS).withRandomizedRuns(RANDOMIZED_RUNS));
+            TestPlan plan =
+                    service.prepare(
+                            Catalogue.require(level)
+                                    .benchSpec(context, script, SEED)
+                                    .withEngine(EngineKind.SIM)
+                                    .with(TestSpec.Policy.STATELESS)
+                                    .withRandomizedRuns(RANDOMIZED_RUNS));
             Player player = service.engines().sim().player(plan.request());
             originals.put(level, new Original(plan, player));
         }
@@ -128,17 +150,35 @@ final class ExplanationTrial {
     private TestPlan withClasses(TestPlan plan, List<Path> classes) throws IOException {
         Request request = plan.request();
         Build build = request.build().orElseThrow();
-        Path jar = Files.copy(build.jar(), Files.createTempFile(context.folder(), "mutant", ".jar"),
-                StandardCopyOption.REPLACE_EXISTING);
+        Path jar =
+                Files.copy(
+                        build.jar(),
+                        Files.createTempFile(context.folder(), "mutant", ".jar"),
+                        StandardCopyOption.REPLACE_EXISTING);
         try (FileSystem content = FileSystems.newFileSystem(jar)) {
             for (Path file : classes) {
                 Files.write(content.getPath(file.getFileName().toString()), Files.readAllBytes(file));
             }
         }
-        Build mutant = new Build(build.script(), jar, build.libraries(), build.mainClass(), build.options(),
-                build.jdk(), build.usesHelper());
-        return plan.with(new Request(request.program(), request.executable(), request.isCommand(),
-                Optional.of(mutant), request.args(), request.options(), request.flags(), request.difference()));
+        Build mutant =
+                new Build(
+                        build.script(),
+                        jar,
+                        build.libraries(),
+                        build.mainClass(),
+                        build.options(),
+                        build.jdk(),
+                        build.usesHelper());
+        return plan.with(
+                new Request(
+                        request.program(),
+                        request.executable(),
+                        request.isCommand(),
+                        Optional.of(mutant),
+                        request.args(),
+                        request.options(),
+                        request.flags(),
+                        request.difference()));
     }
 
     private static Set<Integer> numbers(Pattern pattern, String screen) {
@@ -150,9 +190,12 @@ final class ExplanationTrial {
         if (shrunk.orElse(null) instanceof ShrinkResult small) {
             return small.operationsAfter() - small.after().plan().calls().stream().filter(Plan.Call::isFinal).count();
         }
-        int tries = !run.test().isQuietRun() ? 0
-                : Evidence.of(RecordedRun.ofStored(run).scenario(), run, run.cause(), () -> DeliveryTimes.NONE)
-                        .tries().size();
+        int tries =
+                !run.test().isQuietRun()
+                        ? 0
+                        : Evidence.of(RecordedRun.ofStored(run).scenario(), run, run.cause(), () -> DeliveryTimes.NONE)
+                                .tries()
+                                .size();
         return run.history().invocations().filter(op -> !op.isFinal()).count() - Math.max(0, tries - 1);
     }
 
@@ -169,9 +212,9 @@ final class ExplanationTrial {
         @Override
         public void on(TestEvent event) {
             printer.on(event);
-            boolean isVerdict = event instanceof TestEvent.RunEnded ended
-                    && ended.report().run().ending() != Status.VALID
-                    || event instanceof TestEvent.Searched searched && searched.result().showsBug();
+            boolean isVerdict =
+                    event instanceof TestEvent.RunEnded ended && ended.report().run().ending() != Status.VALID
+                            || event instanceof TestEvent.Searched searched && searched.result().showsBug();
             if (isVerdict && verdictNanos.isEmpty()) {
                 verdictNanos = OptionalLong.of(System.nanoTime());
             } else if (event instanceof TestEvent.Shrunk last) {

@@ -15,8 +15,11 @@ record LevelTrial(TestOptions level, String script, PrintStream out) {
     /** @param args the level, and the name of the script */
     static void main(String... args) {
         LevelTrial trial = new LevelTrial(Catalogue.require(args[0]).test(), args[1], System.out);
-        new Scanner(System.in).useDelimiter("\\R").tokens().map(line -> line.split(" ", 2)).forEach(job ->
-                trial.out.println(trial.verdict(Long.parseLong(job[0]), Path.of(job[1]))));
+        new Scanner(System.in)
+                .useDelimiter("\\R")
+                .tokens()
+                .map(line -> line.split(" ", 2))
+                .forEach(job -> trial.out.println(trial.verdict(Long.parseLong(job[0]), Path.of(job[1]))));
     }
 
     private String verdict(long seed, Path classes) {

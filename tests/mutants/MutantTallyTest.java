@@ -13,8 +13,7 @@ class MutantTallyTest {
     private static final Optional<String> TIMED_OUT = Optional.of(Tally.TIMED_OUT);
     private static final Optional<String> EQUIVALENT = Optional.of("A log line is for people.");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @Test
     void onlyANewSurvivorIsAStepBack() throws IOException {
@@ -63,6 +62,6 @@ class MutantTallyTest {
         recorded.addTo(new Baseline(file, true), "echo");
         Baseline baseline = new Baseline(file, false);
         now.addTo(baseline, "echo");
-        return baseline.report(_ -> { });
+        return baseline.report(_ -> {});
     }
 }

@@ -16,13 +16,32 @@ import tools.jackson.databind.json.JsonMapper;
  * @param millis     from the verdict to the trace
  * @param falseSteps what the {@link TraceOracle} says against the trace
  */
-record Screen(String output, int steps, Set<Integer> executed, Set<Integer> expected, Set<Integer> reachable,
-              Set<Integer> listed, long operations, boolean isShrunk, boolean isFair, long millis,
-              List<String> falseSteps) {
+record Screen(
+        String output,
+        int steps,
+        Set<Integer> executed,
+        Set<Integer> expected,
+        Set<Integer> reachable,
+        Set<Integer> listed,
+        long operations,
+        boolean isShrunk,
+        boolean isFair,
+        long millis,
+        List<String> falseSteps) {
 
     /** For a test that did not come to its end. */
     static Screen none(String why) {
-        return new Screen(why, 0, Set.of(), Set.of(), Set.of(), Set.of(), Long.MAX_VALUE, false, true, Long.MAX_VALUE,
+        return new Screen(
+                why,
+                0,
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Set.of(),
+                Long.MAX_VALUE,
+                false,
+                true,
+                Long.MAX_VALUE,
                 List.of("the trace could not be checked"));
     }
 

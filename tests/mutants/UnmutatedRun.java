@@ -28,8 +28,12 @@ record UnmutatedRun(RunResult result, List<Turn> turns, Map<Long, String> kinds)
         Consumer<Journal> events = journal -> recorded.forEach(event -> event.accept(journal));
         RecordedStacks stacks = new RecordedStacks();
         ReplayPlan.Scope scope = test.hasPlan() ? ReplayPlan.Scope.WHOLE : ReplayPlan.Scope.SELECTION;
-        StackReplay.play(new ReplayPlan(events, List.of(), scope, Optional.empty(), CostModel.IN_JVM), test, player,
-                stacks, Optional.empty());
+        StackReplay.play(
+                new ReplayPlan(events, List.of(), scope, Optional.empty(), CostModel.IN_JVM),
+                test,
+                player,
+                stacks,
+                Optional.empty());
         return new UnmutatedRun(result, stacks.turns(), kinds(events));
     }
 
@@ -55,13 +59,19 @@ record UnmutatedRun(RunResult result, List<Turn> turns, Map<Long, String> kinds)
      */
     Stream<Frame> linesOfStepsLike(List<Trace.Step> steps, RunResult ofMutant) {
         Map<Long, String> theirs = kinds(ofMutant.store().orElseThrow().recording()::replay);
-        Set<String> shown = steps.stream().flatMap(step -> step.place().messages().stream()).map(theirs::get)
-                .collect(Collectors.toSet());
+        Set<String> shown =
+                steps.stream()
+                        .flatMap(step -> step.place().messages().stream())
+                        .map(theirs::get)
+                        .collect(Collectors.toSet());
         boolean showsTimer = steps.stream().anyMatch(step -> !step.place().node().isEmpty());
-        return turns.stream().filter(turn -> switch (turn.cause()) {
-            case Cause.Plain.START -> shown.contains("init of a client");
-            case Cause.Arrival(long message) -> shown.contains(kinds.get(message));
-            default -> showsTimer || turn.sent().stream().map(kinds::get).anyMatch(shown::contains);
-        }).flatMap(turn -> turn.lines().stream());
+        return turns.stream()
+                .filter(turn ->
+                        switch (turn.cause()) {
+                            case Cause.Plain.START -> shown.contains("init of a client");
+                            case Cause.Arrival(long message) -> shown.contains(kinds.get(message));
+                            default -> showsTimer || turn.sent().stream().map(kinds::get).anyMatch(shown::contains);
+                        })
+                .flatMap(turn -> turn.lines().stream());
     }
 }

@@ -5,8 +5,7 @@ final class BenchBuild {
 
     private static final Pattern PROPERTY = Pattern.compile("    bench\\.build = (.+)");
 
-    private BenchBuild() {
-    }
+    private BenchBuild() {}
 
     /**
      * The folder with {@code bench.jar}. Empty if the build fails, which is explained on stderr.
@@ -15,12 +14,17 @@ final class BenchBuild {
      */
     static Optional<Path> of(Path home, boolean trains) {
         ProcessBuilder command = new ProcessBuilder(home.resolve("lib/bin/maelstrom").toString(), "--help");
-        command.environment().put("MAELSTROM_JAVA_OPTIONS",
-                "-Duser.language=en -XshowSettings:properties -Dbench.skip-training=" + !trains);
+        command.environment()
+                .put(
+                        "MAELSTROM_JAVA_OPTIONS",
+                        "-Duser.language=en -XshowSettings:properties -Dbench.skip-training=" + !trains);
         try (BufferedReader output = command.redirectErrorStream(true).start().inputReader()) {
             output.lines().takeWhile(line -> !line.equals("Property settings:")).forEach(System.err::println);
-            return output.readAllLines().stream().map(PROPERTY::matcher).filter(Matcher::matches)
-                    .map(found -> Path.of(found.group(1))).findFirst();
+            return output.readAllLines().stream()
+                    .map(PROPERTY::matcher)
+                    .filter(Matcher::matches)
+                    .map(found -> Path.of(found.group(1)))
+                    .findFirst();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

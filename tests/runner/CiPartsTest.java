@@ -13,8 +13,7 @@ class CiPartsTest {
     private static final String TESTS = "jbang tests/AllTests.java";
     private static final Pattern TABLE_ROW = Pattern.compile("(?m)^(\\S+) +(passed|FAILED|skipped) +\\d+ s$");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @BeforeEach
     void copyTheScript() throws IOException {
@@ -22,17 +21,26 @@ class CiPartsTest {
         assumeTrue(Files.exists(script), "a release has no CI");
         Files.copy(script, Files.createDirectory(folder.resolve(".ci")).resolve("run"));
         Files.writeString(folder.resolve(".ci/tools.sh"), "install_tools() { :; }\n");
-        for (String program : List.of("lib/bin/jbang", "tests/tools/lint.sh", "tests/tools/portability.sh",
-                "tests/tools/newest-go.sh", "bin/micromamba")) {
-            Shell.program(folder.resolve(program), """
+        for (String program :
+                List.of(
+                        "lib/bin/jbang",
+                        "tests/tools/lint.sh",
+                        "tests/tools/portability.sh",
+                        "tests/tools/newest-go.sh",
+                        "bin/micromamba")) {
+            Shell.program(
+                    folder.resolve(program),
+                    """
                     call="${0##*/}${1:+ $*}"
                     echo "$call" >>calls
-                    [ "$call" != "$FAILING" ]""");
+                    [ "$call" != "$FAILING" ]\
+                    """);
         }
     }
 
     private Shell.Result run(String failingCall, String... parts) {
-        return Shell.in(folder).with("FAILING", failingCall)
+        return Shell.in(folder)
+                .with("FAILING", failingCall)
                 .with("PATH", folder.resolve("bin") + File.pathSeparator + System.getenv("PATH"))
                 .run("", Stream.concat(Stream.of("sh", ".ci/run"), Stream.of(parts)).toArray());
     }
@@ -44,8 +52,12 @@ class CiPartsTest {
     }
 
     private static List<String> parts(Shell.Result run, String result) {
-        return TABLE_ROW.matcher(run.out()).results().filter(row -> row.group(2).matches(result))
-                .map(row -> row.group(1)).toList();
+        return TABLE_ROW
+                .matcher(run.out())
+                .results()
+                .filter(row -> row.group(2).matches(result))
+                .map(row -> row.group(1))
+                .toList();
     }
 
     @Test
@@ -54,8 +66,14 @@ class CiPartsTest {
         List<String> calls = takeCalls();
         assertTrue(calls.containsAll(List.of(TESTS, "jbang tests/tools/Run.java Acquittals")), calls::toString);
         TestProject project = new TestProject(Shell.home());
-        assertEquals(List.of(), project.testClasses().values().stream().filter(file -> SlowGroup.of(project, file)
-                .filter(group -> calls.contains(TESTS + " " + group.argument())).isEmpty()).toList());
+        assertEquals(
+                List.of(),
+                project.testClasses().values().stream()
+                        .filter(file ->
+                                SlowGroup.of(project, file)
+                                        .filter(group -> calls.contains(TESTS + " " + group.argument()))
+                                        .isEmpty())
+                        .toList());
     }
 
     /** The runner finds classes by their names. Text blocks and benchmarks have tests for {@code maelstrom junit}. */
@@ -63,8 +81,10 @@ class CiPartsTest {
     void everyFileWithATestIsNamedLikeOne() throws IOException {
         Pattern testMethod = Pattern.compile("(?m)^ +@(Parameterized|Repeated)?Test(Factory)?\\b");
         try (Stream<Path> files = Files.walk(Shell.home().resolve("tests"))) {
-            for (Path file : files.filter(each -> each.toString().matches(".*(?<!Test)\\.java"))
-                    .filter(each -> !each.getParent().endsWith("benchmarks")).toList()) {
+            for (Path file :
+                    files.filter(each -> each.toString().matches(".*(?<!Test)\\.java"))
+                            .filter(each -> !each.getParent().endsWith("benchmarks"))
+                            .toList()) {
                 String code = Files.readString(file).replaceAll("(?s)\"\"\".*?\"\"\"", "");
                 assertTrue(!testMethod.matcher(code).find() || code.contains("\nabstract class "), file::toString);
             }

@@ -12,8 +12,10 @@ final class ClassProgress implements TestExecutionListener {
     private final TestPlan plan;
     private final Set<TestIdentifier> classes = new HashSet<>();
     private final Map<TestIdentifier, Long> startedNanos = new HashMap<>();
+
     /** Has every test that has ended, and each class or method that has failed or was skipped as a whole. */
     private final Map<TestIdentifier, Status> results = new HashMap<>();
+
     private int endedClasses;
 
     ClassProgress(PrintStream out, TestPlan plan) {
@@ -45,16 +47,30 @@ final class ClassProgress implements TestExecutionListener {
     }
 
     private void print(TestIdentifier type) {
-        List<Status> statuses = Stream.concat(Stream.of(type), plan.getDescendants(type).stream())
-                .filter(results::containsKey).map(results::get).toList();
+        List<Status> statuses =
+                Stream.concat(Stream.of(type), plan.getDescendants(type).stream())
+                        .filter(results::containsKey)
+                        .map(results::get)
+                        .toList();
         int passed = Collections.frequency(statuses, Status.SUCCESSFUL);
         int failed = Collections.frequency(statuses, Status.FAILED);
         int skipped = Collections.frequency(statuses, Status.ABORTED);
         String mark = failed > 0 ? "✗" : passed > 0 ? "✓" : "–";
-        String counts = passed + " passed" + (failed == 0 ? "" : ", " + failed + " failed")
-                + (skipped == 0 ? "" : ", " + skipped + " skipped");
+        String counts =
+                passed
+                        + " passed"
+                        + (failed == 0 ? "" : ", " + failed + " failed")
+                        + (skipped == 0 ? "" : ", " + skipped + " skipped");
         int digits = String.valueOf(classes.size()).length();
-        out.println(String.format(Locale.ROOT, "[%" + digits + "d/%d] %s %s: %s (%.1f s)", endedClasses, classes.size(),
-                mark, type.getDisplayName(), counts, (System.nanoTime() - startedNanos.get(type)) / 1e9));
+        out.println(
+                String.format(
+                        Locale.ROOT,
+                        "[%" + digits + "d/%d] %s %s: %s (%.1f s)",
+                        endedClasses,
+                        classes.size(),
+                        mark,
+                        type.getDisplayName(),
+                        counts,
+                        (System.nanoTime() - startedNanos.get(type)) / 1e9));
     }
 }

@@ -42,13 +42,33 @@ final class Coverage {
 
     /** Writes the report, and prints its totals. */
     void report() throws IOException, InterruptedException {
-        runJdkTool("java", "-jar", reporter, "report", executions, "--quiet", "--name", "bench",
-                "--classfiles", "classes", "--sourcefiles", project.home().resolve("lib"),
-                "--html", ".", "--xml", "jacoco.xml", "--csv", "jacoco.csv");
+        runJdkTool(
+                "java",
+                "-jar",
+                reporter,
+                "report",
+                executions,
+                "--quiet",
+                "--name",
+                "bench",
+                "--classfiles",
+                "classes",
+                "--sourcefiles",
+                project.home().resolve("lib"),
+                "--html",
+                ".",
+                "--xml",
+                "jacoco.xml",
+                "--csv",
+                "jacoco.csv");
         List<String> csv = Files.readAllLines(folder.resolve("jacoco.csv"));
-        IO.println("Coverage of the bench: %d %% of lines (%d), %d %% of branches. Report: %s".formatted(
-                percent(csv, "LINE"), sum(csv, "LINE_COVERED"), percent(csv, "BRANCH"),
-                folder.resolve("index.html").toUri()));
+        IO.println(
+                "Coverage of the bench: %d %% of lines (%d), %d %% of branches. Report: %s"
+                        .formatted(
+                                percent(csv, "LINE"),
+                                sum(csv, "LINE_COVERED"),
+                                percent(csv, "BRANCH"),
+                                folder.resolve("index.html").toUri()));
     }
 
     private static int percent(List<String> csv, String counter) {
@@ -62,8 +82,10 @@ final class Coverage {
     }
 
     private void runJdkTool(String tool, Object... arguments) throws IOException, InterruptedException {
-        List<String> command = Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", tool)),
-                Stream.of(arguments)).map(Object::toString).toList();
+        List<String> command =
+                Stream.concat(Stream.of(Path.of(System.getProperty("java.home"), "bin", tool)), Stream.of(arguments))
+                        .map(Object::toString)
+                        .toList();
         if (new ProcessBuilder(command).directory(folder.toFile()).inheritIO().start().waitFor() != 0) {
             throw new IOException("This command failed: " + String.join(" ", command));
         }

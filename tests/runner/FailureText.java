@@ -12,8 +12,7 @@ final class FailureText {
 
     private static final int LINES_THAT_DIFFER = 6;
 
-    private FailureText() {
-    }
+    private FailureText() {}
 
     static String of(Throwable failure) {
         List<String> lines = new ArrayList<>();
@@ -35,7 +34,8 @@ final class FailureText {
 
     /** Whether the two values are texts that do not fit beside each other. */
     private static boolean isLong(AssertionFailedError error) {
-        return error.isExpectedDefined() && error.isActualDefined()
+        return error.isExpectedDefined()
+                && error.isActualDefined()
                 && Math.max(text(error.getExpected()).length(), text(error.getActual()).length()) > LONGEST_LINE;
     }
 
@@ -53,8 +53,11 @@ final class FailureText {
         }
         int column = first < Math.min(wanted.size(), got.size()) ? column(wanted.get(first), got.get(first)) : 0;
         int begin = column < LONGEST_LINE / 2 ? 0 : column - LONGEST_LINE / 4;
-        List<String> lines = new ArrayList<>(List.of("line %d of %d differs, at column %d (- expected, + actual)"
-                .formatted(first + 1, Math.max(wanted.size(), got.size()), column + 1)));
+        List<String> lines =
+                new ArrayList<>(
+                        List.of(
+                                "line %d of %d differs, at column %d (- expected, + actual)"
+                                        .formatted(first + 1, Math.max(wanted.size(), got.size()), column + 1)));
         wanted.subList(Math.max(0, first - LINES_BEFORE), first).forEach(line -> lines.add("  " + line));
         from(wanted, first).forEach(line -> lines.add("- " + line.substring(Math.min(begin, line.length()))));
         from(got, first).forEach(line -> lines.add("+ " + line.substring(Math.min(begin, line.length()))));

@@ -63,14 +63,19 @@ final class SilenceWatchdog implements TestExecutionListener {
                 text.append("  ").append(TestProgress.name(test)).append('\n');
             }
         }
-        Thread.getAllStackTraces().forEach((other, stack) -> {
-            List<StackTraceElement> frames = List.of(stack).reversed().stream().dropWhile(frame ->
-                    !classes.contains(frame.getClassName()) && !frame.getClassName().startsWith("bench.")).toList();
-            if (!frames.isEmpty()) {
-                text.append("Thread %s (%s)%n".formatted(other.getName(), other.getState()));
-                frames.reversed().forEach(frame -> text.append("    at ").append(frame).append('\n'));
-            }
-        });
+        Thread.getAllStackTraces()
+                .forEach((other, stack) -> {
+                    List<StackTraceElement> frames =
+                            List.of(stack).reversed().stream()
+                                    .dropWhile(frame ->
+                                            !classes.contains(frame.getClassName())
+                                                    && !frame.getClassName().startsWith("bench."))
+                                    .toList();
+                    if (!frames.isEmpty()) {
+                        text.append("Thread %s (%s)%n".formatted(other.getName(), other.getState()));
+                        frames.reversed().forEach(frame -> text.append("    at ").append(frame).append('\n'));
+                    }
+                });
         return text.toString();
     }
 }

@@ -7,8 +7,7 @@ import org.junit.platform.launcher.TestPlan;
 /** Collects the skipped tests, and prints them grouped by the missing tool or other reason. */
 final class SkippedTests implements TestExecutionListener {
 
-    private record Skip(String reason, String testClass) {
-    }
+    private record Skip(String reason, String testClass) {}
 
     private final Queue<Skip> forTools = new ConcurrentLinkedQueue<>();
     private final Queue<Skip> others = new ConcurrentLinkedQueue<>();
@@ -44,7 +43,8 @@ final class SkippedTests implements TestExecutionListener {
     private List<Skip> skips(TestIdentifier test, String reason) {
         return Stream.concat(Stream.of(test), plan.getDescendants(test).stream())
                 .filter(each -> plan.getChildren(each).isEmpty())
-                .map(each -> new Skip(reason, each.getSource().map(TestSelection::className).orElse(""))).toList();
+                .map(each -> new Skip(reason, each.getSource().map(TestSelection::className).orElse("")))
+                .toList();
     }
 
     void print(PrintStream out) {
@@ -57,8 +57,13 @@ final class SkippedTests implements TestExecutionListener {
             return;
         }
         out.println("\n" + heading);
-        Map<String, List<String>> classesByReason = skips.stream().collect(Collectors.groupingBy(Skip::reason,
-                TreeMap::new, Collectors.mapping(Skip::testClass, Collectors.toList())));
+        Map<String, List<String>> classesByReason =
+                skips.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Skip::reason,
+                                        TreeMap::new,
+                                        Collectors.mapping(Skip::testClass, Collectors.toList())));
         classesByReason.forEach((reason, classes) ->
                 out.printf("  %s: %d in %s%n", reason, classes.size(), String.join(", ", new TreeSet<>(classes))));
     }

@@ -6,7 +6,10 @@ import module java.base;
  */
 enum SlowGroup {
     /** The slow tests that break most often. */
-    GATE("bench/LayersTest.java", "bench/DeterminismRulesTest.java", "bench/cli/ExpectedOutputTest.java",
+    GATE(
+            "bench/LayersTest.java",
+            "bench/DeterminismRulesTest.java",
+            "bench/cli/ExpectedOutputTest.java",
             "compatibility/RecordedRunsTest.java"),
     /** Commands, and how the bench is installed and started. */
     COMMANDS("bench/cli", "bench/course", "bench/verify", "compatibility"),

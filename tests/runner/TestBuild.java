@@ -37,11 +37,14 @@ record TestBuild(Path bench, String classpath) {
             folders.add(file.getParent());
             needsMore |= !TestProject.directive("DEPS", file).isEmpty();
         }
-        String jars = bench.get().resolve("bench.jar") + File.pathSeparator
-                + (needsMore ? joined(project.librariesOf(files)) : libraries);
+        String jars =
+                bench.get().resolve("bench.jar")
+                        + File.pathSeparator
+                        + (needsMore ? joined(project.librariesOf(files)) : libraries);
         Path jar = temporaryJar();
         return compile(sources, folders, jars, jar)
-                ? Optional.of(new TestBuild(bench.get(), jar + File.pathSeparator + jars)) : Optional.empty();
+                ? Optional.of(new TestBuild(bench.get(), jar + File.pathSeparator + jars))
+                : Optional.empty();
     }
 
     private static String joined(List<Path> jars) {
@@ -51,10 +54,12 @@ record TestBuild(Path bench, String classpath) {
     private static Path temporaryJar() throws IOException {
         Path folder = Files.createTempDirectory("tests");
         Path jar = folder.resolve("tests.jar");
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            jar.toFile().delete();
-            folder.toFile().delete();
-        }));
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> {
+                            jar.toFile().delete();
+                            folder.toFile().delete();
+                        }));
         return jar;
     }
 
@@ -66,8 +71,14 @@ record TestBuild(Path bench, String classpath) {
                 StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
             files.setLocationFromPaths(StandardLocation.SOURCE_PATH, folders);
             files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes.getPath("/")));
-            return compiler.getTask(null, files, null, List.of("-g", "-parameters", "-proc:none", "-nowarn",
-                    "-implicit:class", "-cp", libraries), null, files.getJavaFileObjectsFromPaths(sources)).call();
+            return compiler.getTask(
+                            null,
+                            files,
+                            null,
+                            List.of("-g", "-parameters", "-proc:none", "-nowarn", "-implicit:class", "-cp", libraries),
+                            null,
+                            files.getJavaFileObjectsFromPaths(sources))
+                    .call();
         }
     }
 }

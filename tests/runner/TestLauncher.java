@@ -20,16 +20,18 @@ import org.junit.platform.launcher.listeners.TestExecutionSummary;
 final class TestLauncher {
 
     /** A test that hangs must end some day, even if it reads from a pipe, which cannot be interrupted. */
-    private static final Map<String, String> SETTINGS = Map.of(
-            "junit.jupiter.testclass.order.default", SolutionsFirst.class.getName(),
-            "junit.jupiter.execution.parallel.enabled", "true",
-            "junit.jupiter.execution.parallel.mode.default", "same_thread",
-            "junit.jupiter.execution.parallel.mode.classes.default", "concurrent",
-            "junit.jupiter.execution.parallel.config.executor-service", "WORKER_THREAD_POOL",
-            "junit.jupiter.execution.parallel.config.strategy", "fixed",
-            "junit.jupiter.execution.parallel.config.fixed.parallelism", Integer.toString(TestProject.parallelism()),
-            "junit.jupiter.execution.timeout.default", "20 m",
-            "junit.jupiter.execution.timeout.thread.mode.default", "SEPARATE_THREAD");
+    private static final Map<String, String> SETTINGS =
+            Map.of(
+                    "junit.jupiter.testclass.order.default", SolutionsFirst.class.getName(),
+                    "junit.jupiter.execution.parallel.enabled", "true",
+                    "junit.jupiter.execution.parallel.mode.default", "same_thread",
+                    "junit.jupiter.execution.parallel.mode.classes.default", "concurrent",
+                    "junit.jupiter.execution.parallel.config.executor-service", "WORKER_THREAD_POOL",
+                    "junit.jupiter.execution.parallel.config.strategy", "fixed",
+                    "junit.jupiter.execution.parallel.config.fixed.parallelism",
+                            Integer.toString(TestProject.parallelism()),
+                    "junit.jupiter.execution.timeout.default", "20 m",
+                    "junit.jupiter.execution.timeout.thread.mode.default", "SEPARATE_THREAD");
 
     /** Longer than the slowest test takes on two slow cores. */
     private static final Duration MAX_SILENCE = Duration.ofMinutes(3);
@@ -59,17 +61,23 @@ final class TestLauncher {
             System.exit(BAD_ARGUMENTS);
         }
         Path jar = Path.of(TestLauncher.class.getProtectionDomain().getCodeSource().getLocation().toURI());
-        LauncherDiscoveryRequestBuilder tests = LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectClasspathRoots(Set.of(jar)))
-                .filters(ClassNameFilter.includeClassNamePatterns(".*Test"))
-                .configurationParameters(SETTINGS);
-        Thread earlyEnd = new Thread(() -> {
-            IO.println("\n✗ The JVM has ended before all tests have run.");
-            Runtime.getRuntime().halt(FAILED);
-        });
+        LauncherDiscoveryRequestBuilder tests =
+                LauncherDiscoveryRequestBuilder.request()
+                        .selectors(selectClasspathRoots(Set.of(jar)))
+                        .filters(ClassNameFilter.includeClassNamePatterns(".*Test"))
+                        .configurationParameters(SETTINGS);
+        Thread earlyEnd =
+                new Thread(() -> {
+                    IO.println("\n✗ The JVM has ended before all tests have run.");
+                    Runtime.getRuntime().halt(FAILED);
+                });
         Runtime.getRuntime().addShutdownHook(earlyEnd);
-        int status = new TestLauncher(System.out, TestSwitch.REQUIRE_TOOLS.isOn(),
-                Integer.getInteger(TestPart.UNCOMPILED_PROPERTY, 0)).run(tests, List.of(arguments));
+        int status =
+                new TestLauncher(
+                                System.out,
+                                TestSwitch.REQUIRE_TOOLS.isOn(),
+                                Integer.getInteger(TestPart.UNCOMPILED_PROPERTY, 0))
+                        .run(tests, List.of(arguments));
         if (TestSwitch.REWRITE.isOn()) {
             IO.println("With REWRITE=1, expected results were written, not checked. Read the diff.");
         }
@@ -94,7 +102,8 @@ final class TestLauncher {
         launcher.execute(plan, results, skipped, progress, new SilenceWatchdog(out, MAX_SILENCE));
         int status = summarize(results.getSummary(), skipped);
         if (names.isEmpty()) {
-            out.printf("Left out: %d slow test methods. To run them: %s %s%n",
+            out.printf(
+                    "Left out: %d slow test methods. To run them: %s %s%n",
                     selection.leftOut() + uncompiledMethods, COMMAND, TestPart.SLOW);
         }
         return status;
@@ -105,13 +114,19 @@ final class TestLauncher {
         for (TestExecutionSummary.Failure failure : summary.getFailures()) {
             TestIdentifier test = failure.getTestIdentifier();
             out.println("\n" + TestProgress.failure(test, failure.getException()));
-            test.getSource().map(TestSelection::name)
+            test.getSource()
+                    .map(TestSelection::name)
                     .ifPresent(name -> out.println("    Repeat: " + COMMAND + " " + name));
         }
         long passed = summary.getTestsSucceededCount();
         long failed = summary.getTotalFailureCount();
-        out.println("\n" + passed + " passed, " + failed + " failed"
-                + (skipped.count() == 0 ? "" : ", " + skipped.count() + " skipped"));
+        out.println(
+                "\n"
+                        + passed
+                        + " passed, "
+                        + failed
+                        + " failed"
+                        + (skipped.count() == 0 ? "" : ", " + skipped.count() + " skipped"));
         if (requiresTools && skipped.isToolMissing()) {
             out.println("✗ With REQUIRE_TOOLS=1, no test may be skipped for a missing tool.");
             return FAILED;

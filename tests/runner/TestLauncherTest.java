@@ -66,22 +66,27 @@ class TestLauncherTest {
     }
 
     private int launch(String methods, boolean requiresTools) throws IOException {
-        return new TestLauncher(new PrintStream(printed, true), requiresTools, 0).run(
-                LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Sample.class))
-                        .configurationParameter(SAMPLE, "true"),
-                Stream.of(methods.split(" ")).map("TestLauncherTest#"::concat).toList());
+        return new TestLauncher(new PrintStream(printed, true), requiresTools, 0)
+                .run(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectClass(Sample.class))
+                                .configurationParameter(SAMPLE, "true"),
+                        Stream.of(methods.split(" ")).map("TestLauncherTest#"::concat).toList());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            passes              | false | 0 | 1 passed, 0 failed
-            passes fails        | false | 1 | 1 passed, 1 failed
-            passes pass         | false | 2 | There is no test TestLauncherTest#pass
-            passes needsTool    | false | 0 | no-such-tool: 1 in TestLauncherTest
-            passes needsTool    | true  | 1 | no test may be skipped for a missing tool
-            passes needsRoot    | true  | 0 | 1 passed, 0 failed, 1 skipped
-            needsTool needsRoot | false | 1 | No test has run
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    passes              | false | 0 | 1 passed, 0 failed
+                    passes fails        | false | 1 | 1 passed, 1 failed
+                    passes pass         | false | 2 | There is no test TestLauncherTest#pass
+                    passes needsTool    | false | 0 | no-such-tool: 1 in TestLauncherTest
+                    passes needsTool    | true  | 1 | no test may be skipped for a missing tool
+                    passes needsRoot    | true  | 0 | 1 passed, 0 failed, 1 skipped
+                    needsTool needsRoot | false | 1 | No test has run
+                    """)
     void theStatusSaysWhetherTheNamedTestsWereChecked(String methods, boolean requiresTools, int status, String text)
             throws IOException {
         assertEquals(status, launch(methods, requiresTools), printed::toString);
@@ -89,51 +94,78 @@ class TestLauncherTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            ''        | passes           | Left out: 4 slow test methods. To run them: lib/bin/jbang
-            slow:core | takesLong        | 1 passed, 0 failed
-            slow      | takesLong        | 1 passed, 0 failed
-            --all     | passes takesLong | 2 passed, 0 failed
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    ''        | passes           | Left out: 4 slow test methods. To run them: lib/bin/jbang
+                    slow:core | takesLong        | 1 passed, 0 failed
+                    slow      | takesLong        | 1 passed, 0 failed
+                    --all     | passes takesLong | 2 passed, 0 failed
+                    """)
     void aTestIsInTheShortPartUnlessItIsTaggedAsSlow(String part, String ran, String lastLine) throws IOException {
-        new TestLauncher(new PrintStream(printed, true), false, 3).run(LauncherDiscoveryRequestBuilder.request()
-                        .selectors(selectMethod(Sample.class, "passes"), selectMethod(Sample.class, "takesLong"))
-                        .configurationParameter(SAMPLE, "true"), List.of(("--verbose " + part).split(" ")));
-        assertEquals(List.of(ran.split(" ")), Pattern.compile("✓ .*: (\\w+)").matcher(printed.toString()).results()
-                .map(line -> line.group(1)).sorted().toList());
+        new TestLauncher(new PrintStream(printed, true), false, 3)
+                .run(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(
+                                        selectMethod(Sample.class, "passes"), selectMethod(Sample.class, "takesLong"))
+                                .configurationParameter(SAMPLE, "true"),
+                        List.of(("--verbose " + part).split(" ")));
+        assertEquals(
+                List.of(ran.split(" ")),
+                Pattern.compile("✓ .*: (\\w+)")
+                        .matcher(printed.toString())
+                        .results()
+                        .map(line -> line.group(1))
+                        .sorted()
+                        .toList());
         assertTrue(printed.toString().lines().toList().getLast().startsWith(lastLine), printed::toString);
     }
 
     @Test
     void aClassGetsOneLine() throws IOException {
         launch("passes takesLong", false);
-        assertLinesMatch(List.of("\\[1/1] ✓ .*Sample: 2 passed \\(.* s\\)", "", "2 passed, 0 failed"),
+        assertLinesMatch(
+                List.of("\\[1/1] ✓ .*Sample: 2 passed \\(.* s\\)", "", "2 passed, 0 failed"),
                 printed.toString().lines().toList());
     }
 
     @Test
     void aFailureIsExplainedAtTheEndWithTheCommandThatRepeatsIt() throws IOException {
         launch("passes fails needsRoot", false);
-        assertLinesMatch(List.of("\\[1/1] ✗ .*Sample: 1 passed, 1 failed, 1 skipped .*", ">> the skipped test >>",
-                "✗ TestLauncherTest$Sample: fails()", ".*<3> but was: <2>", ">> the stack >>",
-                "    Repeat: lib/bin/jbang tests/AllTests.java TestLauncherTest#fails", "",
-                "1 passed, 1 failed, 1 skipped"), printed.toString().lines().toList());
+        assertLinesMatch(
+                List.of(
+                        "\\[1/1] ✗ .*Sample: 1 passed, 1 failed, 1 skipped .*",
+                        ">> the skipped test >>",
+                        "✗ TestLauncherTest$Sample: fails()",
+                        ".*<3> but was: <2>",
+                        ">> the stack >>",
+                        "    Repeat: lib/bin/jbang tests/AllTests.java TestLauncherTest#fails",
+                        "",
+                        "1 passed, 1 failed, 1 skipped"),
+                printed.toString().lines().toList());
     }
 
     @Test
     void aSilentRunSaysWhichTestWaitsWhere() {
-        PrintStream out = new PrintStream(printed, true) {
-            @Override
-            public void println(String report) {
-                super.println(report);
-                if (report.contains("Sample: hangs()") && report.contains("Sample.hangs(TestLauncherTest.java:")) {
-                    REPORTED.countDown();
-                }
-            }
-        };
-        LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectMethod(Sample.class, "hangs")).configurationParameter(SAMPLE, "true").build(),
-                new SilenceWatchdog(out, Duration.ofMillis(200)));
+        PrintStream out =
+                new PrintStream(printed, true) {
+                    @Override
+                    public void println(String report) {
+                        super.println(report);
+                        if (report.contains("Sample: hangs()")
+                                && report.contains("Sample.hangs(TestLauncherTest.java:")) {
+                            REPORTED.countDown();
+                        }
+                    }
+                };
+        LauncherFactory.create()
+                .execute(
+                        LauncherDiscoveryRequestBuilder.request()
+                                .selectors(selectMethod(Sample.class, "hangs"))
+                                .configurationParameter(SAMPLE, "true")
+                                .build(),
+                        new SilenceWatchdog(out, Duration.ofMillis(200)));
         assertEquals(0, REPORTED.getCount(), printed::toString);
     }
 

@@ -32,8 +32,12 @@ record TestPart(TestProject project, List<String> names) {
     /** The classes in the named groups of slow tests, each with the argument that names its group. */
     Map<String, String> groupsByClass() throws IOException {
         Map<String, String> groups = new HashMap<>();
-        project.testClasses().forEach((name, file) -> SlowGroup.of(project, file).map(SlowGroup::argument)
-                .filter(names::contains).ifPresent(group -> groups.put(name, group)));
+        project.testClasses()
+                .forEach((name, file) ->
+                        SlowGroup.of(project, file)
+                                .map(SlowGroup::argument)
+                                .filter(names::contains)
+                                .ifPresent(group -> groups.put(name, group)));
         return groups;
     }
 
@@ -44,8 +48,9 @@ record TestPart(TestProject project, List<String> names) {
 
     List<Path> sources() throws IOException {
         Map<String, Path> classes = project.testClasses();
-        Set<Path> sources = new TreeSet<>(
-                Stream.concat(namedClasses(), groupsByClass().keySet().stream()).map(classes::get).toList());
+        Set<Path> sources =
+                new TreeSet<>(
+                        Stream.concat(namedClasses(), groupsByClass().keySet().stream()).map(classes::get).toList());
         if (names.isEmpty() || names.stream().anyMatch(TAGS::contains)) {
             for (Path file : classes.values()) {
                 if (hasAllSlowTests() || !isSlowWithLibraries(file) || hasNamedTag(file)) {
@@ -68,7 +73,8 @@ record TestPart(TestProject project, List<String> names) {
     }
 
     private Stream<String> namedClasses() {
-        return names.stream().filter(name -> !TAGS.contains(name) && !SlowGroup.arguments().contains(name))
+        return names.stream()
+                .filter(name -> !TAGS.contains(name) && !SlowGroup.arguments().contains(name))
                 .map(name -> name.replaceFirst("(?<=.)#.*", ""));
     }
 

@@ -29,8 +29,11 @@ class TestPartTest {
 
     @Test
     void aGroupCompilesOnlyItsOwnClasses() throws IOException {
-        assertEquals(Stream.of("LayersTest", "ExpectedOutputTest", "RecordedRunsTest").map(project.testClasses()::get)
-                .toList(), part("slow:gate").sources());
+        assertEquals(
+                Stream.of("LayersTest", "ExpectedOutputTest", "RecordedRunsTest")
+                        .map(project.testClasses()::get)
+                        .toList(),
+                part("slow:gate").sources());
     }
 
     @Test
@@ -42,8 +45,8 @@ class TestPartTest {
     @Test
     void everyFolderOfTheBenchHasAClassInTheShortPart() throws IOException {
         Path bench = Shell.home().resolve("tests/bench");
-        Set<Path> folders = new TreeSet<>(project.sourceRoots().stream().filter(root -> root.startsWith(bench))
-                .toList());
+        Set<Path> folders =
+                new TreeSet<>(project.sourceRoots().stream().filter(root -> root.startsWith(bench)).toList());
         for (Path file : part().sources()) {
             if (Files.readAllLines(file).stream().noneMatch("@Tag(\"slow\")"::equals)) {
                 folders.remove(file.getParent());

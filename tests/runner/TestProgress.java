@@ -44,8 +44,8 @@ final class TestProgress implements TestExecutionListener {
             case SUCCESSFUL -> {
                 if (test.isTest()) {
                     long nanos = System.nanoTime() - startedNanos.get(test.getUniqueId());
-                    out.println("✓ " + name(test)
-                            + (nanos < LONG_NANOS ? "" : " (%d s)".formatted(nanos / 1_000_000_000)));
+                    out.println(
+                            "✓ " + name(test) + (nanos < LONG_NANOS ? "" : " (%d s)".formatted(nanos / 1_000_000_000)));
                 }
             }
             case FAILED -> out.println(failure(test, result.getThrowable().orElseThrow()));
@@ -64,19 +64,22 @@ final class TestProgress implements TestExecutionListener {
     /** Class, method and arguments, as far as they fit into a line. */
     static String name(TestIdentifier test) {
         String arguments = test.getDisplayName().replaceAll("\\s+|(\\\\n)+", " ");
-        String name = switch (test.getSource().orElse(null)) {
-            case MethodSource method when arguments.startsWith("[") ->
-                    method.getClassName() + ": " + method.getMethodName() + " " + arguments;
-            case MethodSource method -> method.getClassName() + ": " + arguments;
-            case null, default -> arguments;
-        };
+        String name =
+                switch (test.getSource().orElse(null)) {
+                    case MethodSource method when arguments.startsWith("[") ->
+                            method.getClassName() + ": " + method.getMethodName() + " " + arguments;
+                    case MethodSource method -> method.getClassName() + ": " + arguments;
+                    case null, default -> arguments;
+                };
         return name.length() <= LONGEST_NAME ? name : name.substring(0, LONGEST_NAME - 1) + "…";
     }
 
     @Override
     public void testPlanExecutionFinished(TestPlan finished) {
         out.println("\nThe slowest classes:");
-        nanosByClass.entrySet().stream().sorted(Map.Entry.<String, Long>comparingByValue().reversed()).limit(SLOWEST)
+        nanosByClass.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .limit(SLOWEST)
                 .forEach(entry -> out.println("%6.1f s  %s".formatted(entry.getValue() / 1e9, entry.getKey())));
         out.println("%6.1f s  all together".formatted((System.nanoTime() - beganNanos) / 1e9));
     }

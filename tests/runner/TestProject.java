@@ -13,7 +13,9 @@ record TestProject(Path home) {
     /** The project that contains the working directory. */
     static TestProject find() {
         return Stream.iterate(Path.of("").toAbsolutePath(), Objects::nonNull, Path::getParent)
-                .filter(folder -> Files.exists(folder.resolve("tests/AllTests.java"))).findFirst().map(TestProject::new)
+                .filter(folder -> Files.exists(folder.resolve("tests/AllTests.java")))
+                .findFirst()
+                .map(TestProject::new)
                 .orElseThrow(() -> new IllegalStateException("Run this command inside the repository"));
     }
 
@@ -29,10 +31,14 @@ record TestProject(Path home) {
 
     /** The options that results depend on. */
     static List<String> jvmOptions() throws IOException {
-        return List.of("-Djdk.virtualThreadScheduler.parallelism=" + cores(), "-Djdk.trackAllThreads=false",
+        return List.of(
+                "-Djdk.virtualThreadScheduler.parallelism=" + cores(),
+                "-Djdk.trackAllThreads=false",
                 "-XX:-OmitStackTraceInFastThrow",
                 // The root locale, as in the bench, whose commands run in this JVM.
-                "-Duser.language=", "-Duser.script=", "-Duser.country=",
+                "-Duser.language=",
+                "-Duser.script=",
+                "-Duser.country=",
                 // On macOS the temporary folder is behind a link, and commands print the real paths of files in it.
                 "-Djava.io.tmpdir=" + Path.of(System.getProperty("java.io.tmpdir")).toRealPath());
     }
@@ -40,22 +46,28 @@ record TestProject(Path home) {
     /** The file of each test class, by the name of the class. */
     Map<String, Path> testClasses() throws IOException {
         try (Stream<Path> files = Files.walk(home.resolve("tests"))) {
-            return files.filter(file -> file.toString().endsWith("Test.java")).collect(Collectors.toMap(
-                    file -> file.getFileName().toString().replace(".java", ""), file -> file));
+            return files.filter(file -> file.toString().endsWith("Test.java"))
+                    .collect(
+                            Collectors.toMap(file -> file.getFileName().toString().replace(".java", ""), file -> file));
         }
     }
 
     /** Tests are in the unnamed package, so each folder with a test is a source root, and so is what they share. */
     List<Path> sourceRoots() throws IOException {
-        return Stream.concat(testClasses().values().stream().map(Path::getParent),
-                Stream.of(home.resolve("tests/support"))).distinct().sorted().toList();
+        return Stream.concat(
+                        testClasses().values().stream().map(Path::getParent), Stream.of(home.resolve("tests/support")))
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** The words behind one of JBang's directives in a file, such as the artifacts of its {@code //DEPS} lines. */
     static List<String> directive(String name, Path file) throws IOException {
-        return Files.readAllLines(file).stream().takeWhile(line -> line.startsWith("//"))
+        return Files.readAllLines(file).stream()
+                .takeWhile(line -> line.startsWith("//"))
                 .filter(line -> line.startsWith("//" + name + " "))
-                .flatMap(line -> Stream.of(line.split(" +")).skip(1)).toList();
+                .flatMap(line -> Stream.of(line.split(" +")).skip(1))
+                .toList();
     }
 
     /** The jars that all tests have, and those of the {@code //DEPS} lines in these files. */
@@ -69,11 +81,18 @@ record TestProject(Path home) {
 
     /** The jars that a script depends on, or those of a Maven artifact. JBang downloads what is missing. */
     List<Path> libraries(String scriptOrArtifact, String... options) throws IOException, InterruptedException {
-        List<String> command = Stream.of(
-                List.of(home.resolve("lib/bin/jbang").toString(), "info", "classpath", "--deps-only"),
-                List.of(options), List.of(scriptOrArtifact)).flatMap(List::stream).toList();
-        Process jbang = new ProcessBuilder(command).directory(home.toFile())
-                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        List<String> command =
+                Stream.of(
+                                List.of(home.resolve("lib/bin/jbang").toString(), "info", "classpath", "--deps-only"),
+                                List.of(options),
+                                List.of(scriptOrArtifact))
+                        .flatMap(List::stream)
+                        .toList();
+        Process jbang =
+                new ProcessBuilder(command)
+                        .directory(home.toFile())
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
         String classpath = jbang.inputReader().readAllAsString().strip();
         if (jbang.waitFor() != 0 || classpath.isEmpty()) {
             throw new IOException("JBang cannot fetch the libraries of " + scriptOrArtifact);

@@ -58,11 +58,12 @@ final class TestSelection implements PostDiscoveryFilter {
 
     /** The top-level class that a test is in. */
     static String className(TestSource source) {
-        String name = switch (source) {
-            case ClassSource type -> type.getClassName();
-            case MethodSource method -> method.getClassName();
-            default -> source.toString();
-        };
+        String name =
+                switch (source) {
+                    case ClassSource type -> type.getClassName();
+                    case MethodSource method -> method.getClassName();
+                    default -> source.toString();
+                };
         return name.replaceFirst("\\$.*", "");
     }
 }

@@ -33,8 +33,11 @@ class BroadcastRecordTest extends BroadcastPromise {
     /** The rest of the 600 ms is for the pauses of real processes. */
     @Test
     void readsMissAValueForHalfASecondAtMost() {
-        assertValid("broadcast", SEEDS, "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 "
-                + "--max-msgs-per-op 1.15 --max-median 400 --max-latency 501");
+        assertValid(
+                "broadcast",
+                SEEDS,
+                "-w broadcast --node-count 25 --time-limit 20 --rate 100 --latency 100 "
+                        + "--max-msgs-per-op 1.15 --max-median 400 --max-latency 501");
     }
 
     @Test
@@ -46,7 +49,6 @@ class BroadcastRecordTest extends BroadcastPromise {
 
     /** Ways to cut a network for good, in which all nodes but perhaps the hub can reach each other through others. */
     enum Shape {
-
         THE_HUB_IS_CUT_OFF((a, b) -> a != 0 && b != 0),
         THE_HUB_SEES_ONE_LEAF((a, b) -> Math.min(a, b) != 0 || Math.max(a, b) == LAST),
         ONE_LEAF_SEES_ONLY_ANOTHER((a, b) -> Math.max(a, b) != LAST || Math.min(a, b) == 1),
@@ -63,9 +65,16 @@ class BroadcastRecordTest extends BroadcastPromise {
 
         /** For each node, those that it does not hear, such as {@code "n0" ["n1" "n2"]}. */
         private String cut() {
-            return IntStream.range(0, NODES).mapToObj(to -> "\"n" + to + "\" " + IntStream.range(0, NODES)
-                    .filter(from -> from != to && !isLink.test(from, to)).mapToObj(from -> "\"n" + from + "\"")
-                    .collect(Collectors.joining(" ", "[", "]"))).collect(Collectors.joining(" ", "1 s cut {", "}\n"));
+            return IntStream.range(0, NODES)
+                    .mapToObj(to ->
+                            "\"n"
+                                    + to
+                                    + "\" "
+                                    + IntStream.range(0, NODES)
+                                            .filter(from -> from != to && !isLink.test(from, to))
+                                            .mapToObj(from -> "\"n" + from + "\"")
+                                            .collect(Collectors.joining(" ", "[", "]")))
+                    .collect(Collectors.joining(" ", "1 s cut {", "}\n"));
         }
     }
 
@@ -74,16 +83,22 @@ class BroadcastRecordTest extends BroadcastPromise {
     void valuesFindAWayAroundACutThatNeverHeals(Shape shape) {
         int first = shape == Shape.THE_HUB_IS_CUT_OFF ? 1 : 0;
         Set<Long> values = LongStream.range(first, NODES).boxed().collect(Collectors.toSet());
-        String steps = shape.cut() + values.stream()
-                .map("1.10%1$d s n%1$d broadcast %1$d; 16.00%1$d s n%1$d read nil;"::formatted)
-                .collect(Collectors.joining());
+        String steps =
+                shape.cut()
+                        + values.stream()
+                                .map("1.10%1$d s n%1$d broadcast %1$d; 16.00%1$d s n%1$d read nil;"::formatted)
+                                .collect(Collectors.joining());
         String options = "-w broadcast --latency 100 --nemesis partition --node-count " + NODES + " --seed ";
         for (int seed = 1; seed <= SEEDS; seed++) {
-            List<Op> reads = play("broadcast", options + seed, steps).ops().stream()
-                    .filter(op -> op.isOk() && op.f().equals("read")).toList();
+            List<Op> reads =
+                    play("broadcast", options + seed, steps).ops().stream()
+                            .filter(op -> op.isOk() && op.f().equals("read"))
+                            .toList();
             assertEquals(values.size(), reads.size(), "seed " + seed);
             for (Op read : reads) {
-                assertEquals(values, new HashSet<>((List<?>) read.value()),
+                assertEquals(
+                        values,
+                        new HashSet<>((List<?>) read.value()),
                         "seed " + seed + ", read by process " + read.process());
             }
         }

@@ -11,11 +11,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LeaderLogTest extends ScriptPromise {
 
     record Send(String key, int msg) {}
+
     record Poll(Map<String, Integer> offsets) {}
+
     record PollOk(Map<String, List<List<Integer>>> msgs) {}
+
     record CommitOffsets(Map<String, Integer> offsets) {}
+
     record ListCommittedOffsets(String... keys) {}
+
     record ListCommittedOffsetsOk(Map<String, Integer> offsets) {}
+
     record Fetched(int from) {}
 
     LeaderLogTest() {
@@ -25,8 +31,11 @@ class LeaderLogTest extends ScriptPromise {
     @Tag("slow")
     @Test
     void takesFewMessages() {
-        assertValid("leader_log", 1, "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 "
-                + "--require liveness,safety --max-msgs-per-op 0.6");
+        assertValid(
+                "leader_log",
+                1,
+                "-w kafka --node-count 2 --concurrency 2n --time-limit 20 --rate 1000 "
+                        + "--require liveness,safety --max-msgs-per-op 0.6");
     }
 
     @Tag("slow")
@@ -42,7 +51,8 @@ class LeaderLogTest extends ScriptPromise {
             IntStream.range(0, 1_050).forEach(i -> cluster.request("n0", new Send("k", i)));
             cluster.restart("n1");
             cluster.advance(Duration.ofMillis(150)); // the follower's timer fires only once
-            assertEquals(IntStream.range(940, 1_040).mapToObj(i -> List.of(i, i)).toList(),
+            assertEquals(
+                    IntStream.range(940, 1_040).mapToObj(i -> List.of(i, i)).toList(),
                     cluster.request("n1", new Poll(Map.of("k", 940)), PollOk.class).msgs().get("k"));
             cluster.advance(Duration.ofSeconds(1));
             assertEquals(List.of(new Fetched(0), new Fetched(1_000)), cluster.messages(Fetched.class));
@@ -54,8 +64,11 @@ class LeaderLogTest extends ScriptPromise {
         HandHeldNode follower = node("n1");
         follower.receive("c1", "{'type': 'send', 'msg_id': 2, 'key': 'k', 'msg': 7}");
         follower.pass(3_000);
-        List<String> sent = follower.sent().stream().filter(message -> !message.contains("'fetch'"))
-                .map(message -> message.replaceFirst("'msg_id': \\d+", "")).toList();
+        List<String> sent =
+                follower.sent().stream()
+                        .filter(message -> !message.contains("'fetch'"))
+                        .map(message -> message.replaceFirst("'msg_id': \\d+", ""))
+                        .toList();
         assertEquals(Collections.nCopies(3, sent.getFirst()), sent.subList(0, 3));
         assertTrue(sent.get(3).startsWith("c1 ") && sent.get(3).contains("'code': 0"), sent::toString);
         assertTrue(follower.takeLog().size() >= 3, "each failed attempt is logged");
@@ -63,11 +76,21 @@ class LeaderLogTest extends ScriptPromise {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"3 --nemesis partition", "5 --nemesis partition", "3 --nemesis pause",
-        "5 --nemesis pause,partition", "5 --nemesis loss,duplicate,reorder"})
+    @ValueSource(
+            strings = {
+                "3 --nemesis partition",
+                "5 --nemesis partition",
+                "3 --nemesis pause",
+                "5 --nemesis pause,partition",
+                "5 --nemesis loss,duplicate,reorder"
+            })
     void logsAreInOrderWhateverTheNetworkDoes(String nodesAndFaults) {
-        assertValid("leader_log", 5, "-w kafka --concurrency 2n --rate 100 --time-limit 20 --latency 20 "
-                + "--nemesis-interval 3 --node-count " + nodesAndFaults);
+        assertValid(
+                "leader_log",
+                5,
+                "-w kafka --concurrency 2n --rate 100 --time-limit 20 --latency 20 "
+                        + "--nemesis-interval 3 --node-count "
+                        + nodesAndFaults);
     }
 
     private HandHeldNode node(String id) {
@@ -116,7 +139,9 @@ class LeaderLogTest extends ScriptPromise {
         leader.receive("n1", forward);
         assertEquals(List.of("n1 {'type': 'send_ok', 'in_reply_to': " + msgId + ", 'offset': 0}"), leader.sent());
         leader.receive("n1", forward);
-        assertEquals(List.of("n1 {'type': 'send_ok', 'in_reply_to': " + msgId + ", 'offset': 0}"), leader.sent(),
+        assertEquals(
+                List.of("n1 {'type': 'send_ok', 'in_reply_to': " + msgId + ", 'offset': 0}"),
+                leader.sent(),
                 "the network has doubled it");
         leader.receive("c2", "{'type': 'poll', 'msg_id': 3, 'offsets': {'k': 0}}");
         assertEquals(List.of("c2 {'type': 'poll_ok', 'in_reply_to': 3, 'msgs': {'k': [[0,7]]}}"), leader.sent());
@@ -135,7 +160,8 @@ class LeaderLogTest extends ScriptPromise {
         try (var cluster = cluster("leader_log").nodes(2).start()) {
             cluster.request("n1", new CommitOffsets(Map.of("k", 7)));
             for (String node : cluster.nodes()) {
-                assertEquals(Map.of("k", 7),
+                assertEquals(
+                        Map.of("k", 7),
                         cluster.request(node, new ListCommittedOffsets("k"), ListCommittedOffsetsOk.class).offsets());
             }
         }
@@ -146,7 +172,8 @@ class LeaderLogTest extends ScriptPromise {
         try (var cluster = cluster("leader_log").nodes(2).start()) {
             cluster.request("n0", new Send(null, 8));
             cluster.request("n0", new Send("k", 7));
-            assertEquals(Map.of("k", List.of(List.of(1, 7))),
+            assertEquals(
+                    Map.of("k", List.of(List.of(1, 7))),
                     cluster.request("n0", new Poll(Map.of("k", -1)), PollOk.class).msgs());
         }
     }

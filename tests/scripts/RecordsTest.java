@@ -28,11 +28,18 @@ class RecordsTest extends ScriptPromise {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"3 --nemesis partition", "5 --nemesis partition", "3 --nemesis pause",
-        "5 --nemesis pause,partition", "5 --nemesis loss,duplicate,reorder"})
+    @ValueSource(
+            strings = {
+                "3 --nemesis partition",
+                "5 --nemesis partition",
+                "3 --nemesis pause",
+                "5 --nemesis pause,partition",
+                "5 --nemesis loss,duplicate,reorder"
+            })
     void holdsWhateverTheNetworkDoes(String nodesAndFaults) {
-        String options = " --concurrency 2n --rate 100 --time-limit 20 --latency 20 --nemesis-interval 3 --node-count "
-                + nodesAndFaults;
+        String options =
+                " --concurrency 2n --rate 100 --time-limit 20 --latency 20 --nemesis-interval 3 --node-count "
+                        + nodesAndFaults;
         assertValid("kafka", 5, "-w kafka" + options);
         assertValid("txn", 5, "-w txn-rw-register --consistency-models causal-cerone" + options);
     }
@@ -43,13 +50,23 @@ class RecordsTest extends ScriptPromise {
 
     /** n0 and n1 do not reach each other, and n2 reaches both. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            kafka | 1.1 s n0 send [[:send "k" 7]]; 1.2 s n1 assign ["k"]; 11 s n1 poll [[:poll]] | k=[[0, 7]]
-            txn   | 1.1 s n0 txn [[:w 1 7]]; 11 s n1 txn [[:r 1 nil]]                            | :r, 1, 7]
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    kafka | 1.1 s n0 send [[:send "k" 7]]; 1.2 s n1 assign ["k"]; 11 s n1 poll [[:poll]] | k=[[0, 7]]
+                    txn   | 1.1 s n0 txn [[:w 1 7]]; 11 s n1 txn [[:r 1 nil]]                            | :r, 1, 7]
+                    """)
     void newsTravelsThroughAThirdNode(String script, String steps, String read) {
-        String last = play(script, workload(script) + "--nodes n0,n1,n2 --latency 100 --nemesis partition",
-                "1 s cut {\"n0\" [\"n1\"] \"n1\" [\"n0\"] \"n2\" []};" + steps).ops().getLast().toString();
+        String last =
+                play(
+                                script,
+                                workload(script) + "--nodes n0,n1,n2 --latency 100 --nemesis partition",
+                                "1 s cut {\"n0\" [\"n1\"] \"n1\" [\"n0\"] \"n2\" []};" + steps)
+                        .ops()
+                        .getLast()
+                        .toString();
         assertTrue(last.contains(read), last);
     }
 
@@ -57,18 +74,27 @@ class RecordsTest extends ScriptPromise {
     @ParameterizedTest
     @CsvSource({"kafka, 'send [[:send \"k\" 7]]'", "txn, 'txn [[:w 1 7]]'"})
     void aNodeThatComesBackRefusesItsClients(String script, String request) {
-        Op last = play(script, workload(script) + "--nodes n0,n1 --nemesis kill", "2 s n1 " + request
-                + "; 4 s kill n1; 5 s restart; 6 s n1 " + request).ops().getLast();
+        Op last =
+                play(
+                                script,
+                                workload(script) + "--nodes n0,n1 --nemesis kill",
+                                "2 s n1 " + request + "; 4 s kill n1; 5 s restart; 6 s n1 " + request)
+                        .ops()
+                        .getLast();
         assertEquals(Op.Type.FAIL, last.type(), last::toString);
         assertTrue(last.error().toString().contains("n1 was killed"), last::toString);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            kafka | {'type': 'poll', 'msg_id': 1, 'offsets': {'k': 0}}
-            kafka | {'type': 'list_committed_offsets', 'msg_id': 1, 'keys': ['k']}
-            txn   | {'type': 'txn', 'msg_id': 1, 'txn': [['r', 1, null]]}
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    kafka | {'type': 'poll', 'msg_id': 1, 'offsets': {'k': 0}}
+                    kafka | {'type': 'list_committed_offsets', 'msg_id': 1, 'keys': ['k']}
+                    txn   | {'type': 'txn', 'msg_id': 1, 'txn': [['r', 1, null]]}
+                    """)
     void aNodeThatHasForgottenItsEntriesRefusesReadsToo(String name, String request) {
         HandHeldNode node = HandHeldNode.running(scripts.script(name)::run).initialized();
         node.receive("n1", gossip("'n0': 1", false));
@@ -84,10 +110,14 @@ class RecordsTest extends ScriptPromise {
 
     /** Otherwise each request would take memory. A peer that knows nothing shows what is kept. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            kafka | {'type': 'send', 'msg_id': 1, 'key': 'k', 'msg': 7}
-            txn   | {'type': 'txn', 'msg_id': 1, 'txn': [['w', 1, 7]]}
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    kafka | {'type': 'send', 'msg_id': 1, 'key': 'k', 'msg': 7}
+                    txn   | {'type': 'txn', 'msg_id': 1, 'txn': [['w', 1, 7]]}
+                    """)
     void whatAllPeersHaveConfirmedIsForgotten(String name, String request) {
         HandHeldNode node = HandHeldNode.running(scripts.script(name)::run).initialized();
         node.receive("c1", request);

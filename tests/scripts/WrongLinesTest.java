@@ -16,15 +16,18 @@ class WrongLinesTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            unique_ids | duplicate-id      | -w unique-ids --node-count 3 --rate 100 --nemesis kill
-            broadcast  | lost              | -w broadcast --node-count 25 --rate 100 --latency 100 --nemesis partition
-            counter    | wrong-total       | -w g-counter --node-count 3 --rate 100 --nemesis partition
-            kafka      | inconsistent-offsets | -w kafka --node-count 2 --concurrency 2n --rate 1000 \
-            --nemesis partition
-            txn        | diverged-replicas | -w txn-rw-register --node-count 2 --concurrency 2n --rate 1000
-            lib/examples/leader_log | duplicate | -w kafka --node-count 2 --concurrency 2n --rate 1000 --latency 100
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    unique_ids | duplicate-id      | -w unique-ids --node-count 3 --rate 100 --nemesis kill
+                    broadcast  | lost              | -w broadcast --node-count 25 --rate 100 --latency 100 --nemesis partition
+                    counter    | wrong-total       | -w g-counter --node-count 3 --rate 100 --nemesis partition
+                    kafka      | inconsistent-offsets | -w kafka --node-count 2 --concurrency 2n --rate 1000 \
+                    --nemesis partition
+                    txn        | diverged-replicas | -w txn-rw-register --node-count 2 --concurrency 2n --rate 1000
+                    lib/examples/leader_log | duplicate | -w kafka --node-count 2 --concurrency 2n --rate 1000 --latency 100
+                    """)
     void aWrongLineIsFound(String path, String anomaly, String options, @TempDir Path folder) throws IOException {
         String name = Path.of(path).getFileName().toString();
         String page = Files.readString(Shell.home().resolve(path + ".java"));
@@ -35,8 +38,11 @@ class WrongLinesTest {
         Path file = Files.writeString(folder.resolve(name + ".java"), wrong);
         Scripts scripts = Scripts.compile(List.of(file), Files.createDirectory(folder.resolve("classes")));
         List<String> words = List.of((options + " --time-limit 20").split(" "));
-        assertTrue(IntStream.rangeClosed(1, SEEDS).anyMatch(seed -> scripts.run(name, words, seed).verdicts().values()
-                .stream().flatMap(verdict -> verdict.violations().stream())
-                .anyMatch(violation -> violation.anomaly().equals(anomaly))));
+        assertTrue(
+                IntStream.rangeClosed(1, SEEDS)
+                        .anyMatch(seed ->
+                                scripts.run(name, words, seed).verdicts().values().stream()
+                                        .flatMap(verdict -> verdict.violations().stream())
+                                        .anyMatch(violation -> violation.anomaly().equals(anomaly))));
     }
 }

@@ -10,9 +10,10 @@ record BareMachine(Path folder) {
     static final Path BIN = Shell.home().resolve("lib/bin");
 
     Shell shell() {
-        String path = Stream.of(Shell.path().split(":"))
-                .filter(entry -> !Files.exists(Path.of(entry, "jbang")))
-                .collect(Collectors.joining(":"));
+        String path =
+                Stream.of(Shell.path().split(":"))
+                        .filter(entry -> !Files.exists(Path.of(entry, "jbang")))
+                        .collect(Collectors.joining(":"));
         return Shell.in(folder).with("PATH", folder.resolve("bin") + ":" + path);
     }
 
@@ -41,14 +42,29 @@ record BareMachine(Path folder) {
         assertEquals(0, shell().run("", "cp", "-R", BIN, Files.createDirectories(lib)).status());
         Files.createFile(lib.resolve("Maelstrom.java"));
         Path bench = Files.createDirectory(lib.resolve("bench"));
-        for (String part : List.of("BenchJar.java", "BenchLibraries.java", "launch", "base/os/Platform.java",
-                "base/os/ShutdownHook.java", "base/io/FileTree.java")) {
-            shell().run("", "cp", "-R", BIN.resolveSibling("bench/" + part),
-                    Files.createDirectories(bench.resolve(part).getParent()));
+        for (String part :
+                List.of(
+                        "BenchJar.java",
+                        "BenchLibraries.java",
+                        "launch",
+                        "base/os/Platform.java",
+                        "base/os/ShutdownHook.java",
+                        "base/io/FileTree.java")) {
+            shell().run(
+                            "",
+                            "cp",
+                            "-R",
+                            BIN.resolveSibling("bench/" + part),
+                            Files.createDirectories(bench.resolve(part).getParent()));
         }
-        Files.write(bench.resolve("libraries.sha256"), Files.readAllLines(BIN.resolveSibling("bench/libraries.sha256"))
-                .stream().filter(line -> line.contains("picocli")).toList());
-        Files.writeString(bench.resolve("Bench.java"), """
+        Files.write(
+                bench.resolve("libraries.sha256"),
+                Files.readAllLines(BIN.resolveSibling("bench/libraries.sha256")).stream()
+                        .filter(line -> line.contains("picocli"))
+                        .toList());
+        Files.writeString(
+                bench.resolve("Bench.java"),
+                """
                 void main(String... args) {
                     IO.println("a small bench " + List.of(args));
                 }
@@ -59,7 +75,8 @@ record BareMachine(Path folder) {
     /** A small bench without the sources of the launcher, which saves compiling them twice. */
     Path smallBenchWithCompiledLauncher() throws IOException {
         Path maelstrom = smallBench();
-        Stream.of("launch", "base").map(maelstrom.getParent().resolveSibling("bench")::resolve)
+        Stream.of("launch", "base")
+                .map(maelstrom.getParent().resolveSibling("bench")::resolve)
                 .forEach(FileTree::delete);
         return useCompiledLauncher(maelstrom);
     }
@@ -69,8 +86,11 @@ record BareMachine(Path folder) {
         String script = Files.readString(maelstrom);
         String fromSource = "\"$lib/bench/launch/Launcher.java\"";
         assertTrue(script.contains(fromSource), script);
-        return Files.writeString(maelstrom, script.replace(fromSource,
-                "-cp '" + Contexts.BUILD.orElseThrow().resolve("bench.jar") + "' bench.launch.Launcher"));
+        return Files.writeString(
+                maelstrom,
+                script.replace(
+                        fromSource,
+                        "-cp '" + Contexts.BUILD.orElseThrow().resolve("bench.jar") + "' bench.launch.Launcher"));
     }
 
     /** Runs commands of a shell that know the functions of {@code common.sh}. */

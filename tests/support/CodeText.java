@@ -10,8 +10,7 @@ import bench.report.explain.FindingText;
  */
 final class CodeText {
 
-    private CodeText() {
-    }
+    private CodeText() {}
 
     /** The first line that every finding with this code has. */
     static String of(Code code) {

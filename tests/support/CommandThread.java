@@ -31,18 +31,20 @@ final class CommandThread extends Process {
     /** Lets the sender of a job wait until this worker has answered, so that the job's timeout begins only then. */
     Process answeringBeforeTimeouts() {
         BufferedReader answers = new BufferedReader(new InputStreamReader(stdout));
-        stdin = new FilterOutputStream(stdin) {
-            private boolean hasAnswered;
+        stdin =
+                new FilterOutputStream(stdin) {
+                    private boolean hasAnswered;
 
-            @Override
-            public void flush() throws IOException {
-                while (!hasAnswered && answers.readLine() instanceof String line) {
-                    WorkerMessage message = WorkerMessage.parse(line);
-                    hasAnswered = message instanceof WorkerMessage.Done || message instanceof WorkerMessage.Failed;
-                    stdout = new ByteArrayInputStream(message.toLine().getBytes());
-                }
-            }
-        };
+                    @Override
+                    public void flush() throws IOException {
+                        while (!hasAnswered && answers.readLine() instanceof String line) {
+                            WorkerMessage message = WorkerMessage.parse(line);
+                            hasAnswered =
+                                    message instanceof WorkerMessage.Done || message instanceof WorkerMessage.Failed;
+                            stdout = new ByteArrayInputStream(message.toLine().getBytes());
+                        }
+                    }
+                };
         return this;
     }
 
@@ -54,8 +56,14 @@ final class CommandThread extends Process {
                 OutputStream pipe = Channels.newOutputStream(output.sink());
                 OutputStream out = open(command.redirectOutput(), pipe);
                 OutputStream err = open(command.redirectError(), new UnclosedStderr())) {
-            status = Bench.run(Contexts.of(shell, in, out, err, 1, Context.NodeLimits.DEFAULT), CommandThread::start,
-                    command.command().stream().dropWhile(word -> !word.equals("-jar")).skip(2).toArray(String[]::new));
+            status =
+                    Bench.run(
+                            Contexts.of(shell, in, out, err, 1, Context.NodeLimits.DEFAULT),
+                            CommandThread::start,
+                            command.command().stream()
+                                    .dropWhile(word -> !word.equals("-jar"))
+                                    .skip(2)
+                                    .toArray(String[]::new));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {

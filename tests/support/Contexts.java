@@ -13,14 +13,14 @@ final class Contexts {
     /** The folder of the bench's jar, which has its libraries. Empty if JBang has built the bench into a tool. */
     static final Optional<Path> BUILD = build();
 
-    private Contexts() {
-    }
+    private Contexts() {}
 
     private static Optional<Path> build() {
         Path code = Path.of(URI.create(Context.class.getProtectionDomain().getCodeSource().getLocation().toString()));
         if (Files.isDirectory(code)) { // an IDE has compiled the bench, but child processes need its jar
-            return Optional.of(BenchBuild.of(Shell.home(), false)
-                    .orElseThrow(() -> new IllegalStateException("lib/bin/maelstrom cannot build the bench")));
+            return Optional.of(
+                    BenchBuild.of(Shell.home(), false)
+                            .orElseThrow(() -> new IllegalStateException("lib/bin/maelstrom cannot build the bench")));
         }
         return Optional.of(code).filter(jar -> jar.endsWith("bench.jar")).map(Path::getParent);
     }
@@ -41,13 +41,27 @@ final class Contexts {
 
     private static Context with(Path folder, Map<String, String> environment, Path home) {
         TerminalStream nowhere = pipe(OutputStream.nullOutputStream());
-        return new Context(folder, environment, InputStream.nullInputStream(), nowhere, nowhere,
-                installation(home), 1, Context.NodeLimits.DEFAULT);
+        return new Context(
+                folder,
+                environment,
+                InputStream.nullInputStream(),
+                nowhere,
+                nowhere,
+                installation(home),
+                1,
+                Context.NodeLimits.DEFAULT);
     }
 
     static Context printingTo(OutputStream out, Context base) {
-        return new Context(base.folder(), base.environment(), base.in(), pipe(out), base.err(), base.installation(),
-                base.processors(), base.limits());
+        return new Context(
+                base.folder(),
+                base.environment(),
+                base.in(),
+                pipe(out),
+                base.err(),
+                base.installation(),
+                base.processors(),
+                base.limits());
     }
 
     /** The context of a command that is typed in this shell. */
@@ -55,15 +69,32 @@ final class Contexts {
         return of(shell, InputStream.nullInputStream(), out, err, processors, limits);
     }
 
-    static Context of(Shell shell, InputStream in, OutputStream out, OutputStream err, int processors,
-                      Context.NodeLimits limits) {
-        Path cache = Optional.ofNullable(shell.environment().get("XDG_CACHE_HOME"))
-                .map(caches -> Path.of(caches, "gossip-glomers")).orElse(CACHE);
-        return new Context(shell.folder(), shell.wholeEnvironment(), in, pipe(out), pipe(err),
-                new Context.Installation(Shell.home(), BUILD, cache,
-                        BUILD.map(build -> build.resolve("bench.aot")).filter(Files::exists), Shell.HUGE_PAGES,
+    static Context of(
+            Shell shell,
+            InputStream in,
+            OutputStream out,
+            OutputStream err,
+            int processors,
+            Context.NodeLimits limits) {
+        Path cache =
+                Optional.ofNullable(shell.environment().get("XDG_CACHE_HOME"))
+                        .map(caches -> Path.of(caches, "gossip-glomers"))
+                        .orElse(CACHE);
+        return new Context(
+                shell.folder(),
+                shell.wholeEnvironment(),
+                in,
+                pipe(out),
+                pipe(err),
+                new Context.Installation(
+                        Shell.home(),
+                        BUILD,
+                        cache,
+                        BUILD.map(build -> build.resolve("bench.aot")).filter(Files::exists),
+                        Shell.HUGE_PAGES,
                         Shell.IN_PLACE),
-                processors, limits);
+                processors,
+                limits);
     }
 
     static Context.Installation installation() {

@@ -11,9 +11,14 @@ abstract class CounterPromise extends ScriptPromise {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"--node-count 3 --nemesis partition", "--node-count 3 --latency 100 --nemesis loss",
-        "--node-count 5 --latency 100 --nemesis loss,duplicate,reorder", "--node-count 3 --nemesis pause",
-        "--node-count 5 --latency 10 --nemesis pause,partition,loss"})
+    @ValueSource(
+            strings = {
+                "--node-count 3 --nemesis partition",
+                "--node-count 3 --latency 100 --nemesis loss",
+                "--node-count 5 --latency 100 --nemesis loss,duplicate,reorder",
+                "--node-count 3 --nemesis pause",
+                "--node-count 5 --latency 10 --nemesis pause,partition,loss"
+            })
     void finalReadsAreExact(String options) {
         assertValid("counter", 5, "-w pn-counter --rate 50 --time-limit 20 --nemesis-interval 3 " + options);
     }

@@ -16,13 +16,20 @@ import bench.run.result.RunResult;
 record Explainer(RunExplainer stories) {
 
     Explainer(History history, Consumer<Journal> events) {
-        this(new RunExplainer(new Run(history, Histories.accesses(history),
-                journal -> events.accept(new ReplyLinker(journal)), false)));
+        this(
+                new RunExplainer(
+                        new Run(
+                                history,
+                                Histories.accesses(history),
+                                journal -> events.accept(new ReplyLinker(journal)),
+                                false)));
     }
 
     List<Explanation> tell(Map<String, Verdict> verdicts) {
-        return stories.findings(verdicts).stream().map(stories::checkForStaleRead)
-                .map(finding -> stories.explain(finding, false)).toList();
+        return stories.findings(verdicts).stream()
+                .map(stories::checkForStaleRead)
+                .map(finding -> stories.explain(finding, false))
+                .toList();
     }
 
     /** The first violation, with its trace. */
@@ -36,8 +43,11 @@ record Explainer(RunExplainer stories) {
 
     /** A violation with these sentences. */
     static Explanation madeUp(List<String> text, List<String> hint, List<Integer> operations) {
-        return new Explanation(Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR)
-                .provenBy(operations, List.of()), text.getFirst(), text, hint);
+        return new Explanation(
+                Finding.of("lost", Finding.Kind.VIOLATION, Finding.Severity.ERROR).provenBy(operations, List.of()),
+                text.getFirst(),
+                text,
+                hint);
     }
 
     /** The text of each finding of this kind that was noticed during a run. */

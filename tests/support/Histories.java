@@ -28,8 +28,8 @@ final class Histories {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000;
     private static final Pattern RANGE = Pattern.compile("\\((\\d+)\\.\\.(\\d+)\\) (.*)");
-    private static final Pattern EVENT = Pattern.compile(
-            "(\\d+) (begin|ok|fail|info)(?:\\((\\d+)(?: (.*?))?\\))?(?: (.*))?");
+    private static final Pattern EVENT =
+            Pattern.compile("(\\d+) (begin|ok|fail|info)(?:\\((\\d+)(?: (.*?))?\\))?(?: (.*))?");
     private static final Pattern TRANSACTION = Pattern.compile("(?:r|w|append) .*");
     private static final Pattern OPERATION = Pattern.compile("(\\S+)(?: ([^:].*?|:.*[^?]))?((?: :\\S+\\?)*)");
     private static final Pattern REGISTER = Pattern.compile("([^\\s\"=]+)=(?:([^>]+)>)?(.+)");
@@ -38,16 +38,16 @@ final class Histories {
     private final Map<Integer, Operation> open = new HashMap<>();
 
     /** What a client asked for, and what it got. */
-    private record Operation(String f, Object asked, Object got, List<String> flags) {
-    }
+    private record Operation(String f, Object asked, Object got, List<String> flags) {}
 
-    private Histories() {
-    }
+    private Histories() {}
 
     /** The events of these texts, one after the other. A line end separates events like a bar. */
     static History of(String... texts) {
         Histories histories = new Histories();
-        Stream.of(texts).flatMap(text -> Stream.of(text.split(" \\| |\n"))).flatMap(Histories::repeated)
+        Stream.of(texts)
+                .flatMap(text -> Stream.of(text.split(" \\| |\n")))
+                .flatMap(Histories::repeated)
                 .forEach(histories::add);
         return histories.recorder.history();
     }
@@ -55,7 +55,8 @@ final class Histories {
     /** The events that a line with a range stands for, or the only one that it has. */
     static Stream<String> repeated(String text) {
         Matcher range = RANGE.matcher(text);
-        return !range.matches() ? Stream.of(text)
+        return !range.matches()
+                ? Stream.of(text)
                 : IntStream.rangeClosed(Integer.parseInt(range.group(1)), Integer.parseInt(range.group(2)))
                         .mapToObj(i -> range.group(3).replace("{}", Integer.toString(i)));
     }
@@ -73,9 +74,17 @@ final class Histories {
                 return;
             }
             case "ok" -> add(Op.Type.OK, process, operation, operation.got(), null);
-            default -> add(Op.Type.valueOf(event.group(2).toUpperCase()), process, operation, operation.asked(),
-                    event.group(3) == null ? new OpError.Timeout() : new OpError.Reply(
-                            Integer.parseInt(event.group(3)), Objects.requireNonNullElse(event.group(4), "no")));
+            default ->
+                    add(
+                            Op.Type.valueOf(event.group(2).toUpperCase()),
+                            process,
+                            operation,
+                            operation.asked(),
+                            event.group(3) == null
+                                    ? new OpError.Timeout()
+                                    : new OpError.Reply(
+                                            Integer.parseInt(event.group(3)),
+                                            Objects.requireNonNullElse(event.group(4), "no")));
         }
         open.remove(process);
     }
@@ -87,11 +96,14 @@ final class Histories {
     /** Reads accesses as the first workload does that has all operations of a history. A quiet run has none. */
     static KeyAccess.Reader accesses(History history) {
         Set<String> used = history.invocations().map(Op::f).collect(Collectors.toSet());
-        List<String> names = history.invocations().anyMatch(RegisterCall::isOne) ? List.of("lin-kv")
-                : Workloads.names();
-        return names.stream().map(name -> TestOptions.minimal(name, 1).withSeed(1).newWorkload())
+        List<String> names =
+                history.invocations().anyMatch(RegisterCall::isOne) ? List.of("lin-kv") : Workloads.names();
+        return names.stream()
+                .map(name -> TestOptions.minimal(name, 1).withSeed(1).newWorkload())
                 .filter(each -> each.operations().stream().map(OperationType::name).toList().containsAll(used))
-                .findFirst().<KeyAccess.Reader>map(workload -> workload::accesses).orElse(KeyAccess.Reader.NONE);
+                .findFirst()
+                .<KeyAccess.Reader>map(workload -> workload::accesses)
+                .orElse(KeyAccess.Reader.NONE);
     }
 
     private static Matcher matched(Pattern pattern, String text) {
@@ -116,7 +128,10 @@ final class Histories {
             case String f when register.matches() -> register(f, register);
             case String f -> {
                 Object got = value.isEmpty() ? null : Edn.read(value);
-                yield new Operation(f, List.of("read", "generate").contains(f) ? null : got, got,
+                yield new Operation(
+                        f,
+                        List.of("read", "generate").contains(f) ? null : got,
+                        got,
                         Stream.of(parts.group(3).split(" :")).skip(1).toList());
             }
         };
@@ -125,21 +140,26 @@ final class Histories {
     private static Operation register(String f, Matcher parts) {
         Object key = Edn.read(parts.group(1));
         Object value = Edn.read(parts.group(3));
-        List<Object> got = Arrays.asList(key, parts.group(2) == null ? value
-                : List.of(Edn.read(parts.group(2)), value));
+        List<Object> got =
+                Arrays.asList(key, parts.group(2) == null ? value : List.of(Edn.read(parts.group(2)), value));
         return new Operation(f, f.equals("read") ? Arrays.asList(key, null) : got, got, List.of());
     }
 
     private static Operation send(String... keyAndMessage) {
         List<?> message = placed(keyAndMessage[1]);
-        return new Operation("send", List.of(step("send", keyAndMessage[0], message.getLast())),
-                List.of(step("send", keyAndMessage[0], message)), List.of());
+        return new Operation(
+                "send",
+                List.of(step("send", keyAndMessage[0], message.getLast())),
+                List.of(step("send", keyAndMessage[0], message)),
+                List.of());
     }
 
     private static Operation poll(String text) {
         Map<String, Object> messages = new LinkedHashMap<>();
-        Stream.of(text.split(", ")).filter(log -> !log.isEmpty()).map(log -> log.split(" ")).forEach(log ->
-                messages.put(log[0], Stream.of(log).skip(1).map(Histories::placed).toList()));
+        Stream.of(text.split(", "))
+                .filter(log -> !log.isEmpty())
+                .map(log -> log.split(" "))
+                .forEach(log -> messages.put(log[0], Stream.of(log).skip(1).map(Histories::placed).toList()));
         Keyword poll = Keyword.of("poll");
         return new Operation("poll", List.of(List.of(poll)), List.of(List.of(poll, messages)), List.of());
     }
@@ -161,7 +181,8 @@ final class Histories {
 
     /** The steps as a request, without the values of reads. */
     static List<List<Object>> asked(List<List<Object>> steps) {
-        return steps.stream().map(step -> step.getFirst().equals(Keyword.of("r")) ? step("r", step.get(1), null) : step)
+        return steps.stream()
+                .map(step -> step.getFirst().equals(Keyword.of("r")) ? step("r", step.get(1), null) : step)
                 .toList();
     }
 }

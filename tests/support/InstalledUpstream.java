@@ -8,8 +8,7 @@ final class InstalledUpstream {
     /** The variables that hide it in the three places where the bench looks. There are none if it is not installed. */
     static final Map<String, String> HIDING_VARIABLES = hidingVariables();
 
-    private InstalledUpstream() {
-    }
+    private InstalledUpstream() {}
 
     private static Map<String, String> hidingVariables() {
         Map<String, String> variables = new HashMap<>();
@@ -18,8 +17,11 @@ final class InstalledUpstream {
         }
         List<String> path = List.of(System.getenv("PATH").split(File.pathSeparator));
         if (path.stream().anyMatch(InstalledUpstream::hasOtherCommand)) {
-            variables.put("PATH", path.stream().filter(entry -> !hasOtherCommand(entry))
-                    .collect(Collectors.joining(File.pathSeparator)));
+            variables.put(
+                    "PATH",
+                    path.stream()
+                            .filter(entry -> !hasOtherCommand(entry))
+                            .collect(Collectors.joining(File.pathSeparator)));
         }
         Path cache = Platform.cache(System.getenv());
         if (RealMaelstrom.inCache(Contexts.cache(cache)).isPresent()) {

@@ -32,8 +32,10 @@ final class JournalFacts {
             } else if (request().isPresent()) {
                 operation = request().get().operation;
             } else {
-                operation = send.attribution().owner() instanceof Cause.Arrival(long id) ? message(id).operation
-                        : Optional.empty();
+                operation =
+                        send.attribution().owner() instanceof Cause.Arrival(long id)
+                                ? message(id).operation
+                                : Optional.empty();
             }
         }
 
@@ -71,9 +73,13 @@ final class JournalFacts {
         }
 
         boolean isOvertaken() {
-            return !arrivals.isEmpty() && between(position, arrivals.getFirst()).anyMatch(event ->
-                    event instanceof Event.Recv(long id, String src, String dest) && id > send.id()
-                            && src.equals(send.src()) && dest.equals(send.dest()));
+            return !arrivals.isEmpty()
+                    && between(position, arrivals.getFirst())
+                            .anyMatch(event ->
+                                    event instanceof Event.Recv(long id, String src, String dest)
+                                            && id > send.id()
+                                            && src.equals(send.src())
+                                            && dest.equals(send.dest()));
         }
 
         /** The invocation of the operation that it serves. */
@@ -93,7 +99,7 @@ final class JournalFacts {
                 case Event.Recv recv -> message(recv.id()).arrivals.add(size());
                 case Event.Lost lost -> message(lost.id()).losses.add(size());
                 case Event.Late late -> message(late.id()).isHeldBack = true;
-                default -> { }
+                default -> {}
             }
             events.add(event);
             times.add(nanos);
@@ -122,12 +128,14 @@ final class JournalFacts {
 
     /** The message that takes effect at this position. */
     Optional<Sent> messageAt(int position) {
-        return Optional.ofNullable(switch (event(position)) {
-            case Event.Send send -> message(send.id());
-            case Event.Recv recv -> message(recv.id());
-            case Event.Lost lost -> message(lost.id());
-            default -> null;
-        }).filter(sent -> sent.places().contains(position));
+        return Optional.ofNullable(
+                        switch (event(position)) {
+                            case Event.Send send -> message(send.id());
+                            case Event.Recv recv -> message(recv.id());
+                            case Event.Lost lost -> message(lost.id());
+                            default -> null;
+                        })
+                .filter(sent -> sent.places().contains(position));
     }
 
     /** Without both ends. */
@@ -142,26 +150,34 @@ final class JournalFacts {
 
     /** The invocation for which a client waits just before a position. */
     Optional<Op> operationOf(String client, int position) {
-        return before(position, Event.Operation.class).filter(event -> event.client().equals(client)).findFirst()
-                .map(Event.Operation::op).filter(Op::isInvoke);
+        return before(position, Event.Operation.class)
+                .filter(event -> event.client().equals(client))
+                .findFirst()
+                .map(Event.Operation::op)
+                .filter(Op::isInvoke);
     }
 
     /** Whether the nemesis has killed a node since its last start. The end of a run does not count. */
     boolean isKilled(String node, int position) {
         Event start = new Event.NodeChange(node, Event.State.STARTED, null);
-        return before(position, Event.class).takeWhile(event -> !event.equals(start))
+        return before(position, Event.class)
+                .takeWhile(event -> !event.equals(start))
                 .anyMatch(event -> kills(event, node));
     }
 
     private static boolean kills(Event event, String node) {
-        return event instanceof Event.Fault fault && fault.begins() && fault.type() == FaultType.KILL
+        return event instanceof Event.Fault fault
+                && fault.begins()
+                && fault.type() == FaultType.KILL
                 && fault.target().nodes().contains(node);
     }
 
     /** The reply that a store gave to the request which arrived at this position. */
     Optional<JsonNode> storeReply(int position) {
-        return messageAt(position).stream().filter(request -> request.arrivals.contains(position))
-                .flatMap(request -> request.replies.stream().skip(request.arrivals.indexOf(position))).findFirst()
+        return messageAt(position).stream()
+                .filter(request -> request.arrivals.contains(position))
+                .flatMap(request -> request.replies.stream().skip(request.arrivals.indexOf(position)))
+                .findFirst()
                 .map(Sent::body);
     }
 

@@ -9,16 +9,18 @@ final class LoopbackMirror implements Closeable {
 
     /** Not localhost, for which no proxy is asked. */
     private static final String HOST = "mirror.test";
+
     private static final String PASSWORD = "changeit";
     private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
 
-    record Request(String path, boolean isProxied) {
-    }
+    record Request(String path, boolean isProxied) {}
 
     final List<Request> requests = new CopyOnWriteArrayList<>();
     volatile boolean isEmpty;
+
     /** Null for status 404. */
     volatile byte[] release;
+
     /** The user:password that the proxy demands, or null. */
     volatile String proxyLogin;
 
@@ -33,8 +35,21 @@ final class LoopbackMirror implements Closeable {
     /** Makes a key store with a certificate for mirrors. That takes a second, so they can share it. */
     static Path makeKeys(Path folder) {
         Path keys = folder.resolve("keys.p12");
-        Shell.in(folder).run("", System.getProperty("java.home") + "/bin/keytool", "-genkeypair", "-keyalg", "EC",
-                "-dname", "CN=" + HOST, "-ext", "san=dns:" + HOST, "-keystore", keys, "-storepass", PASSWORD);
+        Shell.in(folder)
+                .run(
+                        "",
+                        System.getProperty("java.home") + "/bin/keytool",
+                        "-genkeypair",
+                        "-keyalg",
+                        "EC",
+                        "-dname",
+                        "CN=" + HOST,
+                        "-ext",
+                        "san=dns:" + HOST,
+                        "-keystore",
+                        keys,
+                        "-storepass",
+                        PASSWORD);
         return keys;
     }
 
@@ -46,12 +61,14 @@ final class LoopbackMirror implements Closeable {
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(managers.getKeyManagers(), null, null);
         mirror.setHttpsConfigurator(new HttpsConfigurator(tls));
-        mirror.createContext("/", exchange -> {
-            String path = exchange.getRequestURI().getPath().substring(1);
-            requests.add(new Request(path, tunnelPorts.contains(exchange.getRemoteAddress().getPort())));
-            Path file = repository.resolve(path);
-            reply(exchange, isEmpty || Files.notExists(file) ? null : Files.readAllBytes(file));
-        });
+        mirror.createContext(
+                "/",
+                exchange -> {
+                    String path = exchange.getRequestURI().getPath().substring(1);
+                    requests.add(new Request(path, tunnelPorts.contains(exchange.getRemoteAddress().getPort())));
+                    Path file = repository.resolve(path);
+                    reply(exchange, isEmpty || Files.notExists(file) ? null : Files.readAllBytes(file));
+                });
         mirror.setExecutor(threads);
         mirror.start();
         releases.createContext("/", exchange -> reply(exchange, release));
@@ -92,9 +109,13 @@ final class LoopbackMirror implements Closeable {
     }
 
     private Void tunnel(Socket client) throws IOException {
-        try (client; Socket server = new Socket(LOOPBACK, mirror.getAddress().getPort())) {
-            String head = new BufferedReader(new InputStreamReader(client.getInputStream())).lines()
-                    .takeWhile(line -> !line.isEmpty()).collect(Collectors.joining("\n"));
+        try (client;
+                Socket server = new Socket(LOOPBACK, mirror.getAddress().getPort())) {
+            String head =
+                    new BufferedReader(new InputStreamReader(client.getInputStream()))
+                            .lines()
+                            .takeWhile(line -> !line.isEmpty())
+                            .collect(Collectors.joining("\n"));
             OutputStream out = client.getOutputStream();
             if (proxyLogin != null && !head.contains(Base64.getEncoder().encodeToString(proxyLogin.getBytes()))) {
                 out.write("HTTP/1.0 407 Login\r\nProxy-Authenticate: Basic realm=\"proxy\"\r\n\r\n".getBytes());

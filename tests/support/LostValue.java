@@ -2,7 +2,8 @@ import module java.base;
 
 /** Runs a small broadcast script on two nodes: n0 gets a value, and n1 is asked for it much later. */
 final class LostValue {
-    private static final String SCRIPT = """
+    private static final String SCRIPT =
+            """
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
             record Topology() {} record TopologyOk() {}
@@ -20,17 +21,19 @@ final class LostValue {
             }); }
             """;
 
-    private LostValue() {
-    }
+    private LostValue() {}
 
     /**
      * @param onBroadcast line 12, which may pass {@code copy} on
      * @param setup       line 14
      */
     static Shell.Result run(Path folder, String onBroadcast, String setup) throws IOException {
-        Files.writeString(folder.resolve("node.java"),
+        Files.writeString(
+                folder.resolve("node.java"),
                 SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java"), onBroadcast, setup));
-        Files.writeString(folder.resolve("run.scenario"), """
+        Files.writeString(
+                folder.resolve("run.scenario"),
+                """
                 test -w broadcast --nodes n0,n1 --latency 10 --seed 1v5
                 ----
                 1.1 s  n0 broadcast 1

@@ -22,12 +22,20 @@ record NodeAtLevel(Path file, Optional<Challenge> challenge) {
     private static final String BUGGY = "\n// Buggy: ";
     private static final Pattern LEVEL = Pattern.compile("(?m)^(?://|#) level: ([1-9][a-e]?)\\b");
     private static final Pattern TEST = Pattern.compile("(?m)^(?://|#) test: ");
+
     /** The levels of the correct alternatives in lib/examples/README.md. */
-    private static final Map<String, List<String>> ALTERNATIVES = Map.of("stored_logs.java", List.of("5b"),
-            "raft.java", List.of("7c"), "plain_raft.java", List.of("7c", "7d"));
+    private static final Map<String, List<String>> ALTERNATIVES =
+            Map.of(
+                    "stored_logs.java",
+                    List.of("5b"),
+                    "raft.java",
+                    List.of("7c"),
+                    "plain_raft.java",
+                    List.of("7c", "7d"));
+
     private static final Path CACHE = temporaryFolder();
-    private static final Engines ENGINES = new Engines(Contexts.builder(CACHE, Shell.home().resolve("lib/bin/jbang")),
-            Optional.empty(), () -> { });
+    private static final Engines ENGINES =
+            new Engines(Contexts.builder(CACHE, Shell.home().resolve("lib/bin/jbang")), Optional.empty(), () -> {});
 
     static {
         NodeConsole.install();
@@ -77,8 +85,10 @@ record NodeAtLevel(Path file, Optional<Challenge> challenge) {
     private static List<NodeAtLevel> of(Path file) throws IOException {
         String source = Files.readString(file, StandardCharsets.ISO_8859_1);
         Matcher line = LEVEL.matcher(source);
-        List<Challenge> levels = line.find() ? List.of(Catalogue.require(line.group(1)))
-                : Catalogue.levels().stream().filter(level -> solves(file, level)).toList();
+        List<Challenge> levels =
+                line.find()
+                        ? List.of(Catalogue.require(line.group(1)))
+                        : Catalogue.levels().stream().filter(level -> solves(file, level)).toList();
         if (levels.isEmpty() && TEST.matcher(source).find()) {
             return List.of(new NodeAtLevel(file, Optional.empty()));
         }
@@ -86,7 +96,8 @@ record NodeAtLevel(Path file, Optional<Challenge> challenge) {
     }
 
     private static boolean solves(Path file, Challenge level) {
-        return file.endsWith(level.script()) || file.endsWith(Solution.of(level.level()).script())
+        return file.endsWith(level.script())
+                || file.endsWith(Solution.of(level.level()).script())
                 || ALTERNATIVES.getOrDefault(file.getFileName().toString(), List.of()).contains(level.level());
     }
 
@@ -96,8 +107,11 @@ record NodeAtLevel(Path file, Optional<Challenge> challenge) {
 
     /** The official test of the level with what the node's header adds, or the node's own test. */
     TestOptions test() {
-        return challenge.map(level -> header(level).addTo(level.test()))
-                .orElseGet(() -> Scripts.parse(Specimen.of(file).options(), 1)).withSeed(1).withLatestSimVersion();
+        return challenge
+                .map(level -> header(level).addTo(level.test()))
+                .orElseGet(() -> Scripts.parse(Specimen.of(file).options(), 1))
+                .withSeed(1)
+                .withLatestSimVersion();
     }
 
     List<String> args() {

@@ -28,7 +28,9 @@ record RacyNode(String name, String source) {
     static List<String> names() throws IOException {
         try (Stream<Path> files = Files.list(FOLDER)) {
             return files.filter(file -> !file.endsWith(SHARED))
-                    .map(file -> file.getFileName().toString().replace(".java", "")).sorted().toList();
+                    .map(file -> file.getFileName().toString().replace(".java", ""))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -57,18 +59,31 @@ record RacyNode(String name, String source) {
     Player build(Path parent, int simVersion) throws IOException {
         NodeConsole.install();
         Path classes = Files.createTempDirectory(parent, "classes");
-        Scripts.compile(List.of(Files.writeString(classes.resolve(name + ".java"), source), FOLDER.resolve(SHARED)),
-                classes);
+        Scripts.compile(
+                List.of(Files.writeString(classes.resolve(name + ".java"), source), FOLDER.resolve(SHARED)), classes);
         return threaded(classes, name, simVersion);
     }
 
     /** Runs a compiled program that uses Jackson, with simulated threads. */
     static Player threaded(Path classes, String name, int simVersion) {
-        Stream<Path> jackson = Stream.of(JsonNode.class, JsonParser.class, JsonFormat.class)
-                .map(type -> Path.of(URI.create(type.getProtectionDomain().getCodeSource().getLocation().toString())));
-        return new Player(new ThreadedProgram(new ThreadedProgram.Command(
-                Stream.concat(Stream.of(classes), jackson).toList(), name, List.of(), new JavaOptions(List.of()),
-                Map.of(), classes), SimVersion.rulesOf(simVersion), StallPlaces.DRAWN), PATIENCE);
+        Stream<Path> jackson =
+                Stream.of(JsonNode.class, JsonParser.class, JsonFormat.class)
+                        .map(type ->
+                                Path.of(
+                                        URI.create(
+                                                type.getProtectionDomain().getCodeSource().getLocation().toString())));
+        return new Player(
+                new ThreadedProgram(
+                        new ThreadedProgram.Command(
+                                Stream.concat(Stream.of(classes), jackson).toList(),
+                                name,
+                                List.of(),
+                                new JavaOptions(List.of()),
+                                Map.of(),
+                                classes),
+                        SimVersion.rulesOf(simVersion),
+                        StallPlaces.DRAWN),
+                PATIENCE);
     }
 
     /** The search of its level, without shrinking. Without a number of runs, it keeps to its budget. */
@@ -76,7 +91,7 @@ record RacyNode(String name, String source) {
         TestOptions official = level().test().withSeed(seed).withLatestSimVersion();
         try (SimulationPool pool = new SimulationPool(1, () -> player)) {
             return SwarmSearch.of(official, player, CostModel.THREADED_JVM)
-                    .play(runs, SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
+                    .play(runs, SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
         }
     }
 }

@@ -24,7 +24,9 @@ enum RaftBug {
         if (!text.contains(right)) {
             throw new IllegalStateException("textbook_raft.java no longer has: " + right);
         }
-        return Files.writeString(folder.resolve(name().toLowerCase(Locale.ROOT) + ".java"),
-                text.replace(right, wrong).replace("../../..", home.toAbsolutePath().toString())).toString();
+        return Files.writeString(
+                        folder.resolve(name().toLowerCase(Locale.ROOT) + ".java"),
+                        text.replace(right, wrong).replace("../../..", home.toAbsolutePath().toString()))
+                .toString();
     }
 }

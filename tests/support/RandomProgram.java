@@ -9,15 +9,31 @@ final class RandomProgram {
 
     /** What the random programs must reach, for their checks to mean something. */
     enum Outcome {
-        CONDITION_MET, CONDITION_TIMED_OUT, TIMER_CANCELLED, LOCK_AWAITED, LOCK_TIMED_OUT, LOCK_IS_OWN, KEY_CHANGED,
-        TOGETHER_FAILED, GATHER_LEFT_TASKS, RPC_ANSWERED, RPC_REFUSED, RPC_TIMED_OUT, CAS_REFUSED, UPDATE_RETRIED
+        CONDITION_MET,
+        CONDITION_TIMED_OUT,
+        TIMER_CANCELLED,
+        LOCK_AWAITED,
+        LOCK_TIMED_OUT,
+        LOCK_IS_OWN,
+        KEY_CHANGED,
+        TOGETHER_FAILED,
+        GATHER_LEFT_TASKS,
+        RPC_ANSWERED,
+        RPC_REFUSED,
+        RPC_TIMED_OUT,
+        CAS_REFUSED,
+        UPDATE_RETRIED
     }
 
-    private record Ask(int task) { }
-    private record Tell(int task) { }
-    private sealed interface Answer { }
-    private record Even(long value) implements Answer { }
-    private record Odd(long value) implements Answer { }
+    private record Ask(int task) {}
+
+    private record Tell(int task) {}
+
+    private sealed interface Answer {}
+
+    private record Even(long value) implements Answer {}
+
+    private record Odd(long value) implements Answer {}
 
     private static final int HANDLERS = 6;
     private static final int MAX_DEPTH = 3;
@@ -96,7 +112,8 @@ final class RandomProgram {
         }
 
         private boolean waitsFor(Task caller) {
-            return ahead.stream().filter(LockCall::isOpen)
+            return ahead.stream()
+                    .filter(LockCall::isOpen)
                     .anyMatch(call -> caller.isWithin(call.task) || call.waitsFor(caller));
         }
     }
@@ -125,8 +142,11 @@ final class RandomProgram {
 
     void start(Maelstrom.Node node) {
         this.node = node;
-        expect(node.id().equals("n0") && node.nodes().equals(List.of("n0", "n1", "n2"))
-                && node.peers().equals(List.of("n1", "n2")), "a node knows the cluster");
+        expect(
+                node.id().equals("n0")
+                        && node.nodes().equals(List.of("n0", "n1", "n2"))
+                        && node.peers().equals(List.of("n1", "n2")),
+                "a node knows the cluster");
         node.on(Ask.class, ask -> answer(tasks.get(ask.task()).run()));
         node.hear(Tell.class, (tell, _) -> tasks.get(tell.task()).run());
         for (int i = 0; i < HANDLERS; i++) {
@@ -149,7 +169,8 @@ final class RandomProgram {
             long count = log.lines().filter(line -> line.endsWith("failed: " + failure)).count();
             expect(count == 1, "one line in the log for " + failure);
         }
-        expect(Objects.requireNonNullElse(network.stored("list"), "[]").equals(appended.toString().replace(" ", "")),
+        expect(
+                Objects.requireNonNullElse(network.stored("list"), "[]").equals(appended.toString().replace(" ", "")),
                 "each update appends once");
         return violations;
     }
@@ -209,18 +230,25 @@ final class RandomProgram {
         long cancelMillis = 2 * random.nextLong(8) + 1;
         List<Long> once = new ArrayList<>();
         List<Long> repeated = new ArrayList<>();
-        List<Maelstrom.Timer> timers = List.of(node.after(period, () -> once.add(node.now() - begin)),
-                node.every(period, () -> repeated.add(node.now() - begin)));
+        List<Maelstrom.Timer> timers =
+                List.of(
+                        node.after(period, () -> once.add(node.now() - begin)),
+                        node.every(period, () -> repeated.add(node.now() - begin)));
         node.after(cancelMillis, () -> timers.forEach(Maelstrom.Timer::cancel));
         runningTimers++;
-        node.after(cancelMillis + 2 * period, () -> {
-            List<Long> due = LongStream.iterate(period, at -> at < cancelMillis, at -> at + period).boxed().toList();
-            expect(repeated.equals(due) && once.equals(due.stream().limit(1).toList()), "timers fire until cancelled");
-            if (due.isEmpty()) {
-                outcomes.add(Outcome.TIMER_CANCELLED);
-            }
-            runningTimers--;
-        });
+        node.after(
+                cancelMillis + 2 * period,
+                () -> {
+                    List<Long> due =
+                            LongStream.iterate(period, at -> at < cancelMillis, at -> at + period).boxed().toList();
+                    expect(
+                            repeated.equals(due) && once.equals(due.stream().limit(1).toList()),
+                            "timers fire until cancelled");
+                    if (due.isEmpty()) {
+                        outcomes.add(Outcome.TIMER_CANCELLED);
+                    }
+                    runningTimers--;
+                });
     }
 
     private void rpc(Task caller) {
@@ -236,8 +264,11 @@ final class RandomProgram {
         boolean isForwarded = random.nextBoolean();
         long millis = isForwarded ? Maelstrom.RPC_TIMEOUT_MILLIS : randomMillis();
         Ask ask = new Ask(handler.number);
-        Result result = Result.of(() ->
-                isForwarded ? node.forward("n1", ask, Answer.class) : node.rpc("n1", ask, Answer.class, millis));
+        Result result =
+                Result.of(() ->
+                        isForwarded
+                                ? node.forward("n1", ask, Answer.class)
+                                : node.rpc("n1", ask, Answer.class, millis));
         expectTime(Math.min(handler.endMillis, begin + millis), "rpc");
         if (result.isError(Maelstrom.Code.TIMEOUT)) {
             expectTime(begin + millis, "the timeout of rpc");
@@ -262,7 +293,8 @@ final class RandomProgram {
         Result result = Result.of(() -> node.together(forked, Task::run));
         expectTime(forked.stream().mapToLong(task -> task.endMillis).max().orElse(begin), "together");
         Optional<Throwable> first = forked.stream().map(task -> task.failure).filter(Objects::nonNull).findFirst();
-        expect(first.isPresent() ? result.failure == first.get() : numbers(forked).equals(result.value),
+        expect(
+                first.isPresent() ? result.failure == first.get() : numbers(forked).equals(result.value),
                 "together returns all results, or throws the first error");
         first.ifPresent(_ -> outcomes.add(Outcome.TOGETHER_FAILED));
         result.rethrowAssert();
@@ -273,11 +305,15 @@ final class RandomProgram {
         List<Task> forked = fork(caller);
         int enough = random.nextInt(4);
         List<Task> succeeded = new ArrayList<>();
-        List<Long> results = node.gather(forked, task -> {
-            long result = task.run();
-            succeeded.add(task);
-            return result;
-        }, some -> some.size() >= enough);
+        List<Long> results =
+                node.gather(
+                        forked,
+                        task -> {
+                            long result = task.run();
+                            succeeded.add(task);
+                            return result;
+                        },
+                        some -> some.size() >= enough);
         forked.forEach(task -> task.waiter = null);
         expect(results.equals(numbers(succeeded)), "gather returns the results so far, in the order of their ends");
         List<Task> awaited = succeeded.size() >= enough ? succeeded.subList(0, enough) : forked;
@@ -303,14 +339,20 @@ final class RandomProgram {
         boolean isOwn = call.waitsFor(caller);
         long begin = node.now();
         long millis = randomMillis();
-        Result result = Result.of(() -> node.withLock(call.key, millis, () -> {
-            long freeMillis = call.ahead.stream().mapToLong(other -> other.endMillis).max().orElse(begin);
-            expectTime(freeMillis, "the wait for a lock");
-            if (freeMillis > begin) {
-                outcomes.add(Outcome.LOCK_AWAITED);
-            }
-            return task.run();
-        }));
+        Result result =
+                Result.of(() ->
+                        node.withLock(
+                                call.key,
+                                millis,
+                                () -> {
+                                    long freeMillis =
+                                            call.ahead.stream().mapToLong(other -> other.endMillis).max().orElse(begin);
+                                    expectTime(freeMillis, "the wait for a lock");
+                                    if (freeMillis > begin) {
+                                        outcomes.add(Outcome.LOCK_AWAITED);
+                                    }
+                                    return task.run();
+                                }));
         call.endMillis = node.now();
         if (task.hasBegun) {
             expect(!isOwn && result.failure == task.failure, "withLock throws what its task throws");
@@ -319,8 +361,10 @@ final class RandomProgram {
             return;
         }
         task.endMillis = node.now();
-        expect(isOwn ? result.failure instanceof IllegalStateException
-                : result.isError(Maelstrom.Code.TIMEOUT) && call.ahead.stream().anyMatch(LockCall::isOpen),
+        expect(
+                isOwn
+                        ? result.failure instanceof IllegalStateException
+                        : result.isError(Maelstrom.Code.TIMEOUT) && call.ahead.stream().anyMatch(LockCall::isOpen),
                 "withLock refuses its own lock, and times out only behind another call");
         expectTime(isOwn ? begin : begin + millis, "a refused withLock");
         outcomes.add(isOwn ? Outcome.LOCK_IS_OWN : Outcome.LOCK_TIMED_OUT);
@@ -350,12 +394,17 @@ final class RandomProgram {
         switch (random.nextInt(7)) {
             case 0 -> expect(node.linTso() == network.timestamp(), "linTso returns the oracle's number");
             case 1 -> expect(store.readOr("x", -1L).equals(register(-1L)), "readOr returns the value or the default");
-            case 2 -> expect(Objects.equals(store.readOr("x", null, Long.class), register(null)),
-                    "readOr with a class returns the value or null");
+            case 2 ->
+                    expect(
+                            Objects.equals(store.readOr("x", null, Long.class), register(null)),
+                            "readOr with a class returns the value or null");
             case 3 -> {
                 Result read = Result.of(() -> store.read("x", Long.class));
-                expect(register(null) == null ? read.isError(Maelstrom.Code.KEY_DOES_NOT_EXIST)
-                        : register(null).equals(read.value), "read returns the value, or throws");
+                expect(
+                        register(null) == null
+                                ? read.isError(Maelstrom.Code.KEY_DOES_NOT_EXIST)
+                                : register(null).equals(read.value),
+                        "read returns the value, or throws");
             }
             case 4 -> {
                 store.write("x", to);
@@ -373,8 +422,10 @@ final class RandomProgram {
         if (before == null ? creates : Long.parseLong(before) == from) {
             expect(result.failure == null && register(-1L) == to, "cas stores the value");
         } else {
-            expect(result.isError(before == null ? Maelstrom.Code.KEY_DOES_NOT_EXIST
-                    : Maelstrom.Code.PRECONDITION_FAILED), "cas is refused");
+            expect(
+                    result.isError(
+                            before == null ? Maelstrom.Code.KEY_DOES_NOT_EXIST : Maelstrom.Code.PRECONDITION_FAILED),
+                    "cas is refused");
             outcomes.add(Outcome.CAS_REFUSED);
         }
     }
@@ -387,13 +438,19 @@ final class RandomProgram {
     private void update() {
         long item = random.nextLong(100);
         AtomicInteger attempts = new AtomicInteger();
-        TypeReference<List<Long>> type = new TypeReference<>() { };
-        List<Long> stored = node.linKv().update("list", new ArrayList<>(), type, list -> {
-            attempts.incrementAndGet();
-            node.sleep(1);
-            list.add(item);
-            return list;
-        });
+        TypeReference<List<Long>> type = new TypeReference<>() {};
+        List<Long> stored =
+                node.linKv()
+                        .update(
+                                "list",
+                                new ArrayList<>(),
+                                type,
+                                list -> {
+                                    attempts.incrementAndGet();
+                                    node.sleep(1);
+                                    list.add(item);
+                                    return list;
+                                });
         appended.add(item);
         expect(stored.equals(appended), "update returns the new value");
         expect(node.linKv().readList("list", Long.class).equals(appended), "readList returns the elements");

@@ -16,8 +16,11 @@ record Release(String commit, int simVersion) {
 
     /** One of the six solutions, from the folder of the last release up to this one that changed it. */
     Path script(String name) {
-        return Releases.all().reversed().stream().dropWhile(later -> !later.equals(this))
-                .map(release -> release.folder().resolve(name + ".java")).filter(Files::exists).findFirst()
+        return Releases.all().reversed().stream()
+                .dropWhile(later -> !later.equals(this))
+                .map(release -> release.folder().resolve(name + ".java"))
+                .filter(Files::exists)
+                .findFirst()
                 .orElseThrow();
     }
 
@@ -33,8 +36,17 @@ record Release(String commit, int simVersion) {
     /** Copies files of the commit into a folder. Skips the test in a clone that lacks the commit. */
     void unpack(String files, Path target) {
         Shell.assumeThereIs("git", "tar");
-        Shell.Result unpacked = Shell.in(Shell.home()).run("", "sh", "-c",
-                "git archive \"$1\" \"$2\" | tar -xf - -C \"$3\"", "sh", commit, files, target);
+        Shell.Result unpacked =
+                Shell.in(Shell.home())
+                        .run(
+                                "",
+                                "sh",
+                                "-c",
+                                "git archive \"$1\" \"$2\" | tar -xf - -C \"$3\"",
+                                "sh",
+                                commit,
+                                files,
+                                target);
         assumeTrue(unpacked.status() == 0, "this clone has no commit " + commit);
     }
 

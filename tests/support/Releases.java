@@ -7,24 +7,24 @@ import module java.base;
  */
 final class Releases {
 
-    private static final List<Release> ALL = List.of(
-            new Release("8bc5668", 1),
-            new Release("cb090b7", 1),
-            new Release("5dbeb80", 1),
-            new Release("c109773", 1),
-            new Release("e90dc7ce", 1),
-            new Release("da8498a1", 1),
-            new Release("7103c79e", 1),
-            new Release("7b68b538", 1),
-            new Release("d6180f2c", 1),
-            new Release("db319b3d", 2),
-            new Release("ec4c7c62", 3),
-            new Release("f79d5ab8", 4),
-            new Release("61818b76", 4),
-            new Release("3a1580cd", 5));
+    private static final List<Release> ALL =
+            List.of(
+                    new Release("8bc5668", 1),
+                    new Release("cb090b7", 1),
+                    new Release("5dbeb80", 1),
+                    new Release("c109773", 1),
+                    new Release("e90dc7ce", 1),
+                    new Release("da8498a1", 1),
+                    new Release("7103c79e", 1),
+                    new Release("7b68b538", 1),
+                    new Release("d6180f2c", 1),
+                    new Release("db319b3d", 2),
+                    new Release("ec4c7c62", 3),
+                    new Release("f79d5ab8", 4),
+                    new Release("61818b76", 4),
+                    new Release("3a1580cd", 5));
 
-    private Releases() {
-    }
+    private Releases() {}
 
     /** Oldest first. */
     static List<Release> all() {

@@ -26,6 +26,7 @@ abstract class ScriptPromise {
 
     /** A latency between servers. The clients of a {@link Cluster} have none. */
     static final Duration HOP = Duration.ofMillis(50);
+
     /** Besides its latency, a message takes a fraction of a millisecond, and one to a service up to 3 ms. */
     static final Duration HANDLING = Duration.ofMillis(5);
 
@@ -44,8 +45,10 @@ abstract class ScriptPromise {
 
     /** Stands for {@code Cluster.of(script + ".java")}, with classes that tests/tools/Mutants.java can replace. */
     ClusterBuilder cluster(String script, String... args) {
-        return Cluster.of(files.stream().filter(file -> file.endsWith(script + ".java")).findFirst().orElseThrow(),
-                scripts.script(script, args)).simVersion(SimVersion.LATEST);
+        return Cluster.of(
+                        files.stream().filter(file -> file.endsWith(script + ".java")).findFirst().orElseThrow(),
+                        scripts.script(script, args))
+                .simVersion(SimVersion.LATEST);
     }
 
     /** Asserts that a request is served after this time from now, and the time to handle its messages. */
@@ -67,8 +70,7 @@ abstract class ScriptPromise {
      * the mean of many operations, so one run is enough.
      */
     void assertFewMessages(String level, String mostMessages, String... args) throws IOException {
-        Command official = Command.of(Catalogue.named(level).orElseThrow(), "--max-msgs-per-op",
-                mostMessages);
+        Command official = Command.of(Catalogue.named(level).orElseThrow(), "--max-msgs-per-op", mostMessages);
         Scripts.Run run = (args.length == 0 ? official : official.withArgs(List.of(args))).run(scripts, 2);
         assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
     }
@@ -76,19 +78,24 @@ abstract class ScriptPromise {
     /** The bytes between servers for each operation of a valid run. */
     double bytesPerOperation(String script, String options) {
         LongAdder bytes = new LongAdder();
-        Scripts.Run run = scripts.run(script, Scripts.parse(List.of(options.split(" ")), 1), (_, event) -> {
-            if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
-                bytes.add(send.body().length());
-            }
-        });
+        Scripts.Run run =
+                scripts.run(
+                        script,
+                        Scripts.parse(List.of(options.split(" ")), 1),
+                        (_, event) -> {
+                            if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
+                                bytes.add(send.body().length());
+                            }
+                        });
         assertEquals(Status.VALID, run.ending(), () -> run.complaints().toString());
         return bytes.doubleValue() / run.outcome().history().invocations().count();
     }
 
     /** In a run ten times as long, only numbers get longer. */
     void assertCostDoesNotGrow(String script, String options) {
-        double growth = bytesPerOperation(script, options + " --time-limit 100")
-                / bytesPerOperation(script, options + " --time-limit 10");
+        double growth =
+                bytesPerOperation(script, options + " --time-limit 100")
+                        / bytesPerOperation(script, options + " --time-limit 10");
         assertTrue(growth <= 1.25, () -> "bytes per operation grow by a factor of " + growth);
     }
 
@@ -105,11 +112,15 @@ abstract class ScriptPromise {
     /** The types of the messages between servers in a scenario. */
     List<String> serverMessages(String script, String options, String steps) {
         List<String> types = new ArrayList<>();
-        play(script, options, steps, (_, event) -> {
-            if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
-                types.add(Header.of(send.body()).type());
-            }
-        });
+        play(
+                script,
+                options,
+                steps,
+                (_, event) -> {
+                    if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
+                        types.add(Header.of(send.body()).type());
+                    }
+                });
         return types;
     }
 }

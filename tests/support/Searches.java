@@ -10,15 +10,24 @@ import bench.search.swarm.SwarmSearch;
 /** Makes searches whose kinds of runs a test chooses. */
 final class Searches {
 
-    private Searches() {
-    }
+    private Searches() {}
 
     /** The tests divide one budget evenly, and four official runs follow them. */
     static SwarmSearch of(TestOptions official, CostModel costs, TestOptions... tests) {
-        List<RunKind> kinds = Stream.of(tests).map(test -> test.stress() ? RunKind.near("stressed", test, official)
-                : RunKind.exactly("plain", test)).toList();
+        List<RunKind> kinds =
+                Stream.of(tests)
+                        .map(test ->
+                                test.stress()
+                                        ? RunKind.near("stressed", test, official)
+                                        : RunKind.exactly("plain", test))
+                        .toList();
         List<RunKind> repeats = Collections.nCopies(4, RunKind.exactly("official", official));
-        return new SwarmSearch(official, List.of(new BudgetSlice(Position.MAIN, Split.EVENLY, 1, kinds),
-                new BudgetSlice(Position.LAST, Split.IN_ORDER, 1, repeats)), costs, Optional.empty());
+        return new SwarmSearch(
+                official,
+                List.of(
+                        new BudgetSlice(Position.MAIN, Split.EVENLY, 1, kinds),
+                        new BudgetSlice(Position.LAST, Split.IN_ORDER, 1, repeats)),
+                costs,
+                Optional.empty());
     }
 }

@@ -34,8 +34,10 @@ final class TraceOracle {
 
     /** A line for each claim that the journal contradicts. */
     List<String> falseSteps(Trace trace) {
-        return IntStream.range(0, trace.steps().size()).mapToObj(index -> new StepCheck(trace, index))
-                .flatMap(check -> check.run().stream()).toList();
+        return IntStream.range(0, trace.steps().size())
+                .mapToObj(index -> new StepCheck(trace, index))
+                .flatMap(check -> check.run().stream())
+                .toList();
     }
 
     private static Optional<MatchResult> find(Pattern pattern, String text) {
@@ -107,17 +109,25 @@ final class TraceOracle {
 
         private void require(boolean holds, String otherwise) {
             if (!holds) {
-                errors.add("%s, in step %d: %s %s %s ⇒ %s (%s)".formatted(otherwise, index + 1,
-                        Times.exact(step.place().nanos()), step.wording().actors(), step.wording().text(),
-                        step.wording().reply(), step.wording().outcome()));
+                errors.add(
+                        "%s, in step %d: %s %s %s ⇒ %s (%s)"
+                                .formatted(
+                                        otherwise,
+                                        index + 1,
+                                        Times.exact(step.place().nanos()),
+                                        step.wording().actors(),
+                                        step.wording().text(),
+                                        step.wording().reply(),
+                                        step.wording().outcome()));
             }
         }
 
         List<String> run() {
             if (index > 0) {
                 Trace.Step above = trace.steps().get(index - 1);
-                require(above.place().nanos() <= step.place().nanos()
-                        && position >= above.place().position() + (above.place().node().isEmpty() ? 1 : 0),
+                require(
+                        above.place().nanos() <= step.place().nanos()
+                                && position >= above.place().position() + (above.place().node().isEmpty() ? 1 : 0),
                         "order: it came earlier");
             }
             if (step.kind() == Trace.Kind.PERIODIC) {
@@ -138,56 +148,99 @@ final class TraceOracle {
 
         /** The journal must have that many messages of each type in the step's time. */
         private void checkPeriodic() {
-            Map<String, Long> counts = through(position, until.orElseThrow()).boxed()
-                    .flatMap(at -> journal.messageAt(at).stream())
-                    .collect(Collectors.groupingBy(JournalFacts.Sent::type, Collectors.counting()));
-            SERIES_PART.matcher(step.wording().text()).results().filter(part -> !part.group(2).equals("a"))
+            Map<String, Long> counts =
+                    through(position, until.orElseThrow())
+                            .boxed()
+                            .flatMap(at -> journal.messageAt(at).stream())
+                            .collect(Collectors.groupingBy(JournalFacts.Sent::type, Collectors.counting()));
+            SERIES_PART
+                    .matcher(step.wording().text())
+                    .results()
+                    .filter(part -> !part.group(2).equals("a"))
                     .forEach(part ->
-                    require(Long.parseLong(part.group(1)) <= counts.getOrDefault(part.group(2), 0L),
-                            "count: there were only " + counts));
+                            require(
+                                    Long.parseLong(part.group(1)) <= counts.getOrDefault(part.group(2), 0L),
+                                    "count: there were only " + counts));
         }
 
         private void checkReplayed() {
-            require(journal.nanos(position - 1) <= step.place().nanos()
-                    && (position == journal.size() || step.place().nanos() <= journal.nanos(position)),
+            require(
+                    journal.nanos(position - 1) <= step.place().nanos()
+                            && (position == journal.size() || step.place().nanos() <= journal.nanos(position)),
                     "time: it is not between the events around it");
-            require(isReceiver(step.place().node())
-                    && !journal.isKilled(step.place().node(), position), "actor: it did not run");
+            require(
+                    isReceiver(step.place().node()) && !journal.isKilled(step.place().node(), position),
+                    "actor: it did not run");
             until.ifPresent(end -> require(through(position - 1, end).findAny().isPresent(), "time: it ends earlier"));
-            prefix.ifPresent(client -> require(journal.before(position, Event.Operation.class)
-                    .anyMatch(event -> client.equals(trace.clients().get(event.op().index()))),
-                    "client: it had not begun"));
-            find(HANDLES, step.wording().text()).ifPresent(claim -> require(journal.messages().anyMatch(message ->
-                    message.send.dest().equals(step.place().node()) && message.type().equals(claim.group(1))
-                            && message.arrivals.stream()
-                                    .anyMatch(at -> at < position && time(at).equals(claim.group(2)))),
-                    "time: no such message had come"));
+            prefix.ifPresent(client ->
+                    require(
+                            journal.before(position, Event.Operation.class)
+                                    .anyMatch(event -> client.equals(trace.clients().get(event.op().index()))),
+                            "client: it had not begun"));
+            find(HANDLES, step.wording().text())
+                    .ifPresent(claim ->
+                            require(
+                                    journal.messages()
+                                            .anyMatch(message ->
+                                                    message.send.dest().equals(step.place().node())
+                                                            && message.type().equals(claim.group(1))
+                                                            && message.arrivals.stream()
+                                                                    .anyMatch(at ->
+                                                                            at < position
+                                                                                    && time(at).equals(
+                                                                                                    claim.group(2)))),
+                                    "time: no such message had come"));
         }
 
         private void checkOtherEvent() {
             switch (journal.event(position)) {
                 case Event.Log log -> {
                     require(step.wording().actors().equals(log.node()), "actor: it was " + log.node());
-                    until.ifPresent(end -> require(total(step) <= through(position, end).filter(at ->
-                            journal.event(at) instanceof Event.Log other && other.node().equals(log.node())
-                                    && other.line().equals(log.line())).count(), "count: there were fewer"));
+                    until.ifPresent(end ->
+                            require(
+                                    total(step)
+                                            <= through(position, end)
+                                                    .filter(at ->
+                                                            journal.event(at) instanceof Event.Log other
+                                                                    && other.node().equals(log.node())
+                                                                    && other.line().equals(log.line()))
+                                                    .count(),
+                                    "count: there were fewer"));
                 }
                 case Event.Fault fault -> {
                     require(fault.begins() && step.wording().text().startsWith(fault.name()), "event: it is " + fault);
-                    Optional<String> end = IntStream.range(position + 1, journal.size())
-                            .filter(at -> ends(journal.event(at), fault)).mapToObj(at -> time(at)).findFirst();
-                    require(find(UNTIL, step.wording().text()).map(it -> it.group(1)).equals(end),
+                    Optional<String> end =
+                            IntStream.range(position + 1, journal.size())
+                                    .filter(at -> ends(journal.event(at), fault))
+                                    .mapToObj(at -> time(at))
+                                    .findFirst();
+                    require(
+                            find(UNTIL, step.wording().text()).map(it -> it.group(1)).equals(end),
                             "time: its end is " + end);
                 }
-                case Event.NodeChange change -> require(step.wording().actors().equals(change.node())
-                        && step.wording().text().equals("restarts") == (change.state() == Event.State.STARTED),
-                        "event: it is " + change);
+                case Event.NodeChange change ->
+                        require(
+                                step.wording().actors().equals(change.node())
+                                        && step.wording().text().equals("restarts")
+                                                == (change.state() == Event.State.STARTED),
+                                "event: it is " + change);
                 case Event.Operation(Op op, String node, String client) -> {
-                    require(step.wording().actors().equals(name(client, op.isInvoke() ? Optional.of(op)
-                            : journal.operationOf(client, position))), "client: it is another one");
-                    require(step.wording().text().startsWith(op.type().label() + " on " + node)
-                            || !op.isOk() && !op.isInvoke()
-                            && step.wording().text().equals("gives up: no reply from " + node), "event: it is " + op);
+                    require(
+                            step.wording()
+                                    .actors()
+                                    .equals(
+                                            name(
+                                                    client,
+                                                    op.isInvoke()
+                                                            ? Optional.of(op)
+                                                            : journal.operationOf(client, position))),
+                            "client: it is another one");
+                    require(
+                            step.wording().text().startsWith(op.type().label() + " on " + node)
+                                    || !op.isOk()
+                                            && !op.isInvoke()
+                                            && step.wording().text().equals("gives up: no reply from " + node),
+                            "event: it is " + op);
                 }
                 default -> require(false, "order: nothing took effect there");
             }
@@ -197,12 +250,14 @@ final class TraceOracle {
             if (!fault.type().has(Property.STOPS_NODE)) {
                 return event instanceof Event.Fault next && next.name().equals(fault.name());
             }
-            return event instanceof Event.NodeChange change && fault.target().nodes().contains(change.node())
+            return event instanceof Event.NodeChange change
+                    && fault.target().nodes().contains(change.node())
                     && change.state() == (fault.type() == FaultType.PAUSE ? Event.State.RESUMED : Event.State.STARTED);
         }
 
         private String name(String id, Optional<Op> operation) {
-            return !Message.isClient(id) ? id
+            return !Message.isClient(id)
+                    ? id
                     : operation.map(op -> trace.clients().getOrDefault(op.index(), id)).orElse("bench");
         }
 
@@ -211,45 +266,67 @@ final class TraceOracle {
         }
 
         private void checkSeries() {
-            List<JournalFacts.Sent> requests = step.place().messages().stream().distinct()
-                    .map(journal::message).toList();
-            Map<String, Long> counts = requests.stream()
-                    .collect(Collectors.groupingBy(JournalFacts.Sent::type, Collectors.counting()));
-            require(counts.equals(SERIES_PART.matcher(step.wording().text()).results().collect(
-                    Collectors.toMap(it -> it.group(2), it -> Long.valueOf(it.group(1))))), "count: it has " + counts);
+            List<JournalFacts.Sent> requests =
+                    step.place().messages().stream().distinct().map(journal::message).toList();
+            Map<String, Long> counts =
+                    requests.stream().collect(Collectors.groupingBy(JournalFacts.Sent::type, Collectors.counting()));
+            require(
+                    counts.equals(
+                            SERIES_PART
+                                    .matcher(step.wording().text())
+                                    .results()
+                                    .collect(Collectors.toMap(it -> it.group(2), it -> Long.valueOf(it.group(1))))),
+                    "count: it has " + counts);
             Set<String> nodes = requests.stream().map(it -> it.send.dest()).collect(Collectors.toSet());
-            require(nodes.size() == receiverCount(step) && nodes.stream().allMatch(this::isReceiver),
+            require(
+                    nodes.size() == receiverCount(step) && nodes.stream().allMatch(this::isReceiver),
                     "count: they went to " + nodes);
             int last = requests.getLast().places().getFirst();
             require(until.equals(Optional.of(time(last))), "time: the last came at " + time(last));
-            Set<Op> begun = IntStream.rangeClosed(position, last).boxed().flatMap(at -> journal.messageAt(at).stream())
-                    .filter(it -> Message.isClient(it.send.src())).flatMap(it -> it.operation().stream())
-                    .filter(op -> !trace.clients().containsKey(op.index())).collect(Collectors.toSet());
-            require(begun.containsAll(requests.stream().map(it -> it.operation().orElseThrow()).toList())
-                    && (begun.size() == requests.size() || trace.extent() != Trace.Extent.WHOLE),
+            Set<Op> begun =
+                    IntStream.rangeClosed(position, last)
+                            .boxed()
+                            .flatMap(at -> journal.messageAt(at).stream())
+                            .filter(it -> Message.isClient(it.send.src()))
+                            .flatMap(it -> it.operation().stream())
+                            .filter(op -> !trace.clients().containsKey(op.index()))
+                            .collect(Collectors.toSet());
+            require(
+                    begun.containsAll(requests.stream().map(it -> it.operation().orElseThrow()).toList())
+                            && (begun.size() == requests.size() || trace.extent() != Trace.Extent.WHOLE),
                     "count: " + begun.size() + " operations without steps came in that time");
         }
 
         private void checkMessage(JournalFacts.Sent message) {
-            require(step.place().messages().indexOf(message.send.id()) == 0
-                    && CLIENT_PREFIX.matcher(step.wording().text()).replaceFirst("").startsWith(message.type()),
+            require(
+                    step.place().messages().indexOf(message.send.id()) == 0
+                            && CLIENT_PREFIX.matcher(step.wording().text()).replaceFirst("").startsWith(message.type()),
                     "event: it is " + message.send);
             Optional<Op> operation = message.operation();
             String src = name(message.send.src(), operation);
             String dest = name(message.send.dest(), operation);
-            require(step.wording().actors().startsWith(src + " → ")
-                    && isReceiver(dest), "client: it is " + src + " → " + dest);
+            require(
+                    step.wording().actors().startsWith(src + " → ") && isReceiver(dest),
+                    "client: it is " + src + " → " + dest);
             require(isOfNamedClient(message), "client: it serves " + operation);
-            require(fate(message, position).isEmpty() || labels.contains(fate(message, position)),
+            require(
+                    fate(message, position).isEmpty() || labels.contains(fate(message, position)),
                     "label: it lacks \"" + fate(message, position) + "\"");
             labels.forEach(label -> require(holds(label, message, position), "label: \"" + label + "\" is false"));
-            Stream.of(step.wording().text(), step.wording().reply()).flatMap(text -> find(SHARED_ID, text).stream())
+            Stream.of(step.wording().text(), step.wording().reply())
+                    .flatMap(text -> find(SHARED_ID, text).stream())
                     .forEach(id ->
-                    require(sharesId(message.request().orElse(message), id.group(1)), "label: that id is not shared"));
+                            require(
+                                    sharesId(message.request().orElse(message), id.group(1)),
+                                    "label: that id is not shared"));
             if (!step.wording().reply().isEmpty()) {
                 JournalFacts.Sent reply = journal.message(step.place().messages().getLast());
-                require(message.replies.contains(reply) && !reply.arrivals.isEmpty()
-                        && step.wording().reply().startsWith(reply.type().replace(message.type() + "_ok", "ok")),
+                require(
+                        message.replies.contains(reply)
+                                && !reply.arrivals.isEmpty()
+                                && step.wording()
+                                        .reply()
+                                        .startsWith(reply.type().replace(message.type() + "_ok", "ok")),
                         "reply: its sender did not get that");
                 require(isIdleUntilReply(message, position), "reply: its receiver did something before it");
             }
@@ -264,9 +341,14 @@ final class TraceOracle {
 
         /** Whether another request of its sender had this id while one of the two was unanswered. */
         private boolean sharesId(JournalFacts.Sent request, String id) {
-            List<JournalFacts.Sent> all = journal.messages().filter(other -> other.send.src().equals(request.send.src())
-                    && other.position < request.answeredAt() && request.position < other.answeredAt()
-                    && other.body().path("msg_id").asString("").equals(id)).toList();
+            List<JournalFacts.Sent> all =
+                    journal.messages()
+                            .filter(other ->
+                                    other.send.src().equals(request.send.src())
+                                            && other.position < request.answeredAt()
+                                            && request.position < other.answeredAt()
+                                            && other.body().path("msg_id").asString("").equals(id))
+                            .toList();
             return all.contains(request) && all.size() > 1;
         }
 
@@ -274,23 +356,35 @@ final class TraceOracle {
         private boolean isIdleUntilReply(JournalFacts.Sent request, int at) {
             String node = request.send.src();
             int end = request.answeredAt();
-            return at < end && end < journal.size() && trace.steps().stream().noneMatch(other ->
-                    other.place().node().equals(node) && at < other.place().position()
-                    && other.place().position() <= end)
-                    && journal.between(at, end).noneMatch(event -> switch (event) {
-                        case Event.Send send -> send.src().equals(node);
-                        case Event.Recv recv -> recv.dest().equals(node) && (recv.src().equals(request.send.dest())
-                                || !saysTheSame(journal.message(recv.id()), request.replies.getFirst()));
-                        case Event.NodeChange change -> change.node().equals(node)
-                                && change.state() == Event.State.STARTED;
-                        case Event.Operation operation -> operation.client().equals(node);
-                        default -> false;
-                    });
+            return at < end
+                    && end < journal.size()
+                    && trace.steps().stream()
+                            .noneMatch(other ->
+                                    other.place().node().equals(node)
+                                            && at < other.place().position()
+                                            && other.place().position() <= end)
+                    && journal.between(at, end)
+                            .noneMatch(event ->
+                                    switch (event) {
+                                        case Event.Send send -> send.src().equals(node);
+                                        case Event.Recv recv ->
+                                                recv.dest().equals(node)
+                                                        && (recv.src().equals(request.send.dest())
+                                                                || !saysTheSame(
+                                                                        journal.message(recv.id()),
+                                                                        request.replies.getFirst()));
+                                        case Event.NodeChange change ->
+                                                change.node().equals(node) && change.state() == Event.State.STARTED;
+                                        case Event.Operation operation -> operation.client().equals(node);
+                                        default -> false;
+                                    });
         }
 
         private static boolean saysTheSame(JournalFacts.Sent one, JournalFacts.Sent other) {
-            return one.content().equals(other.content()) && one.request().map(JournalFacts.Sent::content)
-                    .equals(other.request().map(JournalFacts.Sent::content));
+            return one.content().equals(other.content())
+                    && one.request()
+                            .map(JournalFacts.Sent::content)
+                            .equals(other.request().map(JournalFacts.Sent::content));
         }
 
         private boolean holds(String label, JournalFacts.Sent message, int at) {
@@ -300,8 +394,10 @@ final class TraceOracle {
                 return (message.isHeldBack || message.isOvertaken())
                         && (at != position || label.endsWith(" " + time(message.position)));
             } else if (label.startsWith("stale: the newest is ")) {
-                return message.type().equals("read") && newest(label, message, at).filter(value ->
-                        !value.equals(journal.storeReply(at).orElseThrow().path("value"))).isPresent();
+                return message.type().equals("read")
+                        && newest(label, message, at)
+                                .filter(value -> !value.equals(journal.storeReply(at).orElseThrow().path("value")))
+                                .isPresent();
             } else if (label.startsWith("overwrites ")) {
                 return message.type().equals("write") && newest(label, message, at).isPresent();
             } else if (label.contains("sent before step ")) { // of repetitions, only the first was
@@ -311,8 +407,8 @@ final class TraceOracle {
             } else if (label.startsWith("the last of ")) {
                 return label.equals("the last of " + tries(message) + " tries");
             } else if (label.startsWith("try ")) { // the bench repeats each request with a client of its own
-                List<JournalFacts.Sent> all = journal.messages()
-                        .filter(it -> it.send.src().equals(message.send.src())).toList();
+                List<JournalFacts.Sent> all =
+                        journal.messages().filter(it -> it.send.src().equals(message.send.src())).toList();
                 return label.equals("try " + (all.indexOf(message) + 1) + " of " + all.size());
             }
             return switch (label) {
@@ -333,54 +429,92 @@ final class TraceOracle {
         /** How often a request was sent to its node, since the operation of its client that is shown before it. */
         private long tries(JournalFacts.Sent last) {
             int own = last.operation().orElseThrow().index();
-            int first = trace.clients().keySet().stream().filter(other -> other < own
-                    && trace.clients().get(other).equals(trace.clients().get(own))).max(Integer::compare).orElse(own);
-            return journal.messages().filter(it -> Message.isClient(it.send.src()) && it.position <= last.position)
+            int first =
+                    trace.clients().keySet().stream()
+                            .filter(other -> other < own && trace.clients().get(other).equals(trace.clients().get(own)))
+                            .max(Integer::compare)
+                            .orElse(own);
+            return journal.messages()
+                    .filter(it -> Message.isClient(it.send.src()) && it.position <= last.position)
                     .dropWhile(it -> it.operation().filter(op -> op.index() == first).isEmpty())
-                    .filter(it -> it.send.dest().equals(last.send.dest()) && saysTheSame(it, last)).count();
+                    .filter(it -> it.send.dest().equals(last.send.dest()) && saysTheSame(it, last))
+                    .count();
         }
 
         /** Whether the message at a position has the sender and the content of this one. */
         private boolean repeats(JournalFacts.Sent first, int at) {
-            return journal.messageAt(at).filter(other -> (other.send.src().equals(first.send.src())
-                    || step.kind() == Trace.Kind.SETUP && Message.isClient(other.send.src()))
-                    && saysTheSame(other, first)).isPresent();
+            return journal.messageAt(at)
+                    .filter(other ->
+                            (other.send.src().equals(first.send.src())
+                                            || step.kind() == Trace.Kind.SETUP && Message.isClient(other.send.src()))
+                                    && saysTheSame(other, first))
+                    .isPresent();
         }
 
         /** Whether all that the step says is true of the repetition at a position. */
         private boolean describes(JournalFacts.Sent first, int at) {
             JournalFacts.Sent other = journal.messageAt(at).orElseThrow();
             return (other.send.dest().equals(first.send.dest()) || isReceiver(other.send.dest()))
-                    && isOfNamedClient(other) && fate(other, at).equals(fate(first, position))
+                    && isOfNamedClient(other)
+                    && fate(other, at).equals(fate(first, position))
                     && labels.stream().allMatch(label -> holds(label, other, at))
-                    && (step.wording().reply().isEmpty() || isIdleUntilReply(other, at)
-                            && saysTheSame(other.replies.getFirst(),
-                                    journal.message(step.place().messages().getLast())));
+                    && (step.wording().reply().isEmpty()
+                            || isIdleUntilReply(other, at)
+                                    && saysTheSame(
+                                            other.replies.getFirst(),
+                                            journal.message(step.place().messages().getLast())));
         }
 
         /** Without an end, the step stands for messages that were sent at one moment, or for inits that came so. */
         private void checkCount(JournalFacts.Sent first) {
-            IntStream period = until.isPresent() ? through(position, until.get())
-                    : step.wording().text().equals("init") ? through(position, time(position)) : journal.messages()
-                    .filter(it -> time(it.position).equals(time(first.position)))
-                    .flatMap(it -> it.places().stream()).mapToInt(at -> at).filter(at -> at >= position);
+            IntStream period =
+                    until.isPresent()
+                            ? through(position, until.get())
+                            : step.wording().text().equals("init")
+                                    ? through(position, time(position))
+                                    : journal.messages()
+                                            .filter(it -> time(it.position).equals(time(first.position)))
+                                            .flatMap(it -> it.places().stream())
+                                            .mapToInt(at -> at)
+                                            .filter(at -> at >= position);
             List<Integer> equal = period.filter(at -> repeats(first, at) && describes(first, at)).boxed().toList();
-            Map<String, Long> counts = equal.stream().collect(Collectors.groupingBy(
-                    at -> journal.messageAt(at).orElseThrow().send.dest(), Collectors.counting()));
+            Map<String, Long> counts =
+                    equal.stream()
+                            .collect(
+                                    Collectors.groupingBy(
+                                            at -> journal.messageAt(at).orElseThrow().send.dest(),
+                                            Collectors.counting()));
             int each = step.wording().outcome().contains(" in all") ? 1 : total(step) / receiverCount(step);
-            require(equal.size() >= total(step) && counts.values().stream().filter(count -> count >= each).count()
-                    >= receiverCount(step), "count: there were only " + counts);
+            require(
+                    equal.size() >= total(step)
+                            && counts.values().stream().filter(count -> count >= each).count() >= receiverCount(step),
+                    "count: there were only " + counts);
             until.ifPresent(end -> require(equal.stream().anyMatch(at -> time(at).equals(end)), "time: none was then"));
 
             // Equal messages may be spread over several steps, of which only a whole trace has all.
-            boolean isSummedUp = trace.steps().stream().anyMatch(other -> other.kind() == Trace.Kind.PERIODIC
-                    && other.wording().text().contains("× " + first.type()));
+            boolean isSummedUp =
+                    trace.steps().stream()
+                            .anyMatch(other ->
+                                    other.kind() == Trace.Kind.PERIODIC
+                                            && other.wording().text().contains("× " + first.type()));
             if (trace.extent() == Trace.Extent.WHOLE && !equal.isEmpty() && !isSummedUp) {
-                int shown = trace.steps().stream().filter(other -> other.place().messages().stream()
-                        .map(journal::message)
-                        .anyMatch(it -> repeats(first, it.places().getFirst()))).mapToInt(TraceOracle::total).sum();
-                long due = equal.stream().filter(at -> at <= trace.steps().getLast().place().position()
-                        && journal.messageAt(at).orElseThrow().operation().equals(first.operation())).count();
+                int shown =
+                        trace.steps().stream()
+                                .filter(other ->
+                                        other.place().messages().stream()
+                                                .map(journal::message)
+                                                .anyMatch(it -> repeats(first, it.places().getFirst())))
+                                .mapToInt(TraceOracle::total)
+                                .sum();
+                long due =
+                        equal.stream()
+                                .filter(at ->
+                                        at <= trace.steps().getLast().place().position()
+                                                && journal.messageAt(at)
+                                                        .orElseThrow()
+                                                        .operation()
+                                                        .equals(first.operation()))
+                                .count();
                 require(shown >= due, "count: there were " + counts);
             }
         }

@@ -26,8 +26,7 @@ final class WrittenRun {
     private final Set<String> nodes = new TreeSet<>(List.of("n0", "n1"));
     private final List<Timed> events = new ArrayList<>();
 
-    private record Timed(long nanos, Event event) {
-    }
+    private record Timed(long nanos, Event event) {}
 
     /** Ignores a line that is neither an operation nor an event. */
     void add(String line) {
@@ -47,22 +46,37 @@ final class WrittenRun {
         Matcher message = MESSAGE.matcher(timeAndRest[1]);
         String[] words = timeAndRest[1].split(" ", 3);
         if (!message.matches()) {
-            events.add(at(timeAndRest[0], switch (words[0]) {
-                case "begin" -> Event.Fault.named(words[1], true,
-                        FaultTarget.read(words.length < 3 ? null : Edn.read(words[2]))).orElseThrow();
-                case "end" -> Event.Fault.named(words[1], false, FaultTarget.ALL).orElseThrow();
-                default -> words[1].equals("logs") ? new Event.Log(words[0], words[2])
-                        : new Event.NodeChange(words[0], Event.State.valueOf(words[1]),
-                                words.length < 3 ? null : words[2]);
-            }));
+            events.add(
+                    at(
+                            timeAndRest[0],
+                            switch (words[0]) {
+                                case "begin" ->
+                                        Event.Fault.named(
+                                                        words[1],
+                                                        true,
+                                                        FaultTarget.read(words.length < 3 ? null : Edn.read(words[2])))
+                                                .orElseThrow();
+                                case "end" -> Event.Fault.named(words[1], false, FaultTarget.ALL).orElseThrow();
+                                default ->
+                                        words[1].equals("logs")
+                                                ? new Event.Log(words[0], words[2])
+                                                : new Event.NodeChange(
+                                                        words[0],
+                                                        Event.State.valueOf(words[1]),
+                                                        words.length < 3 ? null : words[2]);
+                            }));
             return;
         }
         long id = events.size();
         String src = message.group(2);
         String dest = message.group(4);
         events.add(at(timeAndRest[0], new Event.Send(id, src, dest, message.group(5))));
-        events.add(at(Objects.requireNonNullElse(message.group(1), timeAndRest[0]), message.group(3).equals(">")
-                ? new Event.Recv(id, src, dest) : new Event.Lost(id, src, dest, Event.Loss.CUT)));
+        events.add(
+                at(
+                        Objects.requireNonNullElse(message.group(1), timeAndRest[0]),
+                        message.group(3).equals(">")
+                                ? new Event.Recv(id, src, dest)
+                                : new Event.Lost(id, src, dest, Event.Loss.CUT)));
     }
 
     private static Timed at(String seconds, Event event) {
@@ -75,10 +89,12 @@ final class WrittenRun {
         List<Timed> all = new ArrayList<>();
         history.ops().stream().map(Op::process).forEach(process -> nodes.add("n" + process));
         nodes.forEach(node -> all.add(new Timed(0, new Event.NodeChange(node, Event.State.STARTED, null))));
-        history.ops().forEach(op -> all.add(new Timed(op.time(),
-                new Event.Operation(op, "n" + op.process(), "c" + op.process()))));
+        history.ops()
+                .forEach(op ->
+                        all.add(new Timed(op.time(), new Event.Operation(op, "n" + op.process(), "c" + op.process()))));
         all.addAll(events);
-        all.stream().sorted(Comparator.comparingLong(Timed::nanos)).forEach(each ->
-                journal.record(each.nanos, each.event));
+        all.stream()
+                .sorted(Comparator.comparingLong(Timed::nanos))
+                .forEach(each -> journal.record(each.nanos, each.event));
     }
 }

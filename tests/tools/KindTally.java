@@ -13,6 +13,7 @@ final class KindTally {
         private double millis;
         private int detections;
         private final Set<String> detectedNodes = new HashSet<>();
+
         /** The most runs of this kind that a search needed for a first detection. */
         private int latestOccurrence;
     }
@@ -41,13 +42,22 @@ final class KindTally {
 
     /** Runs and costs are means over the searches whose plan has the kind. */
     String table() {
-        StringBuilder table = new StringBuilder("""
-                | kind of run | runs per search | estimated cost (ms) | first detections | nodes | latest occurrence |
-                | --- | ---: | ---: | ---: | ---: | ---: |
-                """);
-        kinds.forEach((name, counts) -> table.append("| %s | %.0f | %.0f | %d | %d | %s |\n".formatted(name,
-                (double) counts.runs / counts.searches, counts.millis / counts.searches, counts.detections,
-                counts.detectedNodes.size(), counts.detections == 0 ? "-" : counts.latestOccurrence)));
+        StringBuilder table =
+                new StringBuilder(
+                        """
+                        | kind of run | runs per search | estimated cost (ms) | first detections | nodes | latest occurrence |
+                        | --- | ---: | ---: | ---: | ---: | ---: |
+                        """);
+        kinds.forEach((name, counts) ->
+                table.append(
+                        "| %s | %.0f | %.0f | %d | %d | %s |\n"
+                                .formatted(
+                                        name,
+                                        (double) counts.runs / counts.searches,
+                                        counts.millis / counts.searches,
+                                        counts.detections,
+                                        counts.detectedNodes.size(),
+                                        counts.detections == 0 ? "-" : counts.latestOccurrence)));
         return table.toString();
     }
 }

@@ -29,8 +29,10 @@ void main(String... args) throws IOException {
 }
 
 ReleaseRecord complete(ReleaseRecord known) throws IOException {
-    List<TableRow> commands = TableRow.allCommands().stream()
-            .filter(command -> command.simVersion() <= known.release().simVersion()).toList();
+    List<TableRow> commands =
+            TableRow.allCommands().stream()
+                    .filter(command -> command.simVersion() <= known.release().simVersion())
+                    .toList();
     SequencedMap<String, JsonNode> observations = new LinkedHashMap<>();
     try (TemporaryFolder checkout = TemporaryFolder.create("checkout-");
             TemporaryFolder work = TemporaryFolder.create("record-")) {

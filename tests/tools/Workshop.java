@@ -7,8 +7,21 @@ import module java.base;
 // It prints a checksum of each level's history. These must be the same on all systems. A host can use this to check an
 // untried kind of machine, such as Windows, before a workshop.
 
-static final Map<String, String> LEVELS = new TreeMap<>(Map.of("1", "echo.java", "2", "unique_ids.java",
-        "3a 3b 3c 3d 3e", "broadcast.java", "4", "counter.java", "5a 5b 5c", "kafka.java", "6a 6b 6c", "txn.java"));
+static final Map<String, String> LEVELS =
+        new TreeMap<>(
+                Map.of(
+                        "1",
+                        "echo.java",
+                        "2",
+                        "unique_ids.java",
+                        "3a 3b 3c 3d 3e",
+                        "broadcast.java",
+                        "4",
+                        "counter.java",
+                        "5a 5b 5c",
+                        "kafka.java",
+                        "6a 6b 6c",
+                        "txn.java"));
 
 Path home;
 Path folder;
@@ -26,25 +39,46 @@ void main(String[] args) throws IOException, InterruptedException {
         String script = levels.getValue();
         Files.write(folder.resolve(script), Files.readAllBytes(home.resolve(script)));
         for (String level : levels.getKey().split(" ")) {
-            String store = run(0, "is passed", "challenge", level, script, "--search-seed", "1", "--engine", "sim")
-                    .lines().filter(line -> line.startsWith("Results ")).toList().getLast().split(" +", 2)[1];
-            IO.println("history of %s: %08x".formatted(level,
-                    Files.readAllLines(folder.resolve(store).resolve("history.edn")).hashCode()));
+            String store =
+                    run(0, "is passed", "challenge", level, script, "--search-seed", "1", "--engine", "sim")
+                            .lines()
+                            .filter(line -> line.startsWith("Results "))
+                            .toList()
+                            .getLast()
+                            .split(" +", 2)[1];
+            IO.println(
+                    "history of %s: %08x"
+                            .formatted(
+                                    level,
+                                    Files.readAllLines(folder.resolve(store).resolve("history.edn")).hashCode()));
         }
     }
     run(0, "echo", "soak", "1", "--runs", "10");
     run(0, "1 passed", "junit", "tests/BroadcastTest.java");
-    run(0, "Engine: live", "test", "-w", "broadcast", "--bin", "jbang ." + File.separator + "broadcast.java",
-            "--engine", "live", "--node-count", "2", "--time-limit", "3");
+    run(
+            0,
+            "Engine: live",
+            "test",
+            "-w",
+            "broadcast",
+            "--bin",
+            "jbang ." + File.separator + "broadcast.java",
+            "--engine",
+            "live",
+            "--node-count",
+            "2",
+            "--time-limit",
+            "3");
     IO.println("All phases have passed, in " + folder);
 }
 
 void watch() throws IOException, InterruptedException {
     Process watch = start("watch");
-    CompletableFuture.delayedExecutor(3, TimeUnit.MINUTES).execute(() -> { // ends await if its text never comes
-        watch.descendants().forEach(ProcessHandle::destroy);
-        watch.destroy();
-    });
+    CompletableFuture.delayedExecutor(3, TimeUnit.MINUTES)
+            .execute(() -> { // ends await if its text never comes
+                watch.descendants().forEach(ProcessHandle::destroy);
+                watch.destroy();
+            });
     String correct = Files.readString(home.resolve("echo.java"));
     await(watch, "does not pass");
     Files.writeString(folder.resolve("echo.java"), correct.replace("request.echo()", "7"));
@@ -77,8 +111,8 @@ Process start(String... arguments) throws IOException {
 String finish(Process process, int status, String text) throws InterruptedException {
     String output = process.inputReader(StandardCharsets.UTF_8).lines().collect(Collectors.joining("\n"));
     if (process.waitFor() != status || !output.contains(text)) {
-        throw new AssertionError("expected status %d and \"%s\", but got %d:%n%s"
-                .formatted(status, text, process.exitValue(), output));
+        throw new AssertionError(
+                "expected status %d and \"%s\", but got %d:%n%s".formatted(status, text, process.exitValue(), output));
     }
     return output;
 }

@@ -3,12 +3,12 @@ package bench.base;
 /** Is told what the bench is busy with, such as a build, so that a command can explain the wait. */
 public interface ActivityListener {
 
-    ActivityListener NONE = new ActivityListener() { };
+    ActivityListener NONE = new ActivityListener() {};
 
     /** Work that goes on until it is closed. */
     interface Activity extends AutoCloseable {
 
-        Activity NONE = () -> { };
+        Activity NONE = () -> {};
 
         @Override
         void close();
@@ -28,6 +28,5 @@ public interface ActivityListener {
     }
 
     /** A fact about this machine or its caches, such as work that is needed only once. */
-    default void note(String text) {
-    }
+    default void note(String text) {}
 }

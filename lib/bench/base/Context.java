@@ -13,9 +13,16 @@ import java.lang.management.ManagementFactory;
  * @param folder     the working directory; the empty path for that of this process, so that paths stay as typed
  * @param processors how many runs may go on at the same time
  */
-public record Context(Path folder, Map<String, String> environment, InputStream in, TerminalStream out,
-                      TerminalStream err, Installation installation, int processors, NodeLimits limits,
-                      ActivityListener activities) {
+public record Context(
+        Path folder,
+        Map<String, String> environment,
+        InputStream in,
+        TerminalStream out,
+        TerminalStream err,
+        Installation installation,
+        int processors,
+        NodeLimits limits,
+        ActivityListener activities) {
 
     /** The variable with options for the JVM of {@code lib/bin/maelstrom}. */
     public static final String JAVA_OPTIONS = "MAELSTROM_JAVA_OPTIONS";
@@ -30,8 +37,13 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
      * @param hugePages the JVM options for huge pages, if this machine has them
      * @param inPlace   the JVM options that map a start-up archive without relocating it
      */
-    public record Installation(Path home, Optional<Path> build, Path cache, Optional<Path> archive,
-                               List<String> hugePages, List<String> inPlace) {
+    public record Installation(
+            Path home,
+            Optional<Path> build,
+            Path cache,
+            Optional<Path> archive,
+            List<String> hugePages,
+            List<String> inPlace) {
 
         /** A file of the compiled bench, if it has one of this name. */
         public Optional<Path> built(String name) {
@@ -52,8 +64,15 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
     }
 
     /** A context in which nobody follows what the bench is busy with. */
-    public Context(Path folder, Map<String, String> environment, InputStream in, TerminalStream out,
-                   TerminalStream err, Installation installation, int processors, NodeLimits limits) {
+    public Context(
+            Path folder,
+            Map<String, String> environment,
+            InputStream in,
+            TerminalStream out,
+            TerminalStream err,
+            Installation installation,
+            int processors,
+            NodeLimits limits) {
         this(folder, environment, in, out, err, installation, processors, limits, ActivityListener.NONE);
     }
 
@@ -61,22 +80,34 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
     public static Context ofProcess() {
         Map<String, String> environment = Platform.copyOf(System.getenv());
         if (System.getProperty("bench.build") == null) { // an IDE names its debugger on the command line
-            ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option.contains("jdwp"))
+            ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                    .filter(option -> option.contains("jdwp"))
                     .forEach(option -> environment.put(JAVA_OPTIONS, option));
         }
-        boolean isTerminal = System.console() != null && System.console().isTerminal()
-                && Tty.OF_PROCESS.prepareOutput();
+        boolean isTerminal =
+                System.console() != null && System.console().isTerminal() && Tty.OF_PROCESS.prepareOutput();
         TerminalStream out = TerminalStream.of(System.out, isTerminal, environment);
-        Installation installation = new Installation(Path.of(System.getProperty("bench.home", ".")),
-                Optional.ofNullable(System.getProperty("bench.build")).map(Path::of),
-                Path.of(System.getProperty("bench.cache", Platform.cache(environment).toString())),
-                Optional.ofNullable(System.getProperty("bench.archive")).map(Path::of), options("bench.huge-pages"),
-                options("bench.in-place"));
-        NodeLimits limits = new NodeLimits(
-                Duration.ofSeconds(Long.getLong("bench.patience", NodeLimits.DEFAULT.patience.toSeconds())),
-                Integer.getInteger("bench.log.megabytes", NodeLimits.DEFAULT.logMegabytes));
-        return new Context(Path.of(""), environment, System.in, out, out.redirectedTo(System.err), installation,
-                Runtime.getRuntime().availableProcessors(), limits);
+        Installation installation =
+                new Installation(
+                        Path.of(System.getProperty("bench.home", ".")),
+                        Optional.ofNullable(System.getProperty("bench.build")).map(Path::of),
+                        Path.of(System.getProperty("bench.cache", Platform.cache(environment).toString())),
+                        Optional.ofNullable(System.getProperty("bench.archive")).map(Path::of),
+                        options("bench.huge-pages"),
+                        options("bench.in-place"));
+        NodeLimits limits =
+                new NodeLimits(
+                        Duration.ofSeconds(Long.getLong("bench.patience", NodeLimits.DEFAULT.patience.toSeconds())),
+                        Integer.getInteger("bench.log.megabytes", NodeLimits.DEFAULT.logMegabytes));
+        return new Context(
+                Path.of(""),
+                environment,
+                System.in,
+                out,
+                out.redirectedTo(System.err),
+                installation,
+                Runtime.getRuntime().availableProcessors(),
+                limits);
     }
 
     private static List<String> options(String property) {
@@ -96,8 +127,14 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
     }
 
     public Context withCache(Path cache) {
-        Installation moved = new Installation(installation.home, installation.build, cache, installation.archive,
-                installation.hugePages, installation.inPlace);
+        Installation moved =
+                new Installation(
+                        installation.home,
+                        installation.build,
+                        cache,
+                        installation.archive,
+                        installation.hugePages,
+                        installation.inPlace);
         return new Context(folder, environment, in, out, err, moved, processors, limits, activities);
     }
 
@@ -150,7 +187,8 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
         return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
                 .filter(entry -> Platform.isPath(entry + "/" + command))
                 .flatMap(entry -> Platform.fileNames(command).map(resolve(entry)::resolve))
-                .filter(file -> Files.isExecutable(file) && !Files.isDirectory(file)).findFirst();
+                .filter(file -> Files.isExecutable(file) && !Files.isDirectory(file))
+                .findFirst();
     }
 
     /** The command that starts JBang. On Windows and under an IDE, the user must have installed it. */
@@ -178,7 +216,8 @@ public record Context(Path folder, Map<String, String> environment, InputStream 
 
     /** Whether the environment loads the JDWP agent into this JVM. */
     public boolean isDebugged() {
-        return Stream.of(JAVA_OPTIONS, "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS").map(environment::get)
+        return Stream.of(JAVA_OPTIONS, "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
+                .map(environment::get)
                 .anyMatch(options -> options != null && options.contains("jdwp"));
     }
 

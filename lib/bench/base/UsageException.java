@@ -30,7 +30,8 @@ public final class UsageException extends RuntimeException {
     /** The rule that a value must be one of these, with the one that was probably meant in front. */
     public static String oneOf(String value, Collection<String> legal) {
         return Misspelling.closest(value, legal).map("Did you mean %s? "::formatted).orElse("")
-                + "Must be one of " + String.join(", ", legal);
+                + "Must be one of "
+                + String.join(", ", legal);
     }
 
     public static void requireRange(String option, long value, long least, long most) {

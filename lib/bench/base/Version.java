@@ -11,15 +11,18 @@ public final class Version {
 
     public static final String FIELD = "version";
 
-    private Version() {
-    }
+    private Version() {}
 
     /** A file that this program is too old for. */
     public static final class Newer extends IllegalArgumentException {
 
         private Newer(Object file, long version) {
-            super(file + " was written by a newer version of maelstrom: it has format " + version
-                    + ", and this one knows " + FILES);
+            super(
+                    file
+                            + " was written by a newer version of maelstrom: it has format "
+                            + version
+                            + ", and this one knows "
+                            + FILES);
         }
     }
 

@@ -16,8 +16,7 @@ import bench.history.format.Keyword;
  * @param hint    the rule that it breaks, and which page explains it; may be empty
  * @param causes  others that explain it completely, so that its own words would mislead; mostly none
  */
-public record Anomaly(String name, String noun, String inWords, String meaning, List<String> hint,
-                      Set<String> causes) {
+public record Anomaly(String name, String noun, String inWords, String meaning, List<String> hint, Set<String> causes) {
 
     /** The suffix of a cycle that needs more than the data: the order of each process. */
     public static final String PROCESS = "-process";
@@ -26,12 +25,28 @@ public record Anomaly(String name, String noun, String inWords, String meaning, 
     public static final String REALTIME = "-realtime";
 
     /** Those that cause others; what explains most comes first. A lost message, for one, makes polls skip it. */
-    private static final List<String> CAUSES = List.of("other-steps", "internal", "G1a", "G1b", "duplicate-elements",
-            "incompatible-order", "inconsistent-offsets", "duplicate", "lost-write", "int-nonmonotonic-send",
-            "nonmonotonic-send", "G0", "G1c", "lost-update", "fractured-read", "stale-initial-read", "stale-read");
+    private static final List<String> CAUSES =
+            List.of(
+                    "other-steps",
+                    "internal",
+                    "G1a",
+                    "G1b",
+                    "duplicate-elements",
+                    "incompatible-order",
+                    "inconsistent-offsets",
+                    "duplicate",
+                    "lost-write",
+                    "int-nonmonotonic-send",
+                    "nonmonotonic-send",
+                    "G0",
+                    "G1c",
+                    "lost-update",
+                    "fractured-read",
+                    "stale-initial-read",
+                    "stale-read");
 
-    private static final Pattern HEAD = Pattern.compile("(?<name>\\S+?)(?: \\((?<noun>.*?)\\))?"
-            + "(?: \\[(?<words>.*?)])?(?:: (?<meaning>.*))?");
+    private static final Pattern HEAD =
+            Pattern.compile("(?<name>\\S+?)(?: \\((?<noun>.*?)\\))?" + "(?: \\[(?<words>.*?)])?(?:: (?<meaning>.*))?");
     private static final String FOLLOWS_FROM = "follows from: ";
     private static final Map<String, Anomaly> BY_NAME = new HashMap<>();
 
@@ -45,15 +60,27 @@ public record Anomaly(String name, String noun, String inWords, String meaning, 
     /** Reads some anomalies, and what is the same for all of them. */
     private static void read(Paragraph entry) {
         List<String> hint = new ArrayList<>(entry.body());
-        Set<String> causes = !hint.isEmpty() && hint.getFirst().startsWith(FOLLOWS_FROM)
-                ? Set.of(hint.removeFirst().substring(FOLLOWS_FROM.length()).split(", ")) : Set.of();
-        entry.headings().stream().map(HEAD::matcher).filter(Matcher::matches).forEach(head -> {
-            String name = head.group("name");
-            String noun = Objects.requireNonNullElse(head.group("noun"), name);
-            String inWords = Objects.requireNonNullElse(head.group("words"), noun);
-            BY_NAME.put(name, new Anomaly(name, noun, inWords, head.group("meaning"),
-                    hint.stream().map(line -> line.replace("{name}", name)).toList(), causes));
-        });
+        Set<String> causes =
+                !hint.isEmpty() && hint.getFirst().startsWith(FOLLOWS_FROM)
+                        ? Set.of(hint.removeFirst().substring(FOLLOWS_FROM.length()).split(", "))
+                        : Set.of();
+        entry.headings().stream()
+                .map(HEAD::matcher)
+                .filter(Matcher::matches)
+                .forEach(head -> {
+                    String name = head.group("name");
+                    String noun = Objects.requireNonNullElse(head.group("noun"), name);
+                    String inWords = Objects.requireNonNullElse(head.group("words"), noun);
+                    BY_NAME.put(
+                            name,
+                            new Anomaly(
+                                    name,
+                                    noun,
+                                    inWords,
+                                    head.group("meaning"),
+                                    hint.stream().map(line -> line.replace("{name}", name)).toList(),
+                                    causes));
+                });
     }
 
     /** The anomaly with this name. Of an unknown one, only the name is known. */
@@ -65,10 +92,16 @@ public record Anomaly(String name, String noun, String inWords, String meaning, 
         } else if (known == null || known.meaning == null) {
             return new Anomaly(name, name, name, null, List.of(), Set.of());
         }
-        return new Anomaly(name, name, known.inWords, known.meaning
-                + (name.endsWith(PROCESS) ? ", counting the order of each process" : ", counting real time"),
-                List.of("A transaction must take effect after those that ended before it began.",
-                        "See jepsen.io/consistency/phenomena, " + name + "."), Set.of());
+        return new Anomaly(
+                name,
+                name,
+                known.inWords,
+                known.meaning
+                        + (name.endsWith(PROCESS) ? ", counting the order of each process" : ", counting real time"),
+                List.of(
+                        "A transaction must take effect after those that ended before it began.",
+                        "See jepsen.io/consistency/phenomena, " + name + "."),
+                Set.of());
     }
 
     /** What to change in a node of this workload; mostly empty. */

@@ -18,8 +18,7 @@ public final class DurabilityChecker {
     /** A right node in a short run may miss a value a few times, such as while it waits for another node. */
     private static final int FEWEST_MISSES = 5;
 
-    private DurabilityChecker() {
-    }
+    private DurabilityChecker() {}
 
     /**
      * Finds keys of registers that were written, and gone later; nothing in a workload deletes a key.
@@ -30,31 +29,43 @@ public final class DurabilityChecker {
         Map<Object, Op> written = new HashMap<>();
         Map<Op, Op> begun = new HashMap<>(); // for an operation that is under way, the last write before it
         Map<Object, List<Op>> gone = new LinkedHashMap<>();
-        history.clientOps().filter(op -> RegisterCall.isOne(history.invocationOf(op))).forEach(op -> {
-            Object key = RegisterCall.of(history.invocationOf(op)).key();
-            if (op.isInvoke()) {
-                begun.put(op, written.get(key));
-                return;
-            }
-            Op before = begun.remove(history.invocationOf(op));
-            if (before != null && foundNothing(op)) {
-                gone.putIfAbsent(key, List.of(before, op));
-            } else if (op.isOk() && !op.f().equals("read")) {
-                written.put(key, op);
-            } else if (readsProve && op.isOk() && !foundNothing(op)) {
-                written.putIfAbsent(key, op);
-            }
-        });
-        return gone.entrySet().stream().findFirst().map(first -> new Violation("forgotten-key",
-                List.of(first.getKey()), first.getValue(), clients -> List.of(
-                        "Key %s must exist: %s %s it at %s, and %s did not find it at %s.".formatted(
-                                Json.write(first.getKey()),
-                                clients.of(first.getValue().getFirst()),
-                                first.getValue().getFirst().f().equals("read") ? "read" : "wrote",
-                                Times.seconds(first.getValue().getFirst().time()),
-                                clients.of(first.getValue().getLast()),
-                                Times.seconds(first.getValue().getLast().time()))),
-                Violation.Others.after(List.copyOf(gone.keySet()), "key")));
+        history.clientOps()
+                .filter(op -> RegisterCall.isOne(history.invocationOf(op)))
+                .forEach(op -> {
+                    Object key = RegisterCall.of(history.invocationOf(op)).key();
+                    if (op.isInvoke()) {
+                        begun.put(op, written.get(key));
+                        return;
+                    }
+                    Op before = begun.remove(history.invocationOf(op));
+                    if (before != null && foundNothing(op)) {
+                        gone.putIfAbsent(key, List.of(before, op));
+                    } else if (op.isOk() && !op.f().equals("read")) {
+                        written.put(key, op);
+                    } else if (readsProve && op.isOk() && !foundNothing(op)) {
+                        written.putIfAbsent(key, op);
+                    }
+                });
+        return gone.entrySet().stream()
+                .findFirst()
+                .map(first ->
+                        new Violation(
+                                "forgotten-key",
+                                List.of(first.getKey()),
+                                first.getValue(),
+                                clients ->
+                                        List.of(
+                                                "Key %s must exist: %s %s it at %s, and %s did not find it at %s."
+                                                        .formatted(
+                                                                Json.write(first.getKey()),
+                                                                clients.of(first.getValue().getFirst()),
+                                                                first.getValue().getFirst().f().equals("read")
+                                                                        ? "read"
+                                                                        : "wrote",
+                                                                Times.seconds(first.getValue().getFirst().time()),
+                                                                clients.of(first.getValue().getLast()),
+                                                                Times.seconds(first.getValue().getLast().time()))),
+                                Violation.Others.after(List.copyOf(gone.keySet()), "key")));
     }
 
     private static boolean foundNothing(Op end) {
@@ -83,12 +94,23 @@ public final class DurabilityChecker {
     }
 
     private static Violation leftOver(Op op, KeyAccess access, int begun) {
-        return new Violation("left-over", List.of(access.key(), access.value()), List.of(op), clients -> List.of(
-                "%s read %s%s at %s, but until then clients had written %s there.".formatted(clients.of(op),
-                        access.value() instanceof Collection<?> items ? Nouns.count(items.size(), "value")
-                                : Json.write(access.value()),
-                        access.key().equals(KeyAccess.ONLY_KEY) ? "" : " from key " + Json.write(access.key()),
-                        Times.seconds(op.time()), begun == 0 ? "nothing" : "only " + begun)));
+        return new Violation(
+                "left-over",
+                List.of(access.key(), access.value()),
+                List.of(op),
+                clients ->
+                        List.of(
+                                "%s read %s%s at %s, but until then clients had written %s there."
+                                        .formatted(
+                                                clients.of(op),
+                                                access.value() instanceof Collection<?> items
+                                                        ? Nouns.count(items.size(), "value")
+                                                        : Json.write(access.value()),
+                                                access.key().equals(KeyAccess.ONLY_KEY)
+                                                        ? ""
+                                                        : " from key " + Json.write(access.key()),
+                                                Times.seconds(op.time()),
+                                                begun == 0 ? "nothing" : "only " + begun)));
     }
 
     /**
@@ -106,11 +128,12 @@ public final class DurabilityChecker {
             Op end = history.completionOf(begin);
             Set<Object> own = new HashSet<>();
             for (KeyAccess access : end.isOk() ? accesses.of(end) : List.<KeyAccess>of()) {
-                boolean isEmpty = switch (access.value()) {
-                    case null -> true;
-                    case List<?> list -> list.isEmpty();
-                    case Object value -> !wasRequested.test(new KeyAccess(access.key(), value, true));
-                };
+                boolean isEmpty =
+                        switch (access.value()) {
+                            case null -> true;
+                            case List<?> list -> list.isEmpty();
+                            case Object value -> !wasRequested.test(new KeyAccess(access.key(), value, true));
+                        };
                 othersRead |= isEmpty && access.value() != null && !(access.value() instanceof List<?>);
                 if (access.isWrite()) {
                     own.add(access.key());
@@ -126,11 +149,17 @@ public final class DurabilityChecker {
             }
             own.forEach(key -> written.putIfAbsent(Arrays.asList(begin.process(), key), end.index()));
         }
-        String claim = "No read ever returned a value%s, though %s acknowledged.".formatted(
-                ownWritesRead ? " from an earlier transaction" : othersRead ? " that a client had written" : "",
-                Nouns.count(writes, "write") + (writes == 1 ? " was" : " were"));
-        return misses.size() < FEWEST_MISSES ? Optional.empty() : Optional.of(
-                new Violation("nothing-read", List.of(), List.of(misses.getFirst()), _ -> List.of(claim)));
+        String claim =
+                "No read ever returned a value%s, though %s acknowledged."
+                        .formatted(
+                                ownWritesRead
+                                        ? " from an earlier transaction"
+                                        : othersRead ? " that a client had written" : "",
+                                Nouns.count(writes, "write") + (writes == 1 ? " was" : " were"));
+        return misses.size() < FEWEST_MISSES
+                ? Optional.empty()
+                : Optional.of(
+                        new Violation("nothing-read", List.of(), List.of(misses.getFirst()), _ -> List.of(claim)));
     }
 
     /** Whether any client asked for an access. It reads no more of the history than its answers need. */

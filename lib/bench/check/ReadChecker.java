@@ -11,8 +11,7 @@ import bench.history.format.Json;
  */
 public final class ReadChecker {
 
-    private ReadChecker() {
-    }
+    private ReadChecker() {}
 
     /**
      * Finds a read of a counter that is outside the range of all sums of the additions that had begun. There is none to
@@ -31,13 +30,26 @@ public final class ReadChecker {
                     return Optional.empty();
                 }
                 String bound = total < lowest ? "at least " + lowest : "at most " + highest;
-                found.add(new Violation("impossible-total", List.of(), List.of(op), clients -> List.of(
-                        "%s read %d, but any sum of the additions so far is %s.".formatted(clients.at(op), total,
-                                bound))));
+                found.add(
+                        new Violation(
+                                "impossible-total",
+                                List.of(),
+                                List.of(op),
+                                clients ->
+                                        List.of(
+                                                "%s read %d, but any sum of the additions so far is %s."
+                                                        .formatted(clients.at(op), total, bound))));
             }
         }
-        return found.stream().findFirst().map(first -> new Violation(first.anomaly(), first.values(),
-                first.operations(), first.proof(), new Violation.Others(found.size() - 1, "read", List.of())));
+        return found.stream()
+                .findFirst()
+                .map(first ->
+                        new Violation(
+                                first.anomaly(),
+                                first.values(),
+                                first.operations(),
+                                first.proof(),
+                                new Violation.Others(found.size() - 1, "read", List.of())));
     }
 
     /**
@@ -47,13 +59,14 @@ public final class ReadChecker {
     public static Optional<Violation> repeatedElement(History history) {
         Map<Object, Integer> added = new HashMap<>();
         Map<Integer, Op> lastReads = new TreeMap<>();
-        history.clientOps().forEach(op -> {
-            if (op.isInvoke() && (op.f().equals("add") || op.f().equals("broadcast"))) {
-                added.merge(op.value(), 1, Integer::sum);
-            } else if (isRead(op)) {
-                lastReads.put(op.process(), op);
-            }
-        });
+        history.clientOps()
+                .forEach(op -> {
+                    if (op.isInvoke() && (op.f().equals("add") || op.f().equals("broadcast"))) {
+                        added.merge(op.value(), 1, Integer::sum);
+                    } else if (isRead(op)) {
+                        lastReads.put(op.process(), op);
+                    }
+                });
         for (Op read : lastReads.values()) {
             Map<Object, Integer> seen = new HashMap<>();
             for (Object element : read.elements()) {
@@ -86,16 +99,35 @@ public final class ReadChecker {
     }
 
     private static Violation unwritten(Op read, KeyAccess access, Object value, Object lookalike) {
-        return new Violation("left-over", Arrays.asList(access.key(), access.value()), List.of(read), clients ->
-                List.of("%s read %s%s, which no client had written%s.".formatted(clients.at(read), Phrases.brief(value),
-                        KeyAccess.ONLY_KEY.equals(access.key()) ? "" : " from key " + Json.write(access.key()),
-                        Phrases.difference(lookalike, value))));
+        return new Violation(
+                "left-over",
+                Arrays.asList(access.key(), access.value()),
+                List.of(read),
+                clients ->
+                        List.of(
+                                "%s read %s%s, which no client had written%s."
+                                        .formatted(
+                                                clients.at(read),
+                                                Phrases.brief(value),
+                                                KeyAccess.ONLY_KEY.equals(access.key())
+                                                        ? ""
+                                                        : " from key " + Json.write(access.key()),
+                                                Phrases.difference(lookalike, value))));
     }
 
     private static Violation repeated(Op read, Object element, int added) {
-        return new Violation("repeated-element", List.of(element), List.of(read), clients -> List.of(
-                "%s read the value %s %s, but clients sent it %s.".formatted(clients.at(read), Json.write(element),
-                        times(Collections.frequency(read.elements(), element)), times(added))));
+        return new Violation(
+                "repeated-element",
+                List.of(element),
+                List.of(read),
+                clients ->
+                        List.of(
+                                "%s read the value %s %s, but clients sent it %s."
+                                        .formatted(
+                                                clients.at(read),
+                                                Json.write(element),
+                                                times(Collections.frequency(read.elements(), element)),
+                                                times(added))));
     }
 
     private static String times(int count) {

@@ -23,8 +23,9 @@ public record RequestExpectation(Object body, List<?> expected, boolean isInAnyO
     /** Reads the value of an invocation. */
     public static RequestExpectation of(Object value) {
         Map<?, ?> parts = (Map<?, ?>) value;
-        return new RequestExpectation(parts.get(BODY), parts.get(EXPECTED) instanceof List<?> answers ? answers
-                : List.of(),
+        return new RequestExpectation(
+                parts.get(BODY),
+                parts.get(EXPECTED) instanceof List<?> answers ? answers : List.of(),
                 parts.containsKey(IN_ANY_ORDER));
     }
 

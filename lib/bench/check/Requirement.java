@@ -7,7 +7,6 @@ import module java.base;
  * and is a warning in any other.
  */
 public enum Requirement {
-
     LIVENESS("Without faults, and after recovery, the nodes serve every kind of request."),
     SAFETY("Acknowledged writes become visible, and nothing is read that nobody wrote."),
     MAJORITY("During a partition, a majority of the nodes goes on serving requests."),
@@ -25,7 +24,8 @@ public enum Requirement {
     }
 
     public static Set<Requirement> named(List<String> names) {
-        return names.stream().map(name -> valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_')))
+        return names.stream()
+                .map(name -> valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_')))
                 .collect(Collectors.toUnmodifiableSet());
     }
 

@@ -16,8 +16,7 @@ public interface SafetyChecker extends Journal {
 
     /** Most checkers need only the history. */
     @Override
-    default void record(long nanos, Event event) {
-    }
+    default void record(long nanos, Event event) {}
 
     static SafetyChecker of(Function<History, Optional<Violation>> check) {
         return (history, _) -> check.apply(history).stream().toList();

@@ -9,7 +9,11 @@ import bench.history.format.Keyword;
  * begun, because the command was wrong; a broken one could not be finished.
  */
 public enum Status {
-    VALID(0), UNKNOWN(2), INVALID(1), REFUSED(254), BROKEN(255);
+    VALID(0),
+    UNKNOWN(2),
+    INVALID(1),
+    REFUSED(254),
+    BROKEN(255);
 
     private final int status;
 

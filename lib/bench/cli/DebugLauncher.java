@@ -13,12 +13,26 @@ public record DebugLauncher(Context context) {
 
     public int run(Arguments words, Path program) throws IOException, InterruptedException {
         int port = freePort();
-        ProcessBuilder builder = OwnJvm.process(context.with(Context.JAVA_OPTIONS,
-                "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:" + port),
-                BenchJvm.Lifetime.SHORT, words.all()).inheritIO();
-        context.out().println("Debugger: waiting on port " + port + " once Java starts. Attach an IDE (remote JVM, "
-                + "localhost:" + port + "), or: jdb -sourcepath "
-                + ShellWords.join(List.of(sourceFolder(program).toString())) + " -attach " + port);
+        ProcessBuilder builder =
+                OwnJvm.process(
+                                context.with(
+                                        Context.JAVA_OPTIONS,
+                                        "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:"
+                                                + port),
+                                BenchJvm.Lifetime.SHORT,
+                                words.all())
+                        .inheritIO();
+        context.out()
+                .println(
+                        "Debugger: waiting on port "
+                                + port
+                                + " once Java starts. Attach an IDE (remote JVM, "
+                                + "localhost:"
+                                + port
+                                + "), or: jdb -sourcepath "
+                                + ShellWords.join(List.of(sourceFolder(program).toString()))
+                                + " -attach "
+                                + port);
         return Children.await(Children.start(builder));
     }
 
@@ -27,8 +41,11 @@ public record DebugLauncher(Context context) {
         if (program.toString().endsWith(".java")) {
             return program.toAbsolutePath().getParent();
         }
-        return Stream.of("src/main/java", "src").map(context.absoluteFolder()::resolve).filter(Files::isDirectory)
-                .findFirst().orElse(context.absoluteFolder());
+        return Stream.of("src/main/java", "src")
+                .map(context.absoluteFolder()::resolve)
+                .filter(Files::isDirectory)
+                .findFirst()
+                .orElse(context.absoluteFolder());
     }
 
     private static int freePort() throws IOException {

@@ -68,7 +68,8 @@ public final class FailingRun {
 
     /** Shows the scenario of a stored run, and adds it to its folder. */
     public void show(Path folder) throws IOException {
-        keep(showScenario(investigation.explain(spec.options()), investigation.record().result().reason()),
+        keep(
+                showScenario(investigation.explain(spec.options()), investigation.record().result().reason()),
                 folder.resolve(FAILING));
     }
 
@@ -98,7 +99,9 @@ public final class FailingRun {
             WhyPrinter.print(context.out(), step.answer(), step.steps());
             WhyText.write(report.folder(), step.answer(), step.steps());
             store(report, scenario, SHRUNK);
-            printFooter(findings.printAllSteps(report.findings()), TraceFile.in(report.folder()),
+            printFooter(
+                    findings.printAllSteps(report.findings()),
+                    TraceFile.in(report.folder()),
                     report.folder().resolve(SHRUNK));
             shown = Optional.of(report);
         }

@@ -18,8 +18,8 @@ import bench.verify.plan.TestPlan;
  * @param expected  the verdict that its scenario expects
  * @param isWatched whether it is part of a watch session
  */
-public record PrintedTest(TestService service, TestSpec spec, Arguments why, Optional<String> expected,
-                          boolean isWatched) {
+public record PrintedTest(
+        TestService service, TestSpec spec, Arguments why, Optional<String> expected, boolean isWatched) {
 
     /** Gets the result before shrinking, which somebody may not wait for. */
     public interface Publisher {

@@ -25,10 +25,15 @@ public abstract class RootCommand {
 
     /** Workers for many runs of a program. Only their stderr is shown. */
     public SeedPool seedPool(NodeProgram program, Series runs) {
-        return new SeedPool(context, launcher, output -> {
-            if (output.isStderr()) {
-                context.err().writeBytes(output.bytes());
-            }
-        }, program, runs);
+        return new SeedPool(
+                context,
+                launcher,
+                output -> {
+                    if (output.isStderr()) {
+                        context.err().writeBytes(output.bytes());
+                    }
+                },
+                program,
+                runs);
     }
 }

@@ -10,11 +10,9 @@ import picocli.CommandLine.Spec;
 /** What every subcommand of {@code maelstrom} knows. */
 public abstract class Subcommand implements Callable<Integer> {
 
-    @ParentCommand
-    public RootCommand cli;
+    @ParentCommand public RootCommand cli;
 
-    @Spec
-    public CommandSpec spec;
+    @Spec public CommandSpec spec;
 
     /** The arguments that follow the name of the command. */
     protected Arguments typed() {

@@ -22,6 +22,7 @@ public record Lesson(String name, String title, String asks, List<String> hints)
 
     private static final int COLUMNS = 80;
     private static final int INDENT = 12;
+
     /** One for each of fly.io's challenges, and one for all further levels. */
     private static final List<String> CHAPTERS =
             List.of("echo", "unique-ids", "broadcast", "counter", "kafka", "transactions", "beyond");
@@ -38,8 +39,10 @@ public record Lesson(String name, String title, String asks, List<String> hints)
     }
 
     private static Optional<Lesson> named(String name) {
-        return Paragraph.read("bench/course/levels.txt").stream().map(Lesson::parse)
-                .filter(lesson -> lesson.name.equals(name)).findFirst();
+        return Paragraph.read("bench/course/levels.txt").stream()
+                .map(Lesson::parse)
+                .filter(lesson -> lesson.name.equals(name))
+                .findFirst();
     }
 
     public String level() {
@@ -73,14 +76,22 @@ public record Lesson(String name, String title, String asks, List<String> hints)
     public String statement() {
         String level = level();
         Catalogue.Challenge challenge = Catalogue.require(level);
-        String text = Stream.of(Resource.text("bench/course/statements.txt").split("\\R== "))
-                .map(section -> section.split("\\R", 2)).filter(section -> section[0].equals(level))
-                .findFirst().orElseThrow()[1].strip();
+        String text =
+                Stream.of(Resource.text("bench/course/statements.txt").split("\\R== "))
+                        .map(section -> section.split("\\R", 2))
+                        .filter(section -> section[0].equals(level))
+                        .findFirst()
+                        .orElseThrow()[1]
+                        .strip();
         int question = text.indexOf("Afterwards:");
         String examples = WorkloadPage.of(challenge.workload()).orElseThrow().text().split("\n\n", 2)[1];
-        return text.substring(0, question) + stricter(challenge) + checked(challenge)
-                + "\n\nRequests (>) and their replies (<):\n" + LineWrapper.reflow(examples, COLUMNS)
-                + "\n\n" + text.substring(question)
+        return text.substring(0, question)
+                + stricter(challenge)
+                + checked(challenge)
+                + "\n\nRequests (>) and their replies (<):\n"
+                + LineWrapper.reflow(examples, COLUMNS)
+                + "\n\n"
+                + text.substring(question)
                 + "\nSee also:   maelstrom help terms; for Java, maelstrom help helper"
                 + (challenge.isFlyIos() ? "\nAt fly.io:  https://fly.io/dist-sys/" + level + "/" : "");
     }
@@ -95,21 +106,30 @@ public record Lesson(String name, String title, String asks, List<String> hints)
 
     /** The rules of a level, each on its own lines: those that no earlier level has, the others, and the sizes. */
     private static String checked(Catalogue.Challenge challenge) {
-        Set<String> known = Catalogue.levels().stream().takeWhile(each -> !each.level().equals(challenge.level()))
-                .flatMap(each -> rules(each.test())).collect(Collectors.toSet());
+        Set<String> known =
+                Catalogue.levels().stream()
+                        .takeWhile(each -> !each.level().equals(challenge.level()))
+                        .flatMap(each -> rules(each.test()))
+                        .collect(Collectors.toSet());
         Stream<String> promises = rules(challenge.test()).sorted(Comparator.comparing(known::contains));
         return Stream.concat(promises, ranges(challenge.test().ranges()))
                 .map(rule -> LineWrapper.wrap(" ".repeat(INDENT) + rule, INDENT, COLUMNS))
-                .collect(Collectors.joining("\n")).replaceFirst(" {8}", "Checked:");
+                .collect(Collectors.joining("\n"))
+                .replaceFirst(" {8}", "Checked:");
     }
 
     private static Stream<String> rules(TestOptions test) {
-        Set<String> names = Stream.of(List.of(""), test.get(TestOption.CONSISTENCY_MODELS), test.required())
-                .flatMap(Collection::stream).map(name -> (test.workload() + " " + name).strip())
-                .collect(Collectors.toSet());
-        Stream<String> ofWorkload = Paragraph.read("bench/course/checks.txt").stream()
-                .filter(entry -> names.contains(entry.headings().getFirst())).map(entry -> entry.body().getFirst());
-        return Stream.of(ofWorkload,
+        Set<String> names =
+                Stream.of(List.of(""), test.get(TestOption.CONSISTENCY_MODELS), test.required())
+                        .flatMap(Collection::stream)
+                        .map(name -> (test.workload() + " " + name).strip())
+                        .collect(Collectors.toSet());
+        Stream<String> ofWorkload =
+                Paragraph.read("bench/course/checks.txt").stream()
+                        .filter(entry -> names.contains(entry.headings().getFirst()))
+                        .map(entry -> entry.body().getFirst());
+        return Stream.of(
+                        ofWorkload,
                         rule("%s %% of the requests succeed.", test.get(TestOption.AVAILABILITY), 100),
                         rule("Nodes exchange fewer than %s messages per operation.", test.limits().maxMsgsPerOp(), 1),
                         rule("The median latency is below %s ms.", test.limits().maxMedianMillis(), 1),
@@ -120,7 +140,8 @@ public record Lesson(String name, String title, String asks, List<String> hints)
 
     private static Stream<String> ranges(Ranges ranges) {
         String ends = ranges.describeRuns(ranges.ends());
-        return ends.isEmpty() ? Stream.empty()
+        return ends.isEmpty()
+                ? Stream.empty()
                 : Stream.of("Some runs have up to " + ends + ". There, a node may be slow, but not wrong.");
     }
 
@@ -131,8 +152,13 @@ public record Lesson(String name, String title, String asks, List<String> hints)
     /** A heading, an indented line, and each hint after a hyphen. */
     private static Lesson parse(Paragraph entry) {
         String[] heading = entry.headings().getFirst().split(" ", 2);
-        return new Lesson(heading[0], heading[1], entry.body().getFirst(),
-                Stream.of(String.join("\n", entry.lines()).split("\n- ")).skip(1)
-                        .map(hint -> hint.replaceAll("\n +", "\n")).toList());
+        return new Lesson(
+                heading[0],
+                heading[1],
+                entry.body().getFirst(),
+                Stream.of(String.join("\n", entry.lines()).split("\n- "))
+                        .skip(1)
+                        .map(hint -> hint.replaceAll("\n +", "\n"))
+                        .toList());
     }
 }

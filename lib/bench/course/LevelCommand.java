@@ -13,10 +13,12 @@ public record LevelCommand(Context context, Challenge level) {
      * was tried last, or else one with hints for Raft. Empty if no level has this workload.
      */
     public static Optional<LevelCommand> forElections(Context context, String workload, Progress progress) {
-        Comparator<Challenge> bestFirst = Comparator
-                .comparing((Challenge level) -> !level.level().equals(progress.last()))
-                .thenComparing(level -> !Lesson.of(level.level(), true).isRaft());
-        return Catalogue.levels().stream().filter(level -> level.workload().equals(workload)).min(bestFirst)
+        Comparator<Challenge> bestFirst =
+                Comparator.comparing((Challenge level) -> !level.level().equals(progress.last()))
+                        .thenComparing(level -> !Lesson.of(level.level(), true).isRaft());
+        return Catalogue.levels().stream()
+                .filter(level -> level.workload().equals(workload))
+                .min(bestFirst)
                 .map(level -> new LevelCommand(context, level));
     }
 

@@ -25,6 +25,7 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
     private static final String LINE = "\\s*(?://|#)\\s*(?i:test %s):\\s*(%s)";
     private static final String ONLY_ARGS = "--\\s.+";
     private static final String OPTIONS_FIRST = "-(?!-\\s).+";
+
     /** An option before any {@code --}. Other lines with options are not even split, so their quotes do not matter. */
     private static final Pattern WITH_OPTION =
             Pattern.compile("(?:(?!--\\s)\\S++\\s++)*?(?:" + OPTION + "|" + POWER_LOSS + ")(?:[=\\s].*)?");
@@ -74,8 +75,10 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
         }
         String value = words.value(OPTION).orElse("");
         if (!value.equals(TestOption.RAFT)) {
-            throw new BuildException(line.place() + ": "
-                    + Arguments.invalid(OPTION, value, UsageException.oneOf(value, List.of(TestOption.RAFT))));
+            throw new BuildException(
+                    line.place()
+                            + ": "
+                            + Arguments.invalid(OPTION, value, UsageException.oneOf(value, List.of(TestOption.RAFT))));
         }
         return true;
     }
@@ -105,8 +108,12 @@ public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> a
      */
     public void requireKillsForPowerLoss(TestOptions test) {
         if (powerLossPlace.isPresent() && !test.allowsPowerLoss()) {
-            throw new BuildException(powerLossPlace.get() + ": " + POWER_LOSS + " needs kills, and this level has "
-                    + "none. Remove the option here, and set it for level 7d or 8");
+            throw new BuildException(
+                    powerLossPlace.get()
+                            + ": "
+                            + POWER_LOSS
+                            + " needs kills, and this level has "
+                            + "none. Remove the option here, and set it for level 7d or 8");
         }
     }
 }

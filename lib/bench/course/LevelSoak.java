@@ -26,19 +26,35 @@ import bench.verify.plan.SeriesPlanner;
  * @param checksRaft whether every run has {@code --invariants raft}, whatever the program's header says by now
  * @param losesPower likewise for {@code --power-loss}
  */
-public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> faults, Optional<String> searchSeed,
-                        int simVersion, boolean checksRaft, boolean losesPower) {
+public record LevelSoak(
+        Challenge level,
+        Optional<String> bin,
+        Optional<String> faults,
+        Optional<String> searchSeed,
+        int simVersion,
+        boolean checksRaft,
+        boolean losesPower) {
 
     public static final String DEFAULT_SEED = "1";
 
     /** Reads a {@link #command}. Empty if it names no level. */
     public static Optional<LevelSoak> parse(List<String> command) {
         Arguments words = new Arguments(command);
-        return command.stream().skip(1).findFirst().flatMap(Catalogue::named).map(level -> {
-            TestOptions given = CommandReader.optionsIn(words.without("--nemesis", "--bin").all());
-            return new LevelSoak(level, words.value("--bin"), words.value("--nemesis"), words.value("--search-seed"),
-                    given.get(TestOption.SIM_VERSION), given.checksRaft(), given.has(TestOption.POWER_LOSS));
-        });
+        return command.stream()
+                .skip(1)
+                .findFirst()
+                .flatMap(Catalogue::named)
+                .map(level -> {
+                    TestOptions given = CommandReader.optionsIn(words.without("--nemesis", "--bin").all());
+                    return new LevelSoak(
+                            level,
+                            words.value("--bin"),
+                            words.value("--nemesis"),
+                            words.value("--search-seed"),
+                            given.get(TestOption.SIM_VERSION),
+                            given.checksRaft(),
+                            given.has(TestOption.POWER_LOSS));
+                });
     }
 
     /** Such as {@code soak echo --nemesis kill --bin my_echo.java --search-seed 1 --sim-version 2}. */
@@ -56,8 +72,10 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
 
     /** This soak, and then what earlier releases ran for the same command. The first of them had no search. */
     public Stream<LevelSoak> withEarlierVersions() {
-        return Stream.concat(IntStream.iterate(simVersion, version -> version > 0, version -> version - 1)
-                        .mapToObj(version -> asOf(version, searchSeed)), Stream.of(asOf(1, Optional.empty())));
+        return Stream.concat(
+                IntStream.iterate(simVersion, version -> version > 0, version -> version - 1)
+                        .mapToObj(version -> asOf(version, searchSeed)),
+                Stream.of(asOf(1, Optional.empty())));
     }
 
     private LevelSoak asOf(int version, Optional<String> seed) {
@@ -79,22 +97,36 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
 
     /** What a table calls it. */
     public String title() {
-        String more = furtherFaults().isEmpty() ? ""
-                : furtherFaults().stream().map(FaultType::toString).collect(Collectors.joining(", ", ", with ", ""));
-        return level.level() + " " + level.name() + bin.map(", "::concat).orElse("")
-                + (faults.isEmpty() ? ", with all faults" : more) + (checksRaft ? ", with Raft's rules" : "")
+        String more =
+                furtherFaults().isEmpty()
+                        ? ""
+                        : furtherFaults().stream()
+                                .map(FaultType::toString)
+                                .collect(Collectors.joining(", ", ", with ", ""));
+        return level.level()
+                + " "
+                + level.name()
+                + bin.map(", "::concat).orElse("")
+                + (faults.isEmpty() ? ", with all faults" : more)
+                + (checksRaft ? ", with Raft's rules" : "")
                 + (losesPower ? ", with power loss" : "")
-                + searchSeed.filter(seed -> !seed.equals(DEFAULT_SEED)).map(seed -> ", seed " + seed + "v" + simVersion)
+                + searchSeed
+                        .filter(seed -> !seed.equals(DEFAULT_SEED))
+                        .map(seed -> ", seed " + seed + "v" + simVersion)
                         .orElse("");
     }
 
     /** The test of the level, as every other command has it. */
     public TestSpec spec(Context context) throws IOException {
-        String solution = Platform.relative(context.absoluteFolder(),
-                context.home().toAbsolutePath().resolve(level.script()));
-        TestSpec test = level.benchSpec(context, bin.orElse(ShellWords.join(List.of(solution))),
-                Long.parseLong(searchSeed.orElse(DEFAULT_SEED)));
-        return test.withOptions(withOwnOptions(test.options())).withEngine(EngineKind.SIM)
+        String solution =
+                Platform.relative(context.absoluteFolder(), context.home().toAbsolutePath().resolve(level.script()));
+        TestSpec test =
+                level.benchSpec(
+                        context,
+                        bin.orElse(ShellWords.join(List.of(solution))),
+                        Long.parseLong(searchSeed.orElse(DEFAULT_SEED)));
+        return test.withOptions(withOwnOptions(test.options()))
+                .withEngine(EngineKind.SIM)
                 .with(TestSpec.Policy.STATELESS);
     }
 
@@ -122,7 +154,8 @@ public record LevelSoak(Challenge level, Optional<String> bin, Optional<String> 
     }
 
     private SequencedSet<FaultType> furtherFaults() {
-        return Stream.of(faults.orElse("").split(",")).flatMap(name -> FaultType.named(name.strip()).stream())
+        return Stream.of(faults.orElse("").split(","))
+                .flatMap(name -> FaultType.named(name.strip()).stream())
                 .filter(fault -> !official().nemesis().contains(fault))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }

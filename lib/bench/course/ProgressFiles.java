@@ -42,13 +42,18 @@ public final class ProgressFiles {
     public void update(UnaryOperator<Progress> change) {
         known = change.apply(known);
         synchronized (ProgressFiles.class) { // a file lock excludes only other processes
-            try (FileChannel lock = FileChannel.open(Store.ignoredFolder(folder.resolve(OWN_FOLDER)).resolve("lock"),
-                    StandardOpenOption.CREATE, StandardOpenOption.WRITE); FileLock _ = lock.lock()) {
+            try (FileChannel lock =
+                            FileChannel.open(
+                                    Store.ignoredFolder(folder.resolve(OWN_FOLDER)).resolve("lock"),
+                                    StandardOpenOption.CREATE,
+                                    StandardOpenOption.WRITE);
+                    FileLock _ = lock.lock()) {
                 List<Path> readable = Stream.of(OWN_COPY, STORE_COPY).filter(this::load).toList();
                 known = change.apply(known);
                 for (Path copy : readable) {
                     Store.ignoredFolder(folder.resolve(copy.getParent()));
-                    AtomicFile.write(folder.resolve(copy),
+                    AtomicFile.write(
+                            folder.resolve(copy),
                             JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(known) + "\n");
                 }
             } catch (IOException e) {
@@ -76,8 +81,11 @@ public final class ProgressFiles {
 
     private static Progress parse(Path copy, String text) {
         try {
-            Progress progress = text.isBlank() ? Progress.NONE // a full disk leaves that
-                    : Objects.requireNonNullElse(JsonMapper.shared().readValue(text, Progress.class), Progress.NONE);
+            Progress progress =
+                    text.isBlank()
+                            ? Progress.NONE // a full disk leaves that
+                            : Objects.requireNonNullElse(
+                                    JsonMapper.shared().readValue(text, Progress.class), Progress.NONE);
             Version.check(copy, progress.version());
             return progress;
         } catch (JacksonException e) {

@@ -18,8 +18,10 @@ public record RunRetention(Path store) {
 
     /** A failing test can store several runs: the official one, a randomized one, and a shrunk one. */
     private static final int MAX_RECENT_RUNS = 5;
+
     /** With the best runs of all levels, the store should stay below 200 MB. */
     private static final long MAX_RECENT_BYTES = 60_000_000;
+
     /** An older best run that is larger loses its journal and logs, which are most of its size. */
     private static final long MAX_BEST_BYTES = 5_000_000;
 
@@ -34,8 +36,11 @@ public record RunRetention(Path store) {
     public void markPassed(Path run, String level) throws IOException {
         String mark = BEST + level;
         Files.writeString(run.resolve(mark), "");
-        List<Path> ranked = ownRuns().stream().filter(each -> Files.exists(each.resolve(mark)))
-                .sorted(Comparator.comparing(RunRetention::metrics, BEST_FIRST)).toList();
+        List<Path> ranked =
+                ownRuns().stream()
+                        .filter(each -> Files.exists(each.resolve(mark)))
+                        .sorted(Comparator.comparing(RunRetention::metrics, BEST_FIRST))
+                        .toList();
         ranked.stream().skip(1).forEach(beaten -> FileTree.delete(beaten.resolve(mark)));
     }
 
@@ -66,8 +71,11 @@ public record RunRetention(Path store) {
 
     /** Newest first. */
     private List<Path> ownRuns() {
-        return StoredRun.allIn(store).stream().map(StoredRun::folder).filter(Store::isDisposable)
-                .filter(OwnedRun::isInPlace).toList();
+        return StoredRun.allIn(store).stream()
+                .map(StoredRun::folder)
+                .filter(Store::isDisposable)
+                .filter(OwnedRun::isInPlace)
+                .toList();
     }
 
     private static Figures metrics(Path run) {

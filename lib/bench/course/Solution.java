@@ -20,17 +20,25 @@ public record Solution(String level, String script, Optional<String> buildsOn) {
     private static final int CONTEXT_LINES = 2;
 
     public static Solution of(String level) {
-        return Resource.text("bench/course/solutions.txt").lines().map(line -> List.of(line.split(" ")))
+        return Resource.text("bench/course/solutions.txt")
+                .lines()
+                .map(line -> List.of(line.split(" ")))
                 .filter(row -> row.getFirst().equals(level))
-                .map(row -> new Solution(level, row.get(1), row.stream().skip(2).findFirst())).findFirst()
+                .map(row -> new Solution(level, row.get(1), row.stream().skip(2).findFirst()))
+                .findFirst()
                 .orElseThrow();
     }
 
     /** The solution of the whole challenge, if this is the simpler one of its last level. */
     public Optional<Solution> full() {
         String official = Catalogue.require(level).script();
-        boolean isLast = Catalogue.levels().stream().filter(each -> each.script().equals(official)).toList().getLast()
-                .level().equals(level);
+        boolean isLast =
+                Catalogue.levels().stream()
+                        .filter(each -> each.script().equals(official))
+                        .toList()
+                        .getLast()
+                        .level()
+                        .equals(level);
         return Optional.of(new Solution(level, official, Optional.empty()))
                 .filter(_ -> isLast && !official.equals(script) && equals(of(level)));
     }
@@ -49,8 +57,8 @@ public record Solution(String level, String script, Optional<String> buildsOn) {
     /** How its code differs from that of an earlier solution, as a unified diff; empty if it does not. */
     public List<String> changesSince(Solution earlier, Context context) throws IOException {
         List<String> before = earlier.code(context);
-        return UnifiedDiffUtils.generateUnifiedDiff(earlier.script, script, before,
-                DiffUtils.diff(before, code(context)), CONTEXT_LINES);
+        return UnifiedDiffUtils.generateUnifiedDiff(
+                earlier.script, script, before, DiffUtils.diff(before, code(context)), CONTEXT_LINES);
     }
 
     private List<String> code(Context context) throws IOException {

@@ -17,7 +17,6 @@ import bench.run.result.RunResult;
  * All numbers are milliseconds, measured with simple nodes on a slow core.
  */
 public enum CostModel {
-
     IN_JVM(1, 0.5, 0.075, 6_000, 6_000, 750),
     /** An ordinary Java program, which each node loads anew. */
     THREADED_JVM(7, 1, 0.1, 5_000, 10_000, 750),
@@ -35,18 +34,21 @@ public enum CostModel {
     private static final int MANY_CLASSES = 80;
 
     private static final Pattern VIRTUAL_MACHINE = Pattern.compile("java|dotnet");
-    private static final Pattern INTERPRETER = Pattern.compile(
-            "(python|pypy|node|nodejs|deno|bun|ruby|perl|php|lua|luajit|bb|julia|racket)[\\d.]*");
+    private static final Pattern INTERPRETER =
+            Pattern.compile("(python|pypy|node|nodejs|deno|bun|ruby|perl|php|lua|luajit|bb|julia|racket)[\\d.]*");
 
     /** Writing and parsing JSON, in the node and in the bench together. It is about the same in every language. */
     private static final double CHARACTER_MILLIS = 0.000_1;
+
     /** What the cost of a message includes. */
     private static final int USUAL_CHARACTERS = 100;
 
     /** A client waits for each reply, so it gets no more operations done in a second of virtual time. */
     private static final int MAX_OPERATIONS_OF_A_CLIENT = 1_600;
+
     /** The messages that each further node adds to the request and the reply of an operation. */
     private static final double REPLICATION = 0.5;
+
     /** About how long a scenario or a run with {@code --writes} lasts, in seconds. */
     private static final int SCENARIO_SECONDS = 5;
 
@@ -57,8 +59,13 @@ public enum CostModel {
     private final double shrinkMillis;
     private final double replayMillis;
 
-    CostModel(double startMillis, double nodeSecondMillis, double messageMillis, double searchMillis,
-              double shrinkMillis, double replayMillis) {
+    CostModel(
+            double startMillis,
+            double nodeSecondMillis,
+            double messageMillis,
+            double searchMillis,
+            double shrinkMillis,
+            double replayMillis) {
         this.startMillis = startMillis;
         this.nodeSecondMillis = nodeSecondMillis;
         this.messageMillis = messageMillis;
@@ -125,21 +132,25 @@ public enum CostModel {
     /** What a run will cost if its nodes send few messages. */
     public double millis(TestOptions test) {
         double rate = Math.min(test.rate(), test.settings().concurrency() * MAX_OPERATIONS_OF_A_CLIENT);
-        double operations = test.hasPlan() ? test.plan().calls().size()
-                : test.has(TestOption.WRITES) ? test.get(TestOption.WRITES) : seconds(test) * rate;
+        double operations =
+                test.hasPlan()
+                        ? test.plan().calls().size()
+                        : test.has(TestOption.WRITES) ? test.get(TestOption.WRITES) : seconds(test) * rate;
         return millis(test, operations * (2 + (test.settings().nodes().size() - 1) * REPLICATION));
     }
 
     /** What a run with this many messages of the usual length costs. */
     private double millis(TestOptions test, double messages) {
         return test.settings().nodes().size() * (startMillis + seconds(test) * nodeSecondMillis)
-                + chaoticRestarts(test) * startMillis + messages * messageMillis;
+                + chaoticRestarts(test) * startMillis
+                + messages * messageMillis;
     }
 
     /** Under {@code --chaos}, most changes of the fault start a node again. Aimed ones come three times as often. */
     private static double chaoticRestarts(TestOptions test) {
         return test.get(TestOption.CHAOS) && test.killsNodes()
-                ? (test.get(TestOption.AIM) ? 3 : 1) * seconds(test) / test.nemesisIntervalSeconds() : 0;
+                ? (test.get(TestOption.AIM) ? 3 : 1) * seconds(test) / test.nemesisIntervalSeconds()
+                : 0;
     }
 
     /** What a run has cost. */
@@ -150,7 +161,8 @@ public enum CostModel {
     }
 
     private static double seconds(TestOptions test) {
-        return test.hasPlan() || test.has(TestOption.WRITES) ? SCENARIO_SECONDS
+        return test.hasPlan() || test.has(TestOption.WRITES)
+                ? SCENARIO_SECONDS
                 : test.timeLimitSeconds() * (1.0 + test.rules().stress().extraRounds(test.newWorkload()));
     }
 }

@@ -45,8 +45,8 @@ final class LazyBinaries {
     synchronized Path withClock() {
         if (withClock == null && whyNoClock == null) {
             try {
-                withClock = PatchedGoBuild.onPath(builder.context(), builder.cache())
-                        .build((Program.GoPackage) program);
+                withClock =
+                        PatchedGoBuild.onPath(builder.context(), builder.cache()).build((Program.GoPackage) program);
             } catch (GoPatchException e) {
                 whyNoClock = e;
             }

@@ -14,12 +14,16 @@ public record ProcessDifference(String symptom, boolean isOfProcess, boolean nee
 
     String describe() {
         return (isOfProcess ? "As a process, but not in-process" : "In-process, but not as a process")
-                + ", a node " + symptom;
+                + ", a node "
+                + symptom;
     }
 
     /** What ends a test that needs real time for this, and must stay on the simulator. */
     public NodeFailure asFailure() {
-        return new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, "n0", NodeError.Type.DIFFERS_AS_PROCESS
-                .with(isOfProcess ? symptom : "works there, but in-process it " + symptom));
+        return new NodeFailure(
+                NodeFailure.Kind.NOT_SIMULATABLE,
+                "n0",
+                NodeError.Type.DIFFERS_AS_PROCESS.with(
+                        isOfProcess ? symptom : "works there, but in-process it " + symptom));
     }
 }

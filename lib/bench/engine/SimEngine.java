@@ -38,12 +38,21 @@ import bench.run.result.RunResult;
 import bench.run.simulation.LongTurns;
 
 /** Runs nodes in virtual time: those of most Java programs share this JVM. */
-public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scripts, LongTurns longTurns,
-                        List<Supplier<InvariantChecker.Condition>> invariants) implements Engine {
+public record SimEngine(
+        SimulationProbe programs,
+        JvmProbe jvms,
+        ScriptCache scripts,
+        LongTurns longTurns,
+        List<Supplier<InvariantChecker.Condition>> invariants)
+        implements Engine {
 
     SimEngine(SimulationProbe programs) {
-        this(programs, new JvmProbe(programs), new ScriptCache(),
-                new LongTurns(programs.builder().context().activities()), List.of());
+        this(
+                programs,
+                new JvmProbe(programs),
+                new ScriptCache(),
+                new LongTurns(programs.builder().context().activities()),
+                List.of());
     }
 
     @Override
@@ -70,8 +79,11 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
             return new SharedJvm(build, Optional.empty());
         }
         NodeRuntime processes = programs.runtime(request);
-        return processes instanceof Unsupported(String reason) ? new SharedJvm(build, Optional.of(
-                name(request) + " needs a process for each node, but as a process, it " + reason)) : processes;
+        return processes instanceof Unsupported(String reason)
+                ? new SharedJvm(
+                        build,
+                        Optional.of(name(request) + " needs a process for each node, but as a process, it " + reason))
+                : processes;
     }
 
     /** The request's difference, if only real time helps: simulated processes have it too, or there are none. */
@@ -83,9 +95,14 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
     @Override
     public Optional<String> refusal(Request request) throws IOException {
         if (request.options().has(TestOption.POWER_LOSS)) {
-            Optional<String> refusal = Capability.REPLACING_OPEN_FILES.refusal(TestOption.POWER_LOSS.flag)
-                    .or(() -> whySyncsAreUnseen(request).map(why -> "--power-loss needs to see the nodes' syncs, but "
-                            + why.lines().findFirst().orElseThrow()));
+            Optional<String> refusal =
+                    Capability.REPLACING_OPEN_FILES
+                            .refusal(TestOption.POWER_LOSS.flag)
+                            .or(() ->
+                                    whySyncsAreUnseen(request)
+                                            .map(why ->
+                                                    "--power-loss needs to see the nodes' syncs, but "
+                                                            + why.lines().findFirst().orElseThrow()));
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -134,8 +151,9 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
         return switch (runtime(request)) {
             case Unsupported runtime -> Optional.of(whyUnsupported(request, runtime));
             case SharedJvm jvm -> refusalInJvm(request).flatMap(_ -> jvm.whyNoProcesses());
-            case ThreadedJvm _, PatchedGo _, Preloaded _ -> silence(request)
-                    .map(failure -> "In virtual time, %s %s.".formatted(name(request), failure.firstClause()));
+            case ThreadedJvm _, PatchedGo _, Preloaded _ ->
+                    silence(request)
+                            .map(failure -> "In virtual time, %s %s.".formatted(name(request), failure.firstClause()));
         };
     }
 
@@ -152,10 +170,13 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
             return Optional.empty();
         }
         List<String> impure = Purity.impureCalls(request.build().orElseThrow().jar());
-        return impure.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", impure)
-                + "\nIn-process nodes in virtual time cannot do that. "
-                + "--engine live starts a process for each node, but there, too, only handlers and timers may call "
-                + "the node.");
+        return impure.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        String.join("\n", impure)
+                                + "\nIn-process nodes in virtual time cannot do that. "
+                                + "--engine live starts a process for each node, but there, too, only handlers and timers may call "
+                                + "the node.");
     }
 
     @Override
@@ -163,8 +184,12 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
         List<Finding> found = new ArrayList<>();
         switch (runtime(request)) {
             case SharedJvm jvm -> {
-                jvm.whyNoProcesses().ifPresent(why -> found.add(
-                        Finding.of(Code.SHARED_JVM).with("reason", why).with("obstacles", obstacles(request))));
+                jvm.whyNoProcesses()
+                        .ifPresent(why ->
+                                found.add(
+                                        Finding.of(Code.SHARED_JVM)
+                                                .with("reason", why)
+                                                .with("obstacles", obstacles(request))));
                 List<String> ignored = new JavaOptions(jvm.build().options()).ignored();
                 if (!ignored.isEmpty() && found.isEmpty()) {
                     found.add(Finding.of(Code.IGNORED_OPTIONS).with("options", String.join(" ", ignored)));
@@ -185,10 +210,14 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
                 if (!reasons.isEmpty()) {
                     found.add(Finding.of(Code.PROCESSES).with("obstacles", reasons));
                 }
-                process.whyUnpatched().ifPresent(why -> found.add(
-                        Finding.of(Code.PRELOADED_LIBRARY).with("program", name(request)).with("reason", why)));
+                process.whyUnpatched()
+                        .ifPresent(why ->
+                                found.add(
+                                        Finding.of(Code.PRELOADED_LIBRARY)
+                                                .with("program", name(request))
+                                                .with("reason", why)));
             }
-            case PatchedGo _, Unsupported _ -> { }
+            case PatchedGo _, Unsupported _ -> {}
         }
         return found;
     }
@@ -217,8 +246,12 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
     }
 
     private String whyUnsupported(Request request, Unsupported runtime) {
-        return whyProcesses(request, runtime).stream().map(why -> why + ".\nAs a process, ")
-                .collect(Collectors.joining()) + name(request) + " " + runtime.reason();
+        return whyProcesses(request, runtime).stream()
+                        .map(why -> why + ".\nAs a process, ")
+                        .collect(Collectors.joining())
+                + name(request)
+                + " "
+                + runtime.reason();
     }
 
     public boolean sharesJvm(Request request) {
@@ -263,8 +296,8 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
     }
 
     private RunResult run(Player player, Request request, Path folder, Observer observer) throws IOException {
-        return new EmbeddedRun(context(), this, request).run(folder, observer, (disks, journal) ->
-                player.run(request.options(), disks, journal, observer));
+        return new EmbeddedRun(context(), this, request)
+                .run(folder, observer, (disks, journal) -> player.run(request.options(), disks, journal, observer));
     }
 
     private static RunResult withLeftovers(RunResult failed, NodeFactory nodes) {
@@ -284,20 +317,27 @@ public record SimEngine(SimulationProbe programs, JvmProbe jvms, ScriptCache scr
     public Player player(Request request) {
         List<String> stallAt = request.options().stallAt();
         NodeRuntime runtime = runtime(request);
-        return new Player(switch (runtime) {
-            case Unsupported(String reason) -> throw new NotSimulatableException(reason);
-            case PatchedGo _ when stallAt.stream().anyMatch(at -> ExactStall.parse(at).isPresent()) ->
-                    throw new BuildException("--stall-at " + stallAt.getFirst()
-                            + ": for a Go program, name only the line");
-            case PatchedGo go -> programs.nodesOf(go, stallAt);
-            case ThreadedJvm jvm ->
-                    stallAt.isEmpty() ? jvm.program() : jvm.program().stallingAt(StallPlaces.of(stallAt));
-            case NodeRuntime _ when !stallAt.isEmpty() -> throw new BuildException("--stall-at needs a Go program with "
-                    + "the patched runtime, or in-process Java with its own threads, and " + name(request)
-                    + " is neither");
-            case Preloaded process -> programs.nodesOf(process);
-            case SharedJvm jvm -> scripts.load(jvm.build(), request.args());
-        }, context().patience(), invariants,
-                runtime instanceof ThreadedJvm jvm ? Optional.of(jvm.fallback()) : Optional.empty(), longTurns);
+        return new Player(
+                switch (runtime) {
+                    case Unsupported(String reason) -> throw new NotSimulatableException(reason);
+                    case PatchedGo _ when stallAt.stream().anyMatch(at -> ExactStall.parse(at).isPresent()) ->
+                            throw new BuildException(
+                                    "--stall-at " + stallAt.getFirst() + ": for a Go program, name only the line");
+                    case PatchedGo go -> programs.nodesOf(go, stallAt);
+                    case ThreadedJvm jvm ->
+                            stallAt.isEmpty() ? jvm.program() : jvm.program().stallingAt(StallPlaces.of(stallAt));
+                    case NodeRuntime _ when !stallAt.isEmpty() ->
+                            throw new BuildException(
+                                    "--stall-at needs a Go program with "
+                                            + "the patched runtime, or in-process Java with its own threads, and "
+                                            + name(request)
+                                            + " is neither");
+                    case Preloaded process -> programs.nodesOf(process);
+                    case SharedJvm jvm -> scripts.load(jvm.build(), request.args());
+                },
+                context().patience(),
+                invariants,
+                runtime instanceof ThreadedJvm jvm ? Optional.of(jvm.fallback()) : Optional.empty(),
+                longTurns);
     }
 }

@@ -129,6 +129,7 @@ public enum Code {
     NO_STALLS(Kind.FALLBACK, Severity.NOTE);
 
     final Kind kind;
+
     /** The usual one. What else happens in a test can change it. */
     final Severity severity;
 

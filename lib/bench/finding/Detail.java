@@ -22,17 +22,17 @@ public interface Detail {
      *
      * @param namesClient whether the mistake is an unusable address, and that address is a client's
      */
-    record Deafness(NodeError mistake, boolean namesClient) implements Detail { }
+    record Deafness(NodeError mistake, boolean namesClient) implements Detail {}
 
     /** How long an rpc waited before it threw a timeout that nobody caught. */
-    record Timeout(long millis) implements Detail { }
+    record Timeout(long millis) implements Detail {}
 
     /** A script has read a reply as another record than the one of this name, which was sent. */
-    record MisreadReply(String name) implements Detail { }
+    record MisreadReply(String name) implements Detail {}
 
     /** The violation that follows from a mistake. Its trace is the evidence for both. */
-    record CauseOf(Finding violation) implements Detail { }
+    record CauseOf(Finding violation) implements Detail {}
 
     /** The file or folder that holds a remembered failure. */
-    record Remembered(Path file) implements Detail { }
+    record Remembered(Path file) implements Detail {}
 }

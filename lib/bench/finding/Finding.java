@@ -15,13 +15,22 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
  * @param detail     what else decisions need, which depends on the code. It is not stored
  * @param textValues fill in the sentences of {@code findings.txt}, and nothing else may read them. They are not stored
  */
-public record Finding(String code, Kind kind, Severity severity, List<String> nodes, OptionalLong nanos,
-                      List<Integer> operations, List<Long> messages, List<Frame> stack,
-                      @JsonIgnore Detail detail, @JsonIgnore Map<String, Object> textValues) {
+public record Finding(
+        String code,
+        Kind kind,
+        Severity severity,
+        List<String> nodes,
+        OptionalLong nanos,
+        List<Integer> operations,
+        List<Long> messages,
+        List<Frame> stack,
+        @JsonIgnore Detail detail,
+        @JsonIgnore Map<String, Object> textValues) {
 
     /** Errors, warnings, notes. Among equals, causes come before their effects, and all causes have one rank. */
-    public static final Comparator<Finding> BY_RANK = Comparator.comparing(Finding::severity)
-            .thenComparingInt(each -> each.kind.isCause() ? 0 : each.kind.ordinal());
+    public static final Comparator<Finding> BY_RANK =
+            Comparator.comparing(Finding::severity)
+                    .thenComparingInt(each -> each.kind.isCause() ? 0 : each.kind.ordinal());
 
     /** How a finding bears on the verdict, the most serious first. */
     public enum Severity {
@@ -73,8 +82,17 @@ public record Finding(String code, Kind kind, Severity severity, List<String> no
     }
 
     public static Finding of(String code, Kind kind, Severity severity) {
-        return new Finding(code, kind, severity, List.of(), OptionalLong.empty(), List.of(), List.of(), List.of(),
-                Detail.Plain.NONE, Map.of());
+        return new Finding(
+                code,
+                kind,
+                severity,
+                List.of(),
+                OptionalLong.empty(),
+                List.of(),
+                List.of(),
+                List.of(),
+                Detail.Plain.NONE,
+                Map.of());
     }
 
     public static Finding of(Code code) {

@@ -14,8 +14,8 @@ public record Frame(String file, int line) {
     private static final List<String> JVM_SOURCES = List.of(".java", ".kt", ".scala", ".groovy");
 
     public static Frame of(StackTraceElement frame) {
-        return new Frame(fileOf(frame.getClassName(), Objects.toString(frame.getFileName(), "")),
-                frame.getLineNumber());
+        return new Frame(
+                fileOf(frame.getClassName(), Objects.toString(frame.getFileName(), "")), frame.getLineNumber());
     }
 
     /** The {@link #file} of a class, whose name may have dots or slashes. */

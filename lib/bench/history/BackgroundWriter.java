@@ -11,12 +11,15 @@ import bench.history.format.JournalFile;
 final class BackgroundWriter {
 
     private final Path file;
-    private final ExecutorService thread = Executors.newSingleThreadExecutor(
-            Thread.ofPlatform().daemon().name("journal").factory());
+    private final ExecutorService thread =
+            Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("journal").factory());
+
     /** The last task. Waiting for it makes the fields below visible to other threads. */
     private CompletableFuture<?> last;
+
     private JournalFile.Writer writer;
     private IOException failure;
+
     /** Null once the journal is too long for a report. */
     private ByteArrayOutputStream compressed = new ByteArrayOutputStream();
 
@@ -27,7 +30,7 @@ final class BackgroundWriter {
     BackgroundWriter(Path file) {
         this.file = file;
         // Starts the thread now. Started by a simulator, it would inherit that thread's CPU affinity.
-        this.last = CompletableFuture.runAsync(() -> { }, thread);
+        this.last = CompletableFuture.runAsync(() -> {}, thread);
     }
 
     /** Returns at once. The events are written later, in the order of the calls. */
@@ -59,20 +62,24 @@ final class BackgroundWriter {
 
     /** The closed file in gzip format; empty if it is incomplete, or too long for a report. */
     Optional<byte[]> compressed() {
-        return await().isPresent() ? Optional.empty()
+        return await().isPresent()
+                ? Optional.empty()
                 : Optional.ofNullable(compressed).map(ByteArrayOutputStream::toByteArray);
     }
 
     private void submit(Task task) {
-        last = last.thenRunAsync(() -> {
-            try {
-                task.run();
-            } catch (IOException e) {
-                failure = e;
-            } catch (UncheckedIOException e) {
-                failure = e.getCause();
-            }
-        }, thread);
+        last =
+                last.thenRunAsync(
+                        () -> {
+                            try {
+                                task.run();
+                            } catch (IOException e) {
+                                failure = e;
+                            } catch (UncheckedIOException e) {
+                                failure = e.getCause();
+                            }
+                        },
+                        thread);
     }
 
     private final class Copying extends FilterOutputStream {

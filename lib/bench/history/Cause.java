@@ -7,8 +7,7 @@ public sealed interface Cause {
     Cause UNKNOWN = Plain.UNKNOWN;
 
     /** The node has read the message with this number. */
-    record Arrival(long message) implements Cause {
-    }
+    record Arrival(long message) implements Cause {}
 
     enum Plain implements Cause {
         /** A timer, a sleep or a timeout has run out. */

@@ -17,13 +17,16 @@ public record ClockStep(String node, long backMillis) implements FaultTarget {
     public static ClockStep of(Object value) {
         if (value instanceof Map<?, ?> map && map.size() == 1) {
             Map.Entry<?, ?> entry = map.entrySet().iterator().next();
-            if (entry.getKey() instanceof String node && entry.getValue() instanceof Long millis
-                    && millis > 0 && millis <= MAX_BACK_MILLIS) {
+            if (entry.getKey() instanceof String node
+                    && entry.getValue() instanceof Long millis
+                    && millis > 0
+                    && millis <= MAX_BACK_MILLIS) {
                 return new ClockStep(node, millis);
             }
         }
-        throw new IllegalArgumentException("the fault clock-back names a node, and by how many ms its wall clock is "
-                + "set back (1 ms to 10 years), as in {\"n1\" 800}");
+        throw new IllegalArgumentException(
+                "the fault clock-back names a node, and by how many ms its wall clock is "
+                        + "set back (1 ms to 10 years), as in {\"n1\" 800}");
     }
 
     @Override

@@ -43,8 +43,12 @@ public sealed interface FaultTarget permits Partition, Skew, ClockStep, KillPoin
             case KillPoint point -> new KillPoint(newName.apply(point.node()), point.place(), point.occurrence());
             case Partition partition -> {
                 Map<String, Set<String>> drops = new LinkedHashMap<>();
-                partition.drops().forEach((dest, sources) -> drops.put(newName.apply(dest),
-                        new LinkedHashSet<>(sources.stream().map(newName).toList())));
+                partition
+                        .drops()
+                        .forEach((dest, sources) ->
+                                drops.put(
+                                        newName.apply(dest),
+                                        new LinkedHashSet<>(sources.stream().map(newName).toList())));
                 yield new Partition(partition.shape(), drops);
             }
         };

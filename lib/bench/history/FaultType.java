@@ -13,7 +13,6 @@ import bench.history.format.Edn;
  * {@code Faults} the things that it acts on; the disks of simulated nodes are in {@code SimulatedLauncher}.
  */
 public enum FaultType {
-
     PARTITION("partition", "cut", "heal"),
     KILL("kill", "kill", "restart", Property.STOPS_NODE, Property.LOSES_MEMORY),
     PAUSE("pause", "pause", "resume", Property.STOPS_NODE),
@@ -43,10 +42,12 @@ public enum FaultType {
     /** Those that {@code --nemesis} and scenarios may name. */
     public static final List<FaultType> OF_NEMESIS =
             Stream.of(values()).filter(fault -> !fault.has(Property.ONLY_IN_TEST_KIT)).toList();
+
     public static final List<String> NAMES = OF_NEMESIS.stream().map(FaultType::toString).toList();
 
     /** The words with which a scenario begins and ends it. */
     public final String beginWords;
+
     public final String endWords;
     private final String label;
     private final Set<Property> properties;
@@ -73,8 +74,9 @@ public enum FaultType {
     /** Reads what follows its {@link #beginWords}. An {@link IllegalArgumentException} says what is wrong. */
     public FaultTarget parseTarget(String text) {
         if (text.isEmpty() && (this == PARTITION || has(Property.STOPS_NODE))) {
-            throw new IllegalArgumentException("the fault %s names nodes, as in \"%s %s\""
-                    .formatted(this, beginWords, this == PARTITION ? "n1 | n0" : "n1"));
+            throw new IllegalArgumentException(
+                    "the fault %s names nodes, as in \"%s %s\""
+                            .formatted(this, beginWords, this == PARTITION ? "n1 | n0" : "n1"));
         }
         return switch (this) {
             case PARTITION -> Partition.parse(text);

@@ -11,26 +11,31 @@ import module java.base;
 public record KillPoint(String node, String place, int occurrence) implements FaultTarget {
 
     public static final String BEFORE = "before ";
+
     /** The call has opened and truncated its file, and has yet to write. */
     public static final String INSIDE = "inside ";
+
     /** The call has left its file empty or missing. */
     public static final String AFTER = "after ";
+
     public static final String BEFORE_SEND = BEFORE + "send";
+
     /** The move has deleted the file that it replaces, and has yet to rename the new one. */
     public static final String INSIDE_MOVE = INSIDE + "Files.move";
 
-    private static final Pattern TEXT = Pattern.compile(
-            "(\\S+) (before send|(?:before|inside|after) [A-Z]\\w*\\.\\w+)(?: #?([1-9][0-9]{0,8}))?");
+    private static final Pattern TEXT =
+            Pattern.compile("(\\S+) (before send|(?:before|inside|after) [A-Z]\\w*\\.\\w+)(?: #?([1-9][0-9]{0,8}))?");
 
     /** Reads what {@link #write} returns. */
     public static KillPoint parse(String text) {
         Matcher point = TEXT.matcher(text.replaceAll("\\s+", " "));
         if (!point.matches()) {
-            throw new IllegalArgumentException("a kill names one node, and may name a crash point, as in "
-                    + "\"kill n1 before send #2\" or \"kill n1 inside Files.write\"");
+            throw new IllegalArgumentException(
+                    "a kill names one node, and may name a crash point, as in "
+                            + "\"kill n1 before send #2\" or \"kill n1 inside Files.write\"");
         }
-        return new KillPoint(point.group(1), point.group(2),
-                point.group(3) == null ? 1 : Integer.parseInt(point.group(3)));
+        return new KillPoint(
+                point.group(1), point.group(2), point.group(3) == null ? 1 : Integer.parseInt(point.group(3)));
     }
 
     /** Such as {@code n1 before send #2}. */

@@ -18,20 +18,16 @@ public sealed interface OpError {
     String MALFORMED = "malformed-rpc-response";
 
     /** No answer came in time. */
-    record Timeout() implements OpError {
-    }
+    record Timeout() implements OpError {}
 
     /** The node answered with an error. */
-    record Reply(int code, String text) implements OpError {
-    }
+    record Reply(int code, String text) implements OpError {}
 
     /** The node's answer breaks the protocol, for this reason. */
-    record Malformed(String reason) implements OpError {
-    }
+    record Malformed(String reason) implements OpError {}
 
     /** What else Jepsen noted. */
-    record Other(Object value) implements OpError {
-    }
+    record Other(Object value) implements OpError {}
 
     /** Reads the error of an operation in a history; null if there is none. */
     static OpError of(Object value) {

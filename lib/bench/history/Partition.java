@@ -26,8 +26,8 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
     /** Reads the value of a partition in a history: its shape, and what each node drops. Any other cuts nothing. */
     public static Partition of(Object value) {
         return value instanceof List<?> parts && parts.getLast() instanceof Map<?, ?> drops
-                ? new Partition(parts.getFirst() instanceof Keyword shape ? shape.name()
-                : String.valueOf(parts.getFirst()),
+                ? new Partition(
+                        parts.getFirst() instanceof Keyword shape ? shape.name() : String.valueOf(parts.getFirst()),
                         sets(drops))
                 : new Partition("", Map.of());
     }
@@ -62,15 +62,19 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
     }
 
     private static Set<String> names(String side) {
-        return Stream.of(side.split("[\\s,]+")).filter(name -> !name.isEmpty())
+        return Stream.of(side.split("[\\s,]+"))
+                .filter(name -> !name.isEmpty())
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 
     private static Map<String, Set<String>> sets(Map<?, ?> drops) {
         Map<String, Set<String>> sets = new LinkedHashMap<>();
-        drops.forEach((node, others) -> sets.put(String.valueOf(node),
-                (others instanceof Collection<?> several ? several.stream() : Stream.of(others)).map(String::valueOf)
-                        .collect(Collectors.toCollection(LinkedHashSet::new))));
+        drops.forEach((node, others) ->
+                sets.put(
+                        String.valueOf(node),
+                        (others instanceof Collection<?> several ? several.stream() : Stream.of(others))
+                                .map(String::valueOf)
+                                .collect(Collectors.toCollection(LinkedHashSet::new))));
         return sets;
     }
 
@@ -80,8 +84,11 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
         Set<String> right = drops.isEmpty() ? Set.of() : drops.values().iterator().next();
         Set<String> left = new LinkedHashSet<>(drops.keySet());
         left.removeAll(right);
-        boolean hasSides = !left.isEmpty() && drops.keySet().containsAll(right) && drops.entrySet().stream()
-                .allMatch(each -> each.getValue().equals(right.contains(each.getKey()) ? left : right));
+        boolean hasSides =
+                !left.isEmpty()
+                        && drops.keySet().containsAll(right)
+                        && drops.entrySet().stream()
+                                .allMatch(each -> each.getValue().equals(right.contains(each.getKey()) ? left : right));
         if (hasSides) {
             return (String.join(" ", left) + " | " + String.join(" ", right)).strip();
         }
@@ -113,25 +120,39 @@ public record Partition(String shape, Map<String, Set<String>> drops) implements
 
     /** The sides, the smallest first; none if nodes that hear each other do not hear the same others. */
     public List<List<String>> sides(List<String> nodes) {
-        Map<List<String>, List<String>> byReach = nodes.stream().collect(Collectors.groupingBy(
-                node -> nodes.stream().filter(other -> !drops(other, node)).toList()));
-        return byReach.entrySet().stream().anyMatch(side -> !side.getKey().equals(side.getValue())) ? List.of()
-                : byReach.keySet().stream().sorted(Comparator.<List<String>>comparingInt(List::size)
-                        .thenComparing(side -> nodes.indexOf(side.getLast()))).toList();
+        Map<List<String>, List<String>> byReach =
+                nodes.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        node -> nodes.stream().filter(other -> !drops(other, node)).toList()));
+        return byReach.entrySet().stream().anyMatch(side -> !side.getKey().equals(side.getValue()))
+                ? List.of()
+                : byReach.keySet().stream()
+                        .sorted(
+                                Comparator.<List<String>>comparingInt(List::size)
+                                        .thenComparing(side -> nodes.indexOf(side.getLast())))
+                        .toList();
     }
 
     /** Such as {@code n2 | n0 n1 n3}. If a cut has no sides, the nodes that each node cannot hear. */
     public String describe(List<String> nodes) {
         List<List<String>> sides = sides(nodes);
         if (!sides.isEmpty()) {
-            return sides.size() == 1 ? "no nodes were separated"
+            return sides.size() == 1
+                    ? "no nodes were separated"
                     : sides.stream().map(side -> String.join(" ", side)).collect(Collectors.joining(" | "));
         }
         List<String> some = nodes.stream().filter(node -> !drops.getOrDefault(node, Set.of()).isEmpty()).toList();
         int shown = some.size() <= MAX_NODES ? some.size() : 1;
-        return some.stream().limit(shown).map(node -> node + " does not hear "
-                        + nodes.stream().filter(drops.get(node)::contains).collect(Collectors.joining(" ")))
-                .collect(Collectors.joining("; "))
+        return some.stream()
+                        .limit(shown)
+                        .map(node ->
+                                node
+                                        + " does not hear "
+                                        + nodes.stream()
+                                                .filter(drops.get(node)::contains)
+                                                .collect(Collectors.joining(" ")))
+                        .collect(Collectors.joining("; "))
                 + (shown == some.size() ? "" : "; %d more do not hear all".formatted(some.size() - shown));
     }
 }

@@ -15,14 +15,18 @@ public record Skew(String node, long leapMillis, int percent) implements FaultTa
         if (value instanceof Map<?, ?> map && map.size() == 1) {
             Map.Entry<?, ?> entry = map.entrySet().iterator().next();
             if (entry.getKey() instanceof String node
-                    && entry.getValue() instanceof List<?> list && list.size() == 2
-                    && list.getFirst() instanceof Number leap && list.getLast() instanceof Number percent
-                    && leap.longValue() >= 0 && percent.intValue() > 0) {
+                    && entry.getValue() instanceof List<?> list
+                    && list.size() == 2
+                    && list.getFirst() instanceof Number leap
+                    && list.getLast() instanceof Number percent
+                    && leap.longValue() >= 0
+                    && percent.intValue() > 0) {
                 return new Skew(node, leap.longValue(), percent.intValue());
             }
         }
-        throw new IllegalArgumentException("the fault clock names a node, by how many ms its clock leaps "
-                + "ahead, and its speed from then on in %, as in {\"n1\" [35000 107]}");
+        throw new IllegalArgumentException(
+                "the fault clock names a node, by how many ms its clock leaps "
+                        + "ahead, and its speed from then on in %, as in {\"n1\" [35000 107]}");
     }
 
     @Override

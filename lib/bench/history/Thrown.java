@@ -23,14 +23,17 @@ public record Thrown(Fate fate, String type, String text, List<Frame> stack, Str
         /** It has ended a handler or a timer of the helper. */
         ENDED_WORK,
         // Only the simulator sees these. The last two have ended a task, whose future keeps them.
-        CAUGHT, UNCAUGHT, FUTURE, PERIODIC;
+        CAUGHT,
+        UNCAUGHT,
+        FUTURE,
+        PERIODIC;
 
         public boolean isHidden() {
             return compareTo(CAUGHT) >= 0;
         }
     }
 
-    public record RpcError(long code, long waitedMillis) { }
+    public record RpcError(long code, long waitedMillis) {}
 
     /** Its frames as a value of a mistake, whose sentence names the first. */
     public record Origin(List<Frame> stack) {

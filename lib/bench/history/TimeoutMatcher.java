@@ -8,8 +8,9 @@ import module java.base;
  */
 public enum TimeoutMatcher {
     /** The words of Java's libraries and the helper. In the parity check, a wrong match would hide a difference. */
-    STRICT("(Timeout|Interrupted|Cancellation)\\w*Exception"
-            + "|(?i: timed out)|RpcError.*( has not answered within | was not free for |(?i:timeout))"),
+    STRICT(
+            "(Timeout|Interrupted|Cancellation)\\w*Exception"
+                    + "|(?i: timed out)|RpcError.*( has not answered within | was not free for |(?i:timeout))"),
     /** The words of all usual languages, also for an error reply. In a verdict, a miss would fail a correct node. */
     LENIENT("(?i)time(?:d)?[ _-]?out|deadline|elapsed|cancel|queue\\.Empty|rpc[ _]?(?:error|exception)");
 
@@ -29,7 +30,8 @@ public enum TimeoutMatcher {
 
     /** The lenient words are so common, as in a variable named {@code deadline}, that an accident may have them. */
     public boolean matches(Thrown thrown) {
-        return thrown.rpcError().map(error -> error.code() == 0)
+        return thrown.rpcError()
+                .map(error -> error.code() == 0)
                 .orElseGet(() -> matches(thrown.text()) && (this == STRICT || !isAccident(thrown)));
     }
 

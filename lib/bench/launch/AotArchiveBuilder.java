@@ -26,11 +26,12 @@ public final class AotArchiveBuilder {
      * Without method profiles: with them, each start would compile all that this run has used. Also without machine
      * code: Java would load it on a processor that lacks its instructions (JDK-8388703).
      */
-    private static final String OPTIONS = "-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions "
-            + "-XX:-AOTRecordTraining -XX:-AOTAdapterCaching -XX:AOTCacheOutput=" + ARCHIVE;
+    private static final String OPTIONS =
+            "-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions "
+                    + "-XX:-AOTRecordTraining -XX:-AOTAdapterCaching -XX:AOTCacheOutput="
+                    + ARCHIVE;
 
-    private AotArchiveBuilder() {
-    }
+    private AotArchiveBuilder() {}
 
     /** Starts the training when this JVM ends, if its launcher has found no archive. */
     public static void startAtExit(Supplier<BenchJvm> jvm) {
@@ -46,13 +47,26 @@ public final class AotArchiveBuilder {
             return;
         }
         Path build = jvm.build().orElseThrow();
-        ProcessBuilder trainer = jvm.user().forCache().java(Stream.of(List.of("-XX:TieredStopAtLevel=1", "-cp",
-                build.resolve("bench.jar").toString(), AotArchiveBuilder.class.getName(), jvm.home().toString(),
-                build.toString(), folder.toString())));
+        ProcessBuilder trainer =
+                jvm.user()
+                        .forCache()
+                        .java(
+                                Stream.of(
+                                        List.of(
+                                                "-XX:TieredStopAtLevel=1",
+                                                "-cp",
+                                                build.resolve("bench.jar").toString(),
+                                                AotArchiveBuilder.class.getName(),
+                                                jvm.home().toString(),
+                                                build.toString(),
+                                                folder.toString())));
         trainer.command().addAll(0, Platform.lowPriority());
         try {
-            trainer.directory(folder.toFile()).redirectInput(Platform.NULL_FILE).redirectOutput(Platform.NULL_FILE)
-                    .redirectErrorStream(true).start();
+            trainer.directory(folder.toFile())
+                    .redirectInput(Platform.NULL_FILE)
+                    .redirectOutput(Platform.NULL_FILE)
+                    .redirectErrorStream(true)
+                    .start();
         } catch (IOException e) {
             // Commands only start more slowly, and the next one tries again.
         }
@@ -67,15 +81,26 @@ public final class AotArchiveBuilder {
                 return;
             }
             FileTree.delete(work);
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                Launcher.stopChildren(ProcessHandle::destroyForcibly);
-                FileTree.delete(work);
-            }));
+            Runtime.getRuntime()
+                    .addShutdownHook(
+                            new Thread(() -> {
+                                Launcher.stopChildren(ProcessHandle::destroyForcibly);
+                                FileTree.delete(work);
+                            }));
             UserOptions user = new UserOptions(System.getenv()).with(UserOptions.OF_BENCH, OPTIONS);
-            BenchJvm jvm = new BenchJvm(Path.of(args[0]), Optional.of(Path.of(args[1])), work.resolve("cache"),
-                    Optional.empty(), user);
-            int status = jvm.process(BenchJvm.Lifetime.SHORT, List.of("train"))
-                    .directory(Files.createDirectory(work).toFile()).inheritIO().start().waitFor();
+            BenchJvm jvm =
+                    new BenchJvm(
+                            Path.of(args[0]),
+                            Optional.of(Path.of(args[1])),
+                            work.resolve("cache"),
+                            Optional.empty(),
+                            user);
+            int status =
+                    jvm.process(BenchJvm.Lifetime.SHORT, List.of("train"))
+                            .directory(Files.createDirectory(work).toFile())
+                            .inheritIO()
+                            .start()
+                            .waitFor();
             if (status == 0 && Files.exists(work.resolve(ARCHIVE))) {
                 Path ofNodes = Files.createDirectories(folder.resolveSibling(NODE_ARCHIVES));
                 for (Path file : FileTree.children(jvm.cache().resolve(NODE_ARCHIVES)).toList()) {

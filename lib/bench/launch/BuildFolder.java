@@ -13,11 +13,13 @@ record BuildFolder(Path lib, Path folder) {
 
     private static final int KEPT_BUILDS = 3;
     private static final int BUILD_MEGABYTES = 150;
+
     /** The file that marks an {@link IncrementalBuild}. */
     private static final String INCREMENTAL = "incremental";
 
     /** Most of what javac makes lives until its end, so collections are kept few, and copy it only once. */
-    private static final String COMPILER_OPTIONS = """
+    private static final String COMPILER_OPTIONS =
+            """
             -XX:TieredStopAtLevel=1 -XX:SweeperThreshold=60 -XX:MetaspaceSize=100m -XX:MaxTenuringThreshold=0
             -XX:InitialRAMPercentage=3 -XX:-UseAdaptiveSizePolicy
             """;
@@ -27,8 +29,9 @@ record BuildFolder(Path lib, Path folder) {
         CRC32 key = new CRC32();
         Path compiled = lib.resolve("bench/bench.jar");
         try (Stream<Path> files = Files.walk(Files.exists(compiled) ? compiled : lib.resolve("bench"))) {
-            Stream.concat(files.sorted(), Stream.of(lib.resolve("Maelstrom.java"))).map(Path::toFile).forEach(file ->
-                    key.update((file + " " + file.length() + " " + file.lastModified()).getBytes()));
+            Stream.concat(files.sorted(), Stream.of(lib.resolve("Maelstrom.java")))
+                    .map(Path::toFile)
+                    .forEach(file -> key.update((file + " " + file.length() + " " + file.lastModified()).getBytes()));
         }
         key.update((System.getProperty("java.home") + Runtime.version()).getBytes());
         return new BuildFolder(lib, cache.resolve("bench-" + key.getValue()));
@@ -95,8 +98,9 @@ record BuildFolder(Path lib, Path folder) {
             throws IOException, InterruptedException {
         siblings("building-").forEach(FileTree::delete); // of commands that were killed
         if (!FileTree.hasRoom(folder.getParent(), BUILD_MEGABYTES)) {
-            throw new IOException("%s needs %d MB; set XDG_CACHE_HOME to a folder with more space"
-                    .formatted(folder.getParent(), BUILD_MEGABYTES));
+            throw new IOException(
+                    "%s needs %d MB; set XDG_CACHE_HOME to a folder with more space"
+                            .formatted(folder.getParent(), BUILD_MEGABYTES));
         }
         SourceChecksums sources = SourceChecksums.of(lib);
         Path work = Files.createDirectory(folder.resolveSibling("building-" + ProcessHandle.current().pid()));
@@ -118,8 +122,8 @@ record BuildFolder(Path lib, Path folder) {
 
     private boolean buildIncrementally(SourceChecksums sources, Path work, Consumer<String> notes) throws IOException {
         Optional<Path> last = siblings("bench-").filter(each -> new BuildFolder(lib, each).isBuilt()).findFirst();
-        Optional<IncrementalBuild> build = last.isEmpty() ? Optional.empty()
-                : IncrementalBuild.after(last.get(), lib, sources);
+        Optional<IncrementalBuild> build =
+                last.isEmpty() ? Optional.empty() : IncrementalBuild.after(last.get(), lib, sources);
         if (build.isEmpty()) {
             return false;
         }
@@ -129,14 +133,28 @@ record BuildFolder(Path lib, Path folder) {
     }
 
     private void buildFully(UserOptions user, Path work) throws IOException, InterruptedException {
-        String repository = user.environment().getOrDefault("JBANG_REPO",
-                user.environment().getOrDefault("HOME", System.getProperty("user.home")) + "/.m2/repository");
+        String repository =
+                user.environment()
+                        .getOrDefault(
+                                "JBANG_REPO",
+                                user.environment().getOrDefault("HOME", System.getProperty("user.home"))
+                                        + "/.m2/repository");
         Platform.requireEncodable(repository, "JBANG_REPO");
         List<String> options = List.of((COMPILER_OPTIONS + BenchJvm.hugePages()).split("\\s+"));
-        Process compiler = user.java(Stream.of(user.collector("Parallel"), options, List.of(
-                        lib.resolve("bench/BenchJar.java").toString(), lib.toString(), work.toString(), repository)))
-                .redirectInput(Platform.NULL_FILE).redirectOutput(Platform.NULL_FILE)
-                .redirectError(ProcessBuilder.Redirect.INHERIT).start();
+        Process compiler =
+                user.java(
+                                Stream.of(
+                                        user.collector("Parallel"),
+                                        options,
+                                        List.of(
+                                                lib.resolve("bench/BenchJar.java").toString(),
+                                                lib.toString(),
+                                                work.toString(),
+                                                repository)))
+                        .redirectInput(Platform.NULL_FILE)
+                        .redirectOutput(Platform.NULL_FILE)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
         if (compiler.waitFor() != 0) {
             throw new IOException("cannot build the bench");
         }
@@ -147,8 +165,10 @@ record BuildFolder(Path lib, Path folder) {
      * night. Windows does not show the arguments of processes, but refuses to rename a folder that is in use.
      */
     private void prune() {
-        String running = ProcessHandle.allProcesses().flatMap(process -> process.info().commandLine().stream())
-                .collect(Collectors.joining(" "));
+        String running =
+                ProcessHandle.allProcesses()
+                        .flatMap(process -> process.info().commandLine().stream())
+                        .collect(Collectors.joining(" "));
         for (String kind : List.of("bench-", "installed-")) {
             for (Path old : siblings(kind).skip(KEPT_BUILDS).toList()) {
                 Path removed = old.resolveSibling("building-" + old.getFileName());
@@ -162,7 +182,8 @@ record BuildFolder(Path lib, Path folder) {
 
     /** The newest first. */
     private Stream<Path> siblings(String prefix) {
-        return FileTree.children(folder.getParent()).filter(each -> each.getFileName().toString().startsWith(prefix))
+        return FileTree.children(folder.getParent())
+                .filter(each -> each.getFileName().toString().startsWith(prefix))
                 .sorted(Comparator.comparingLong(each -> -each.toFile().lastModified()));
     }
 }

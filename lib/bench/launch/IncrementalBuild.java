@@ -29,8 +29,8 @@ record IncrementalBuild(Path lib, Path earlier, List<String> edited) {
     boolean makeIn(Path work) throws IOException {
         Path classes = Files.createDirectory(work.resolve("classes"));
         compileTo(classes);
-        try (FileSystem jar = FileSystems.newFileSystem(
-                Files.copy(earlier.resolve("bench.jar"), work.resolve("bench.jar")))) {
+        try (FileSystem jar =
+                FileSystems.newFileSystem(Files.copy(earlier.resolve("bench.jar"), work.resolve("bench.jar")))) {
             for (String source : edited) {
                 if (!replaceClassesOf(source, classes, jar.getPath("/"))) {
                     return false;
@@ -49,8 +49,16 @@ record IncrementalBuild(Path lib, Path earlier, List<String> edited) {
     private void compileTo(Path classes) throws IOException {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            List<String> options = List.of("-g", "-parameters", "-proc:none", "-nowarn", // as in BenchJar
-                    "-cp", earlier.resolve("bench.jar").toString(), "-d", classes.toString());
+            List<String> options =
+                    List.of(
+                            "-g",
+                            "-parameters",
+                            "-proc:none",
+                            "-nowarn", // as in BenchJar
+                            "-cp",
+                            earlier.resolve("bench.jar").toString(),
+                            "-d",
+                            classes.toString());
             List<Path> sources = edited.stream().map(lib::resolve).toList();
             if (!compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
                     .call()) {
@@ -80,8 +88,11 @@ record IncrementalBuild(Path lib, Path earlier, List<String> edited) {
         try (Stream<Path> files = Files.list(Files.createDirectories(source.getParent()))) {
             for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
                 ClassModel type = ClassFile.of().parse(file);
-                String name = type.findAttribute(java.lang.classfile.Attributes.sourceFile()).orElseThrow()
-                        .sourceFile().stringValue();
+                String name =
+                        type.findAttribute(java.lang.classfile.Attributes.sourceFile())
+                                .orElseThrow()
+                                .sourceFile()
+                                .stringValue();
                 if (source.endsWith(name)) {
                     classes.put(file, type);
                 }
@@ -102,13 +113,17 @@ record IncrementalBuild(Path lib, Path earlier, List<String> edited) {
     private static ClassTransform withoutBodies(ClassModel type) {
         return (builder, element) -> {
             switch (element) {
-                case MethodModel method when method.flags().has(AccessFlag.SYNTHETIC) -> { }
+                case MethodModel method when method.flags().has(AccessFlag.SYNTHETIC) -> {}
                 case MethodModel method ->
                         builder.transformMethod(method, MethodTransform.dropping(CodeModel.class::isInstance));
-                case NestMembersAttribute _ -> { }
+                case NestMembersAttribute _ -> {}
                 // It lists each nested class that the code uses. The class's own entry has its modifiers.
-                case InnerClassesAttribute nested -> builder.with(InnerClassesAttribute.of(nested.classes().stream()
-                        .filter(each -> each.innerClass().equals(type.thisClass())).toList()));
+                case InnerClassesAttribute nested ->
+                        builder.with(
+                                InnerClassesAttribute.of(
+                                        nested.classes().stream()
+                                                .filter(each -> each.innerClass().equals(type.thisClass()))
+                                                .toList()));
                 default -> builder.with(element);
             }
         };

@@ -19,14 +19,14 @@ public final class Launcher {
 
     private static final Pattern NO_REASON = Pattern.compile("Picked up |^Error occurred during|VM warning: |^$");
 
-    private Launcher() {
-    }
+    private Launcher() {}
 
     public static void main(String... args) throws InterruptedException {
         System.setProperty("jdk.lang.Process.allowAmbiguousCommands", "false"); // passes quotes on, on Windows
         // Ctrl-C reaches the children, too. Windows has no other gentle way to end them.
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stopChildren(Platform.IS_WINDOWS ? _ -> { }
-                : ProcessHandle::destroy)));
+        Runtime.getRuntime()
+                .addShutdownHook(
+                        new Thread(() -> stopChildren(Platform.IS_WINDOWS ? _ -> {} : ProcessHandle::destroy)));
         try {
             System.exit(launch(args[0], Path.of(args[1]).toRealPath(), List.of(args).subList(2, args.length)));
         } catch (IOException e) {
@@ -63,12 +63,15 @@ public final class Launcher {
         if (Files.notExists(build.folder())) { // otherwise a bad option would look like a failed download
             requireStart(user, List.of("-version"));
         }
-        boolean mustBeFull = arguments.indexOf("package") == 0
-                || !user.environment().getOrDefault("MAELSTROM_FULL_BUILD", "").isEmpty();
+        boolean mustBeFull =
+                arguments.indexOf("package") == 0
+                        || !user.environment().getOrDefault("MAELSTROM_FULL_BUILD", "").isEmpty();
         Optional<Path> jar = Optional.of(build.prepare(user, mustBeFull, System.err::println));
         Lifetime lifetime = arguments.indexOf("scorecard") == 0 ? Lifetime.MEDIUM : Lifetime.SHORT;
-        Function<Optional<Path>, List<String>> with = archive ->
-                new BenchJvm(build.lib().getParent(), jar, build.folder().getParent(), archive, user).options(lifetime);
+        Function<Optional<Path>, List<String>> with =
+                archive ->
+                        new BenchJvm(build.lib().getParent(), jar, build.folder().getParent(), archive, user)
+                                .options(lifetime);
         Optional<Path> archive = Optional.of(build.folder().resolve(AotArchiveBuilder.ARCHIVE)).filter(Files::exists);
         // The archive does not go with some options, such as ZGC or a heap of 32 GB. AOTMode=on makes that an error.
         if (archive.isPresent() && refusal(user, prepend("-XX:AOTMode=on", with.apply(archive))).isEmpty()) {
@@ -76,7 +79,9 @@ public final class Launcher {
         }
         List<String> options = with.apply(Optional.empty());
         requireStart(user, options);
-        return archive.isPresent() ? options : prepend("-D" + AotArchiveBuilder.PROPERTY + "=" + build.folder(), options);
+        return archive.isPresent()
+                ? options
+                : prepend("-D" + AotArchiveBuilder.PROPERTY + "=" + build.folder(), options);
     }
 
     private static List<String> prepend(String option, List<String> options) {
@@ -86,9 +91,11 @@ public final class Launcher {
     private static void requireStart(UserOptions user, List<String> options) throws IOException, InterruptedException {
         Optional<String> reason = refusal(user, options);
         if (reason.isPresent()) {
-            throw new IOException("Java does not start with the current "
-                    + user.in(UserOptions.OF_BENCH).findAny().map(_ -> UserOptions.OF_BENCH + ", ").orElse("")
-                    + "JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS or _JAVA_OPTIONS: " + reason.get());
+            throw new IOException(
+                    "Java does not start with the current "
+                            + user.in(UserOptions.OF_BENCH).findAny().map(_ -> UserOptions.OF_BENCH + ", ").orElse("")
+                            + "JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS or _JAVA_OPTIONS: "
+                            + reason.get());
         }
     }
 
@@ -98,9 +105,16 @@ public final class Launcher {
         if (user.all().findAny().isEmpty()) {
             return Optional.empty();
         }
-        Process java = user.withoutDebugger().java(Stream.of(List.of("--dry-run"),
-                options.stream().filter(option -> !option.matches("-agentlib:jdwp.*|-Xrunjdwp.*")).toList()))
-                .redirectErrorStream(true).start();
+        Process java =
+                user.withoutDebugger()
+                        .java(
+                                Stream.of(
+                                        List.of("--dry-run"),
+                                        options.stream()
+                                                .filter(option -> !option.matches("-agentlib:jdwp.*|-Xrunjdwp.*"))
+                                                .toList()))
+                        .redirectErrorStream(true)
+                        .start();
         List<String> reasons = java.inputReader().lines().filter(NO_REASON.asPredicate().negate()).toList();
         return java.waitFor() == 0 ? Optional.empty() : Optional.of(reasons.stream().findFirst().orElse("no reason"));
     }

@@ -26,7 +26,8 @@ public record UserOptions(Map<String, String> environment) {
 
     /** The option for a garbage collector. A JVM refuses two, so there is none if the user may have chosen one. */
     List<String> collector(String name) {
-        return all().anyMatch(option -> COLLECTOR_CHOICES.stream().anyMatch(option::contains)) ? List.of()
+        return all().anyMatch(option -> COLLECTOR_CHOICES.stream().anyMatch(option::contains))
+                ? List.of()
                 : List.of("-XX:+Use" + name + "GC");
     }
 
@@ -42,7 +43,8 @@ public record UserOptions(Map<String, String> environment) {
 
     /** What fills the cache must suit later commands with other options, and needs more heap than a node may get. */
     UserOptions forCache() {
-        return with(OF_BENCH, "").withoutDebugger()
+        return with(OF_BENCH, "")
+                .withoutDebugger()
                 .without("-Xm[nsx].*|-XX:[+-]Use\\w*GC|-XX:\\w*(HeapSize|NewSize|RAM).*");
     }
 

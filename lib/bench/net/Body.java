@@ -13,6 +13,7 @@ public final class Body {
 
     /** May be null. It is weak, because a tree takes many times the memory of its text, and messages can pile up. */
     private WeakReference<ObjectNode> spareTree;
+
     private boolean isSpareTreeShared;
 
     private Body(String text, ObjectNode json) {

@@ -20,12 +20,14 @@ public final class BodyFactory {
 
     /** Null while it is in use: a script whose stack overflows may leave it in the middle of a value. */
     private SequenceWriter idle;
+
     private String lastText = "";
+
     /** Null until two consecutive bodies are equal. Gossip then often sends that body to many more peers. */
     private Repeated repeated;
 
     /** @param tree no sender or receiver has it */
-    private record Repeated(String text, ObjectNode tree) { }
+    private record Repeated(String text, ObjectNode tree) {}
 
     /** Empty if the tree is not {@linkplain PlainTrees plain}. */
     public Optional<Body> ofPlain(ObjectNode json) {

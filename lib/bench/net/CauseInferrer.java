@@ -39,8 +39,11 @@ public final class CauseInferrer implements Journal {
     }
 
     private Attribution infer(String actor, long nanos) {
-        boolean followsArrival = lastArrival.isPresent() && nanos == lastArrivalNanos
-                && lastArrival.get().dest().equals(actor) && !Message.isClient(actor);
+        boolean followsArrival =
+                lastArrival.isPresent()
+                        && nanos == lastArrivalNanos
+                        && lastArrival.get().dest().equals(actor)
+                        && !Message.isClient(actor);
         return followsArrival ? Attribution.of(new Cause.Arrival(lastArrival.get().id())) : Attribution.UNKNOWN;
     }
 }

@@ -22,10 +22,12 @@ public final class DeliveryCost implements Journal {
 
     /** At the normal cost, these take 2.25 s. The helper gives up on a request after 3.3 s, and a client after 5 s. */
     private static final int MAX_REQUESTS = 7_500;
+
     private static final int CATCH_UP_FACTOR = 20;
 
     /** These take 0.3 s at the normal cost, and a fifth of that on upstream Maelstrom. */
     private static final int MANY_REQUESTS = 1_000;
+
     private static final int UPSTREAM_FACTOR = 5;
 
     /** These take 30 ms at the normal cost, which is less than the usual timeout of a retry. */
@@ -81,6 +83,7 @@ public final class DeliveryCost implements Journal {
     long nanos(Message message) {
         int factor = finalRequests > MAX_REQUESTS ? CATCH_UP_FACTOR : mayHaveCausedFailure() ? UPSTREAM_FACTOR : 1;
         return factor > 1 && Stream.of(message.src(), message.dest()).anyMatch(Service.NAMES::contains)
-                ? nanos / factor : nanos;
+                ? nanos / factor
+                : nanos;
     }
 }

@@ -11,8 +11,14 @@ import module java.base;
 public record Exit(long nanos, int status, boolean hasSpoken, Optional<String> cause) {
 
     /** What a status says that a program did not choose: 128 and the number of a signal. */
-    private static final Map<Integer, String> SIGNALS = Map.of(134, ", because it aborted", 137,
-            ", because something killed it, such as a lack of memory", 139, ", a segmentation fault");
+    private static final Map<Integer, String> SIGNALS =
+            Map.of(
+                    134,
+                    ", because it aborted",
+                    137,
+                    ", because something killed it, such as a lack of memory",
+                    139,
+                    ", a segmentation fault");
 
     /** Whether nothing but the node's log can say why it ended. */
     public boolean isUnexplained() {
@@ -21,7 +27,8 @@ public record Exit(long nanos, int status, boolean hasSpoken, Optional<String> c
 
     /** Continues a sentence that begins with the node's name, and leaves out the cause. */
     public String how() {
-        return status != 0 || cause.isPresent() ? "exited with status " + status + SIGNALS.getOrDefault(status, "")
+        return status != 0 || cause.isPresent()
+                ? "exited with status " + status + SIGNALS.getOrDefault(status, "")
                 : "ended by itself %s answering init; a node reads stdin until it is killed"
                         .formatted(hasSpoken ? "after" : "without");
     }

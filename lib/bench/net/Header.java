@@ -19,7 +19,7 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
         String inReplyTo = "";
         String code = "";
         String key = "";
-        for (int name = 1; name < body.length() - 1;) {
+        for (int name = 1; name < body.length() - 1; ) {
             int value = end(body, name) + 1;
             int end = end(body, value);
             switch (body.substring(name + 1, value - 2)) {
@@ -28,7 +28,7 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
                 case "in_reply_to" -> inReplyTo = text(body, value, end);
                 case "code" -> code = text(body, value, end);
                 case "key" -> key = text(body, value, end);
-                default -> { }
+                default -> {}
             }
             name = end + 1;
         }

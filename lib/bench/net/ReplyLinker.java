@@ -10,14 +10,16 @@ import bench.history.Journal;
 public final class ReplyLinker implements Journal {
     private final Journal journal;
     private final BodyMemo<Header> headers = new BodyMemo<>(send -> Header.of(send.body()));
+
     /** The numbers of the requests of servers that a reply could mean, in rising order. Mostly there is one. */
     private final Map<Call, List<Long>> ofServers = new HashMap<>();
+
     /** The requests of clients, until they are answered. Any node may do that. */
     private final Map<ClientCall, Long> ofClients = new HashMap<>();
 
-    private record Call(String asker, String asked, String msgId) { }
+    private record Call(String asker, String asked, String msgId) {}
 
-    private record ClientCall(String client, String msgId) { }
+    private record ClientCall(String client, String msgId) {}
 
     public ReplyLinker(Journal journal) {
         this.journal = journal;
@@ -32,7 +34,8 @@ public final class ReplyLinker implements Journal {
         Header header = headers.get(send);
         if (header.isReply() && Message.isClient(send.dest())) {
             return ofClients.remove(new ClientCall(send.dest(), header.inReplyTo())) instanceof Long request
-                    ? send.answering(request) : send;
+                    ? send.answering(request)
+                    : send;
         } else if (header.isReply()) {
             return answer(send, new Call(send.dest(), send.src(), header.inReplyTo()));
         } else if (!header.msgId().isEmpty()) {
@@ -46,7 +49,8 @@ public final class ReplyLinker implements Journal {
         if (Message.isClient(request.src())) {
             ofClients.putIfAbsent(new ClientCall(request.src(), msgId), request.id());
         } else if (!Message.isClient(request.claimedSrc())) {
-            ofServers.computeIfAbsent(new Call(request.claimedSrc(), request.dest(), msgId), _ -> new ArrayList<>(1))
+            ofServers
+                    .computeIfAbsent(new Call(request.claimedSrc(), request.dest(), msgId), _ -> new ArrayList<>(1))
                     .add(request.id());
         }
     }

@@ -13,10 +13,12 @@ final class ServiceJitter {
 
     /** A loop of retries soon sends this many messages, whereas most shrunk scenarios have fewer. */
     private static final int ONE_IN = 16;
+
     /** The longest delay, in deliveries: enough for another node to make a few requests in the meantime. */
     private static final int MAX_DELIVERIES = 10;
 
     private final long seed;
+
     /** By link, the time until which its messages wait, so that they keep their order. */
     private final Map<List<String>, Long> untilNanos = new HashMap<>();
 

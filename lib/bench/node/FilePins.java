@@ -15,12 +15,14 @@ final class FilePins {
     private final Path folder;
     private final Map<Object, Pin> byInode = new HashMap<>();
     private final Map<Long, Pin> byNumber = new HashMap<>();
+
     /** The numbers of the pins that {@link #release} will check next. */
     private final Set<Long> toCheck = new TreeSet<>();
+
     /** Names the next pin. No name is used twice, because a node's open file may still refer to a released pin. */
     private long nextNumber;
 
-    private record Pin(long number, Object inode, Path link) { }
+    private record Pin(long number, Object inode, Path link) {}
 
     FilePins(Path folder) throws IOException {
         this.folder = Files.createDirectories(folder);

@@ -12,8 +12,10 @@ public record LaunchSpec(List<String> words, Path folder, Map<String, String> en
     private static final String ANY_DISK = "\0";
 
     /** What concerns only the process that has it: our own variables, and a connection with its parent. */
-    private static final Pattern PRIVATE = Pattern.compile("(?s)(LD_PRELOAD|VIRTUAL_TIME_\\w+|MAELSTROM_CHILD_MARK"
-            + "|GOMAXPROCS|GODEBUG|NODE_CHANNEL_\\w+)=.*");
+    private static final Pattern PRIVATE =
+            Pattern.compile(
+                    "(?s)(LD_PRELOAD|VIRTUAL_TIME_\\w+|MAELSTROM_CHILD_MARK"
+                            + "|GOMAXPROCS|GODEBUG|NODE_CHANNEL_\\w+)=.*");
 
     /** Starts the same program as a process that runs. (Linux knows all of it.) */
     public static LaunchSpec of(long pid) throws IOException {
@@ -26,8 +28,10 @@ public record LaunchSpec(List<String> words, Path folder, Map<String, String> en
             words.set(0, program.toString());
         }
         Map<String, String> environment = new HashMap<>();
-        strings(process.resolve("environ")).stream().filter(variable -> !PRIVATE.matcher(variable).matches())
-                .map(variable -> variable.split("=", 2)).filter(parts -> parts.length == 2)
+        strings(process.resolve("environ")).stream()
+                .filter(variable -> !PRIVATE.matcher(variable).matches())
+                .map(variable -> variable.split("=", 2))
+                .filter(parts -> parts.length == 2)
                 .forEach(parts -> environment.put(parts[0], parts[1]));
         String disk = environment.get(DISK);
         if (disk != null) { // whoever has started this process may have told it in other ways, too
@@ -59,8 +63,8 @@ public record LaunchSpec(List<String> words, Path folder, Map<String, String> en
     /** For a simulated node. */
     public ProcessBuilder builder(NodeContext around) {
         ProcessBuilder builder = builder(around.disk().get());
-        around.lossyDisk().ifPresent(disk ->
-                builder.environment().put(LossyDisk.REPORTS_VARIABLE, disk.reports().toString()));
+        around.lossyDisk()
+                .ifPresent(disk -> builder.environment().put(LossyDisk.REPORTS_VARIABLE, disk.reports().toString()));
         return builder;
     }
 

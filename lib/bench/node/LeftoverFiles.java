@@ -22,7 +22,11 @@ public final class LeftoverFiles {
 
     /** Those that are still there, under the program's names for them. */
     public List<Path> list() {
-        return written.stream().filter(File::exists).map(file -> file.toPath().normalize()).distinct().sorted()
+        return written.stream()
+                .filter(File::exists)
+                .map(file -> file.toPath().normalize())
+                .distinct()
+                .sorted()
                 .toList();
     }
 

@@ -9,6 +9,7 @@ public final class LineReader {
 
     /** Far longer than any message of a test, and still harmless to the memory. */
     public static final int LONGEST_LINE = 1 << 24;
+
     public static final int LONGEST_LOG_LINE = 1 << 16;
 
     private static final int LONGEST_QUOTE = 200;
@@ -18,8 +19,10 @@ public final class LineReader {
     private final byte[] chunk = new byte[1 << 13];
     private int start;
     private int end;
+
     /** What has come since the last line end. Another thread may look at it. */
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+
     /** Whether the last line was too long, so the next one continues it. */
     private boolean wasCut;
 
@@ -40,8 +43,7 @@ public final class LineReader {
 
     /** The message that a line of stdout is; a line that was cut is none. */
     public StdoutLine parse(String text) {
-        return wasCut ? StdoutLine.wrong(text, Type.LONG_LINE.with(maxBytes))
-                : StdoutLine.parse(text);
+        return wasCut ? StdoutLine.wrong(text, Type.LONG_LINE.with(maxBytes)) : StdoutLine.parse(text);
     }
 
     /**

@@ -32,6 +32,7 @@ public final class LossyDisk {
     static final String BOOKKEEPING = ".syncs";
 
     private static final long ALWAYS = Long.MAX_VALUE;
+
     /** A share of more than 1 keeps the whole file, so that one file can be ahead of another. */
     private static final double MAX_SHARE = 1.25;
 
@@ -42,12 +43,14 @@ public final class LossyDisk {
     private final boolean sparesNames;
     private final LongSupplier clock;
     private final PowerLossCoverage coverage;
+
     /** By pin. */
     private final Map<Path, Sync> syncs = new HashMap<>();
+
     private boolean isTrusted = true;
 
     /** @param nanos empty if the node has found the file like this at its start */
-    private record Sync(long length, OptionalLong nanos) { }
+    private record Sync(long length, OptionalLong nanos) {}
 
     private interface Action {
         void run() throws IOException;
@@ -112,7 +115,9 @@ public final class LossyDisk {
         if (length == ALWAYS) {
             coverage.noteSyncOfEachWrite();
         }
-        syncs.merge(pin, new Sync(length, OptionalLong.of(clock.getAsLong())),
+        syncs.merge(
+                pin,
+                new Sync(length, OptionalLong.of(clock.getAsLong())),
                 (old, next) -> old.length == ALWAYS ? old : next);
     }
 

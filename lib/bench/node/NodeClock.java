@@ -16,6 +16,7 @@ public final class NodeClock {
 
     /** A prime, so that up to a thousand nodes differ within a microsecond. */
     private static final int APART_NANOS = 397;
+
     private static final int MICROSECOND_NANOS = 1_000;
 
     private final EventLoop loop;

@@ -17,12 +17,29 @@ import bench.node.stack.StackListener;
  * @param stacks   where the node reports its stacks; empty, except in the replay of a failure
  * @param lossyDisk where it reports its syncs; empty unless its kills are power failures
  */
-public record NodeContext(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
-                          Supplier<Path> disk, LongSupplier wallLag, boolean stalls, Duration patience,
-                          Optional<StackListener> stacks, Optional<LossyDisk> lossyDisk) {
+public record NodeContext(
+        EventLoop loop,
+        String id,
+        Node.Output output,
+        Consumer<String> log,
+        Dice random,
+        Supplier<Path> disk,
+        LongSupplier wallLag,
+        boolean stalls,
+        Duration patience,
+        Optional<StackListener> stacks,
+        Optional<LossyDisk> lossyDisk) {
 
-    public NodeContext(EventLoop loop, String id, Node.Output output, Consumer<String> log, Dice random,
-                       Supplier<Path> disk, LongSupplier wallLag, boolean stalls, Duration patience) {
+    public NodeContext(
+            EventLoop loop,
+            String id,
+            Node.Output output,
+            Consumer<String> log,
+            Dice random,
+            Supplier<Path> disk,
+            LongSupplier wallLag,
+            boolean stalls,
+            Duration patience) {
         this(loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.empty(), Optional.empty());
     }
 
@@ -39,12 +56,12 @@ public record NodeContext(EventLoop loop, String id, Node.Output output, Consume
     }
 
     public NodeContext with(StackListener listener) {
-        return new NodeContext(loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.of(listener),
-                lossyDisk);
+        return new NodeContext(
+                loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.of(listener), lossyDisk);
     }
 
     public NodeContext with(LossyDisk lossy) {
-        return new NodeContext(loop, id, output, log, random, disk, wallLag, stalls, patience, stacks,
-                Optional.of(lossy));
+        return new NodeContext(
+                loop, id, output, log, random, disk, wallLag, stalls, patience, stacks, Optional.of(lossy));
     }
 }

@@ -21,8 +21,10 @@ public final class NodeDisks implements AutoCloseable {
     private static final Pattern ROOT = Pattern.compile(PREFIX + "[0-9a-f-]{36}");
 
     private final Path root = Path.of(System.getProperty("java.io.tmpdir"), PREFIX + UUID.randomUUID());
+
     /** Gets the folder of all disks before it is deleted. */
     private final Consumer<Path> keeper;
+
     private final Lock starts = new ReentrantLock();
     private ShutdownHook cleaner;
 
@@ -32,14 +34,17 @@ public final class NodeDisks implements AutoCloseable {
 
     /** Disks that end with the run. */
     public static NodeDisks temporary() {
-        return new NodeDisks(_ -> { });
+        return new NodeDisks(_ -> {});
     }
 
     /** Disks that move into a run's folder at its end, also after a signal. Empty ones are not kept. */
     public static NodeDisks keptIn(Path run, Consumer<IOException> onFailure) {
-        return new NodeDisks(root -> FileTree.children(root).filter(disk -> !disk.endsWith(LossyDisk.BOOKKEEPING))
-                .filter(disk -> FileTree.children(disk).findAny().isPresent())
-                .forEach(disk -> FileTree.move(disk, run.resolve("disks").resolve(disk.getFileName()), onFailure)));
+        return new NodeDisks(root ->
+                FileTree.children(root)
+                        .filter(disk -> !disk.endsWith(LossyDisk.BOOKKEEPING))
+                        .filter(disk -> FileTree.children(disk).findAny().isPresent())
+                        .forEach(disk ->
+                                FileTree.move(disk, run.resolve("disks").resolve(disk.getFileName()), onFailure)));
     }
 
     /** Whether a file lies on the disk of a node, in any run. */

@@ -14,8 +14,15 @@ import bench.net.Exit;
  * @param exit         how the node ended by itself, if it did
  * @param loopingTurn  identifies the turn in which the node loops, if it does
  */
-public record NodeFailure(Kind kind, String node, NodeError mistake, boolean isUnproven, Optional<LaunchSpec> reader,
-                          Optional<Exit> exit, Optional<String> loopingTurn) implements Detail {
+public record NodeFailure(
+        Kind kind,
+        String node,
+        NodeError mistake,
+        boolean isUnproven,
+        Optional<LaunchSpec> reader,
+        Optional<Exit> exit,
+        Optional<String> loopingTurn)
+        implements Detail {
 
     public enum Kind {
         /** The node ended by itself. */
@@ -53,7 +60,13 @@ public record NodeFailure(Kind kind, String node, NodeError mistake, boolean isU
 
     /** A crash if the node has exited, and otherwise a violation of the protocol. */
     public NodeFailure(String node, NodeError mistake, Optional<Exit> exit) {
-        this(exit.isPresent() ? Kind.CRASH : Kind.PROTOCOL, node, mistake, false, Optional.empty(), exit,
+        this(
+                exit.isPresent() ? Kind.CRASH : Kind.PROTOCOL,
+                node,
+                mistake,
+                false,
+                Optional.empty(),
+                exit,
                 Optional.empty());
     }
 
@@ -69,12 +82,14 @@ public record NodeFailure(Kind kind, String node, NodeError mistake, boolean isU
 
     /** Whether the node was stopped for the messages that it sent. */
     public boolean isAboutTraffic() {
-        return kind.isRunaway() || mistake.type() == NodeError.Type.MESSAGE_RATE
+        return kind.isRunaway()
+                || mistake.type() == NodeError.Type.MESSAGE_RATE
                 || mistake.type() == NodeError.Type.CONGESTION;
     }
 
     public Finding toFinding() {
-        return Finding.of(Finding.nameOf(kind), Finding.Kind.BREAKDOWN, Finding.Severity.ERROR).with(this)
+        return Finding.of(Finding.nameOf(kind), Finding.Kind.BREAKDOWN, Finding.Severity.ERROR)
+                .with(this)
                 .at(List.of(node), exit.stream().mapToLong(Exit::nanos).findFirst());
     }
 

@@ -20,13 +20,14 @@ public abstract class SimulatedNode implements Node {
 
     /** What the node reads. */
     protected final NodeClock clock;
+
     private final EventLoop loop;
     private final Deque<Arrival> inbox = new ArrayDeque<>();
     private long unreadCharacters;
     private long alarmNanos = Long.MAX_VALUE;
-    private Runnable onWakeUp = () -> { };
-    private Runnable afterTurn = () -> { };
-    private BiConsumer<Cause, Task> onSwitch = (_, _) -> { };
+    private Runnable onWakeUp = () -> {};
+    private Runnable afterTurn = () -> {};
+    private BiConsumer<Cause, Task> onSwitch = (_, _) -> {};
     private Attribution attribution = Attribution.of(Cause.START);
     private Optional<Thrown> unlogged = Optional.empty();
     private Optional<Predicate<String>> killSwitch = Optional.empty();
@@ -37,8 +38,7 @@ public abstract class SimulatedNode implements Node {
     private Optional<Exit> exit = Optional.empty();
 
     /** A message, and when it came, by the node's clock. */
-    protected record Arrival(Message message, long nanos) {
-    }
+    protected record Arrival(Message message, long nanos) {}
 
     /**
      * What a node is doing, in words; whether it waits; and how much it has computed since some moment.
@@ -60,12 +60,10 @@ public abstract class SimulatedNode implements Node {
     public abstract void start();
 
     /** Says that {@link #start} will come this much later. A process can boot meanwhile, beside the others. */
-    public void prepare(long delayNanos) {
-    }
+    public void prepare(long delayNanos) {}
 
     /** Undoes {@link #prepare}, because the run has ended before the start. */
-    public void discard() {
-    }
+    public void discard() {}
 
     /** Sets what runs before each turn that a timer gives the node. */
     public final void onWakeUp(Runnable listener) {
@@ -264,13 +262,15 @@ public abstract class SimulatedNode implements Node {
     private void setAlarm(long nanos) {
         if (nanos < alarmNanos && exit.isEmpty()) {
             alarmNanos = nanos;
-            loop.at(clock.loopNanos(nanos), () -> {
-                if (alarmNanos == nanos) {
-                    alarmNanos = Long.MAX_VALUE;
-                    onWakeUp.run();
-                    takeTurn();
-                }
-            });
+            loop.at(
+                    clock.loopNanos(nanos),
+                    () -> {
+                        if (alarmNanos == nanos) {
+                            alarmNanos = Long.MAX_VALUE;
+                            onWakeUp.run();
+                            takeTurn();
+                        }
+                    });
         }
     }
 }

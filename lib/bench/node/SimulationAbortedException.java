@@ -10,8 +10,9 @@ public final class SimulationAbortedException extends RuntimeException {
 
     /** @param reader how to start the process that reads the node's messages; null if that is not known */
     public SimulationAbortedException(String node, String why, LaunchSpec reader) {
-        this(new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, node, Type.LEFT_VIRTUAL_TIME.with(why))
-                .withReader(Optional.ofNullable(reader)));
+        this(
+                new NodeFailure(NodeFailure.Kind.NOT_SIMULATABLE, node, Type.LEFT_VIRTUAL_TIME.with(why))
+                        .withReader(Optional.ofNullable(reader)));
     }
 
     public SimulationAbortedException(NodeFailure failure) {

@@ -15,41 +15,49 @@ public final class BinAdvice {
 
     /** What people type who use WSL: a backslash that no shell would need, or a drive. */
     private static final Pattern WINDOWS = Pattern.compile("\\\\[\\w.]|(?:^|[\\s\"'])[A-Za-z]:[\\\\/]|^\\\\\\\\");
+
     private static final Pattern DRIVE = Pattern.compile("(?<![\\w/])([A-Za-z]):[\\\\/]");
     private static final Pattern DISTRIBUTION = Pattern.compile("(?i)\\\\\\\\wsl(?:\\$|\\.localhost)\\\\[^\\\\]+");
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"");
 
     /** A program is not deeper in its project, and a search of a whole home folder would take long. */
     private static final int MAX_DEPTH = 4;
+
     private static final int MAX_FILES = 20_000;
 
-    private BinAdvice() {
-    }
+    private BinAdvice() {}
 
     /** Why a program that failed could never run here, or may not have said why it failed; empty if neither. */
     public static Optional<String> afterCrash(Path file, Context context) {
         String name = file.getFileName().toString();
-        return NEED_SILENT.contains(name) ? Optional.of("As a node, " + name + " runs with --silent. Run the command "
-                + "without maelstrom to see what it says.") : ExecDiagnostics.foreign(file, context);
+        return NEED_SILENT.contains(name)
+                ? Optional.of(
+                        "As a node, "
+                                + name
+                                + " runs with --silent. Run the command "
+                                + "without maelstrom to see what it says.")
+                : ExecDiagnostics.foreign(file, context);
     }
 
     /** In quotes, only a drive shows that a path is from Windows. */
     static void rejectWindowsPaths(String bin) {
-        boolean hasWindowsPath = WINDOWS.matcher(QUOTED.matcher(bin).replaceAll("")).find()
-                || QUOTED.matcher(bin).results().anyMatch(quoted -> DRIVE.matcher(quoted.group()).find());
+        boolean hasWindowsPath =
+                WINDOWS.matcher(QUOTED.matcher(bin).replaceAll("")).find()
+                        || QUOTED.matcher(bin).results().anyMatch(quoted -> DRIVE.matcher(quoted.group()).find());
         if (hasWindowsPath && !Platform.IS_WINDOWS) {
             String local = DISTRIBUTION.matcher(bin).replaceAll("").replace("%USERPROFILE%", "~").replace("%CD%", ".");
             String linux = DRIVE.matcher(local).replaceAll(it -> "/mnt/" + it.group(1).toLowerCase(Locale.ROOT) + "/");
-            throw new BuildException("--bin: use a Linux path here; WSL has the drive C: in /mnt/c. Type: --bin "
-                    + ShellWords.join(List.of(linux.replace('\\', '/'))));
+            throw new BuildException(
+                    "--bin: use a Linux path here; WSL has the drive C: in /mnt/c. Type: --bin "
+                            + ShellWords.join(List.of(linux.replace('\\', '/'))));
         }
     }
 
     /** For a file that is given to {@code java}, which cannot run a script that includes other files. */
     static void rejectJBangScript(String name, Context context) {
         if (Sources.mentionedBy(context.absoluteFolder().resolve(name), context).size() > 1) {
-            throw new BuildException("--bin: java ignores the line //SOURCES of " + name
-                    + "; type jbang instead of java");
+            throw new BuildException(
+                    "--bin: java ignores the line //SOURCES of " + name + "; type jbang instead of java");
         }
     }
 
@@ -67,9 +75,11 @@ public final class BinAdvice {
             String advice = project.isPresent() ? ". " + project.get().adviceOnFolder(context) : "";
             throw new BuildException("--bin: " + file.normalize() + " is a folder" + advice);
         }
-        ExecDiagnostics.mistake(file, context).or(() -> ExecDiagnostics.missingOnPath(file, context)).ifPresent(why -> {
-            throw new BuildException("--bin: " + file.normalize() + why);
-        });
+        ExecDiagnostics.mistake(file, context)
+                .or(() -> ExecDiagnostics.missingOnPath(file, context))
+                .ifPresent(why -> {
+                    throw new BuildException("--bin: " + file.normalize() + why);
+                });
     }
 
     /** It may have another name on Linux. If it is given a file, it is an interpreter, and no misspelled file. */
@@ -80,8 +90,14 @@ public final class BinAdvice {
         if (context.onPath(onLinux).isPresent()) {
             return new BuildException(missing + "; did you mean " + onLinux + "?");
         }
-        return new BuildException(missing + args.stream().map(context::resolve).filter(Files::isRegularFile).findFirst()
-                .map(script -> "; it is needed to run " + script.getFileName()).orElseGet(() -> suggestFile(file)));
+        return new BuildException(
+                missing
+                        + args.stream()
+                                .map(context::resolve)
+                                .filter(Files::isRegularFile)
+                                .findFirst()
+                                .map(script -> "; it is needed to run " + script.getFileName())
+                                .orElseGet(() -> suggestFile(file)));
     }
 
     /** Asks for the file that was meant, whose name has lost its backslashes or its ending, or is misspelled. */
@@ -95,14 +111,16 @@ public final class BinAdvice {
         }
         String[] others = folder.toFile().list();
         List<String> names = others == null ? List.of() : List.of(others); // null if there is no such folder
-        return names.contains(name + ".java") ? "; did you mean " + name + ".java?"
+        return names.contains(name + ".java")
+                ? "; did you mean " + name + ".java?"
                 : Misspelling.nearest(name, names).map(other -> "; did you mean " + other + "?").orElse("");
     }
 
     /** Finds {@code target/debug/kv} for {@code targetdebugkv}. */
     private static Optional<String> withSlashes(String name, Path folder) {
         try (Stream<Path> files = Files.walk(folder, MAX_DEPTH)) {
-            return files.limit(MAX_FILES).map(file -> folder.relativize(file).toString())
+            return files.limit(MAX_FILES)
+                    .map(file -> folder.relativize(file).toString())
                     .filter(path -> path.contains("/") && path.replace("/", "").equals(name.replaceFirst("^\\.", "")))
                     .findFirst();
         } catch (IOException | UncheckedIOException e) {

@@ -22,15 +22,16 @@ public final class BinParser {
     /** Arguments between jbang and the script that do not change the node. */
     private static final Set<String> JBANG_FLAGS = Set.of("run", "--quiet", "--verbose", "--fresh", "--offline", "-o");
 
-    private BinParser() {
-    }
+    private BinParser() {}
 
     /** @throws BuildException if the text names no program that can run here */
     public static Program parse(String typed, Context context) {
         String bin = typed.replace(File.separatorChar, '/');
         String name = bin.strip(); // a path may contain blanks, so the whole text is tried first
-        if (isFile(name, context) || !name.isEmpty() && Platform.isPath(name)
-                && Files.isDirectory(context.absoluteFolder().resolve(name))) {
+        if (isFile(name, context)
+                || !name.isEmpty()
+                        && Platform.isPath(name)
+                        && Files.isDirectory(context.absoluteFolder().resolve(name))) {
             return ofPath(context.absoluteFolder().resolve(name), List.of(), context);
         }
         BinAdvice.rejectWindowsPaths(bin);
@@ -53,10 +54,13 @@ public final class BinParser {
 
     private static Program withVariables(List<String> variables, List<String> command, Context context) {
         if (command.isEmpty() || !(ofCommand(command, context) instanceof Program.Executable executable)) {
-            throw new BuildException("--bin: " + variables.getFirst()
-                    + " works only in front of an executable. For a script, put it in front of maelstrom");
+            throw new BuildException(
+                    "--bin: "
+                            + variables.getFirst()
+                            + " works only in front of an executable. For a script, put it in front of maelstrom");
         }
-        return new Program.Executable(context.onPath("env").orElse(Path.of("/usr/bin/env")),
+        return new Program.Executable(
+                context.onPath("env").orElse(Path.of("/usr/bin/env")),
                 Stream.concat(variables.stream(), executable.words().stream()).toList());
     }
 
@@ -71,21 +75,29 @@ public final class BinParser {
             UsageException.require(Capability.OTHER_LANGUAGES, NO_SCRIPT);
         }
         if (path.endsWith("java")) {
-            args.stream().filter(arg -> arg.endsWith(".java") && isFile(arg, context))
+            args.stream()
+                    .filter(arg -> arg.endsWith(".java") && isFile(arg, context))
                     .forEach(script -> BinAdvice.rejectJBangScript(script, context));
-        } else if (path.endsWith("go") && args.size() > 1 && args.getFirst().equals("run") && GoSource
-                .run(args.subList(1, args.size()), context.absoluteFolder()).orElse(null) instanceof Program source) {
+        } else if (path.endsWith("go")
+                && args.size() > 1
+                && args.getFirst().equals("run")
+                && GoSource.run(args.subList(1, args.size()), context.absoluteFolder()).orElse(null)
+                        instanceof Program source) {
             return source;
         }
         Path file = context.absoluteFolder().resolve(command);
-        List<String> nodeArgs = Stream.concat(BinAdvice.NEED_SILENT.contains(command) ? Stream.of("--silent")
-                : Stream.of(), args.stream().map(arg -> absolute(arg, context))).toList();
+        List<String> nodeArgs =
+                Stream.concat(
+                                BinAdvice.NEED_SILENT.contains(command) ? Stream.of("--silent") : Stream.of(),
+                                args.stream().map(arg -> absolute(arg, context)))
+                        .toList();
         boolean isBareName = !command.contains(File.separator) && !command.endsWith(".java");
         // A folder named node or ruby must not hide the interpreter.
         boolean isOnlyFolder = Files.isDirectory(file) && GoSource.of(file, nodeArgs).isEmpty();
         if (isBareName && (!Files.exists(file) || isOnlyFolder && context.onPath(command).isPresent())) {
-            return new Program.Executable(context.onPath(command)
-                    .orElseThrow(() -> BinAdvice.missingCommand(command, args, context)), nodeArgs);
+            return new Program.Executable(
+                    context.onPath(command).orElseThrow(() -> BinAdvice.missingCommand(command, args, context)),
+                    nodeArgs);
         }
         return ofPath(file, nodeArgs, context);
     }
@@ -93,25 +105,32 @@ public final class BinParser {
     private static Program ofJBang(List<String> jbangArgs, Context context) {
         List<String> rest = jbangArgs.stream().dropWhile(JBANG_FLAGS::contains).toList();
         if (rest.isEmpty()) {
-            throw new BuildException("--bin jbang: the script is missing. Quote both: --bin "
-                    + UserShell.CURRENT.quote("jbang echo.java"));
+            throw new BuildException(
+                    "--bin jbang: the script is missing. Quote both: --bin "
+                            + UserShell.CURRENT.quote("jbang echo.java"));
         }
         String name = rest.getFirst();
         List<String> args = rest.subList(1, rest.size());
         if (name.startsWith("-")) {
-            throw new BuildException("--bin: the jbang option " + name + " is not supported here. Supported are "
-                    + "'jbang echo.java', with arguments after the script, and //JAVA_OPTIONS in the script");
+            throw new BuildException(
+                    "--bin: the jbang option "
+                            + name
+                            + " is not supported here. Supported are "
+                            + "'jbang echo.java', with arguments after the script, and //JAVA_OPTIONS in the script");
         } else if (name.contains("://")) {
             throw new BuildException("--bin: download " + name + " first, and give the path of the file");
         } else if (name.endsWith(".java")) {
             return ofScript(context.absoluteFolder().resolve(name), args);
         } else if (!isFile(name, context) && JBang.alias(name, context).orElse(null) instanceof JBang.Alias alias) {
-            return new Program.JavaFile(alias.script(context),
-                    args.isEmpty() && alias.arguments() != null ? alias.arguments() : args);
+            return new Program.JavaFile(
+                    alias.script(context), args.isEmpty() && alias.arguments() != null ? alias.arguments() : args);
         }
-        throw new BuildException("--bin: jbang " + name + " cannot be prepared here: it is neither a .java file nor "
-                + "an alias. If it is a file that starts with JBang's first line, make it executable and give its "
-                + "path without jbang");
+        throw new BuildException(
+                "--bin: jbang "
+                        + name
+                        + " cannot be prepared here: it is neither a .java file nor "
+                        + "an alias. If it is a file that starts with JBang's first line, make it executable and give its "
+                        + "path without jbang");
     }
 
     private static Program ofPath(Path file, List<String> args, Context context) {

@@ -8,12 +8,13 @@ import module java.base;
  */
 public interface BuildMemo {
     /** For commands during which a source may be edited, as with {@code --watch}. */
-    BuildMemo NONE = new BuildMemo() {
-        @Override
-        public <T> T get(List<?> inputs, Class<T> type, Supplier<T> build) {
-            return build.get();
-        }
-    };
+    BuildMemo NONE =
+            new BuildMemo() {
+                @Override
+                public <T> T get(List<?> inputs, Class<T> type, Supplier<T> build) {
+                    return build.get();
+                }
+            };
 
     /** Builds, unless a result of this type is remembered for the same inputs. A failure is not remembered. */
     <T> T get(List<?> inputs, Class<T> type, Supplier<T> build);
@@ -24,8 +25,8 @@ public interface BuildMemo {
         return new BuildMemo() {
             @Override
             public <T> T get(List<?> inputs, Class<T> type, Supplier<T> build) {
-                AtomicReference<Object> result = results.computeIfAbsent(List.of(type, inputs),
-                        _ -> new AtomicReference<>());
+                AtomicReference<Object> result =
+                        results.computeIfAbsent(List.of(type, inputs), _ -> new AtomicReference<>());
                 synchronized (result) {
                     if (result.get() == null) {
                         result.set(build.get());

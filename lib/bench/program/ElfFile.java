@@ -7,6 +7,7 @@ public final class ElfFile {
 
     /** Where things stand in a program for Linux with 64 bits (ELF), and what they mean. */
     private static final int MAGIC = 0x464C457F;
+
     private static final int SEGMENTS_AT = 32;
     private static final int SEGMENT_SIZE_AT = 54;
     private static final int SEGMENT_COUNT_AT = 56;
@@ -19,8 +20,7 @@ public final class ElfFile {
     private static final int NAMES_SECTION_AT = 62;
     private static final int SECTION_CONTENT_AT = 24;
 
-    private ElfFile() {
-    }
+    private ElfFile() {}
 
     /** No library can be loaded into a program that is linked statically. Most in Go are like that. */
     public static boolean isStatic(Path program) throws IOException {
@@ -30,7 +30,8 @@ public final class ElfFile {
     /** The program's linker if this machine lacks it, as with a binary from NixOS or Alpine. */
     static Optional<String> missingLinker(Path program) {
         try {
-            return map(program).flatMap(file -> linkerSegment(file).map(at -> strings(file, at, CONTENT_AT)))
+            return map(program)
+                    .flatMap(file -> linkerSegment(file).map(at -> strings(file, at, CONTENT_AT)))
                     .map(List::getFirst)
                     .filter(linker -> !new File(linker).exists());
         } catch (IOException | IndexOutOfBoundsException e) {
@@ -53,8 +54,8 @@ public final class ElfFile {
 
     /** The null-terminated strings in a segment or a section. The headers of both have the size in the same place. */
     private static List<String> strings(ByteBuffer file, int header, int contentAt) {
-        ByteBuffer text = file.slice((int) file.getLong(header + contentAt),
-                (int) file.getLong(header + CONTENT_SIZE_AT));
+        ByteBuffer text =
+                file.slice((int) file.getLong(header + contentAt), (int) file.getLong(header + CONTENT_SIZE_AT));
         return List.of(StandardCharsets.UTF_8.decode(text).toString().split("\0", -1));
     }
 
@@ -72,8 +73,10 @@ public final class ElfFile {
     private static Optional<Integer> linkerSegment(ByteBuffer file) {
         int segments = (int) file.getLong(SEGMENTS_AT);
         int size = file.getShort(SEGMENT_SIZE_AT);
-        return IntStream.range(0, file.getShort(SEGMENT_COUNT_AT)).mapToObj(i -> segments + i * size)
+        return IntStream.range(0, file.getShort(SEGMENT_COUNT_AT))
+                .mapToObj(i -> segments + i * size)
                 .filter(at -> at >= 0 && at < file.limit() - size) // a part of a program may be missing
-                .filter(at -> file.getInt(at) == LINKER).findFirst();
+                .filter(at -> file.getInt(at) == LINKER)
+                .findFirst();
     }
 }

@@ -29,15 +29,14 @@ public final class ExecDiagnostics {
     private static final Pattern FOUND_BY_ENV = Pattern.compile("\\A#! *\\S*/env +(?:-S +)?(\\w[\\w.+-]*)\\s");
 
     /** The command in a first line, also behind the mark of UTF-8. */
-    private static final Pattern FIRST_LINE = Pattern.compile(
-            "\\A(?:\u00EF\u00BB\u00BF)?#! *(?:\\S*/env +(?:-S +)?)?([^\r\n]+)");
+    private static final Pattern FIRST_LINE =
+            Pattern.compile("\\A(?:\u00EF\u00BB\u00BF)?#! *(?:\\S*/env +(?:-S +)?)?([^\r\n]+)");
 
     /** A first line with an interpreter, or one that a shell runs: {@code //usr/bin/env go run "$0" "$@"; exit}. */
     private static final Pattern STARTS_ITSELF = Pattern.compile("(?s)(#!|/{2,3}(usr/)?bin/|[^\n]*\\bexec\\b).*");
 
     /** Invisible in front of the first line, so that no system finds it: the marks of UTF-8 and UTF-16. */
-    private static final Pattern MARKED = Pattern.compile(
-            "(?s)(\u00EF\u00BB\u00BF|\u00FF\u00FE|\u00FE\u00FF\0)[#/].*");
+    private static final Pattern MARKED = Pattern.compile("(?s)(\u00EF\u00BB\u00BF|\u00FF\u00FE|\u00FE\u00FF\0)[#/].*");
 
     private static final Pattern WITH_BLANK = Pattern.compile(".* .*");
 
@@ -50,17 +49,18 @@ public final class ExecDiagnostics {
 
     /** Where a program for Linux says for which processor it is, and what it says there. */
     private static final int PROCESSOR = 18;
+
     private static final Map<Character, String> PROCESSORS = Map.of('\u003E', "amd64", '\u00B7', "aarch64");
 
     private static final int LONGEST = 200;
 
-    private ExecDiagnostics() {
-    }
+    private ExecDiagnostics() {}
 
     /** A line has endings, a colon, and the text for them. */
     private static Map<String, String> paragraph(int number) {
         Map<String, String> texts = new HashMap<>();
-        Paragraph.read("bench/program/endings.txt").get(number).lines().stream().map(line -> line.split(": ", 2))
+        Paragraph.read("bench/program/endings.txt").get(number).lines().stream()
+                .map(line -> line.split(": ", 2))
                 .forEach(line -> Stream.of(line[0].split(" ")).forEach(ending -> texts.put(ending, line[1])));
         return texts;
     }
@@ -71,13 +71,13 @@ public final class ExecDiagnostics {
         String ending = ending(name);
         Matcher hidden = HIDDEN_ENDING.matcher(name.getFileName().toString());
         if (hidden.matches()) {
-            return Optional.of(" has an extra file extension: mv '%s' '%s'".formatted(name,
-                    name.resolveSibling(hidden.group(1))));
+            return Optional.of(
+                    " has an extra file extension: mv '%s' '%s'".formatted(name, name.resolveSibling(hidden.group(1))));
         }
         String begin = begin(file);
         String word = WITH_BLANK.matcher(name.toString()).replaceFirst("\"$0\""); // commands stand in single quotes
-        boolean startsItself = STARTS_ITSELF.matcher(begin).matches()
-                || !system(begin).isEmpty() && !ending.equals(DOTNET_LIBRARY);
+        boolean startsItself =
+                STARTS_ITSELF.matcher(begin).matches() || !system(begin).isEmpty() && !ending.equals(DOTNET_LIBRARY);
         if (INSTEAD.containsKey(ending) && !startsItself) {
             return Optional.of(" " + INSTEAD.get(ending).formatted(word));
         } else if (BUILDS.containsKey(ending) && !startsItself) {
@@ -86,15 +86,17 @@ public final class ExecDiagnostics {
         Optional<String> interpreter = interpreter(file, context);
         Optional<String> command = interpreter.map(words -> "--bin '" + words + " " + word + "'");
         if (!Files.isExecutable(file)) {
-            String reason = isMountedWithNoexec(file)
-                    ? " is on a file system that forbids executables (it is mounted with noexec): build it in another "
-                            + "folder, such as /tmp, and give --bin that path"
-                    : " is not executable; run chmod +x on it";
+            String reason =
+                    isMountedWithNoexec(file)
+                            ? " is on a file system that forbids executables (it is mounted with noexec): build it in another "
+                                    + "folder, such as /tmp, and give --bin that path"
+                            : " is not executable; run chmod +x on it";
             return Optional.of(reason + command.map(other -> ", or type " + other).orElse(""));
         }
         if (MARKED.matcher(begin).matches()) {
-            return Optional.of(" is saved with a byte-order mark, an invisible character before its first line: save "
-                    + "it as UTF-8 without BOM");
+            return Optional.of(
+                    " is saved with a byte-order mark, an invisible character before its first line: save "
+                            + "it as UTF-8 without BOM");
         }
         if (begin.startsWith("#!")) {
             Matcher end = FOREIGN_END.matcher(begin);
@@ -102,16 +104,22 @@ public final class ExecDiagnostics {
                 return missingInterpreter(begin);
             }
             boolean isOldMac = end.group(1) == null;
-            return Optional.of((" has %s line endings, so the program in its first line is not found; run perl -pi -e "
-                    + "'s/\\r%s' on it").formatted(isOldMac ? "old Mac" : "Windows", // sed differs on a Mac
-                            isOldMac ? "/\\n/g" : "$//"));
+            return Optional.of(
+                    (" has %s line endings, so the program in its first line is not found; run perl -pi -e "
+                                    + "'s/\\r%s' on it")
+                            .formatted(
+                                    isOldMac ? "old Mac" : "Windows", // sed differs on a Mac
+                                    isOldMac ? "/\\n/g" : "$//"));
         }
         if (startsItself) {
             return Optional.empty();
         }
-        return command.map(other -> " needs the first line #!/usr/bin/env "
-                + (interpreter.orElseThrow().contains(" ") ? "-S " : "") + interpreter.orElseThrow()
-                + ", because otherwise a shell runs it; or type " + other);
+        return command.map(other ->
+                " needs the first line #!/usr/bin/env "
+                        + (interpreter.orElseThrow().contains(" ") ? "-S " : "")
+                        + interpreter.orElseThrow()
+                        + ", because otherwise a shell runs it; or type "
+                        + other);
     }
 
     /**
@@ -122,8 +130,10 @@ public final class ExecDiagnostics {
         String begin = begin(file);
         String ending = ending(file);
         boolean isNative = !system(begin).isEmpty() && !ending.equals(DOTNET_LIBRARY);
-        if (isNative || Files.isExecutable(file) && mistake(file, context).isEmpty()
-                && !namesMissingVersion(file, context)) {
+        if (isNative
+                || Files.isExecutable(file)
+                        && mistake(file, context).isEmpty()
+                        && !namesMissingVersion(file, context)) {
             return foreign(file, context).isPresent() ? Optional.empty() : Optional.of(List.of());
         }
         if (ending.equals(DOTNET_LIBRARY)) { // others are parts of a program
@@ -138,8 +148,11 @@ public final class ExecDiagnostics {
     /** Whether the first line names {@code python} or {@code python3.9} on a machine with only {@code python3}. */
     private static boolean namesMissingVersion(Path file, Context context) {
         Optional<String> usual = interpreter(file, context).map(ExecDiagnostics::withoutVersion);
-        return missingOnPath(file, context).isPresent() && FOUND_BY_ENV.matcher(begin(file)).results()
-                .anyMatch(line -> usual.equals(Optional.of(withoutVersion(line.group(1)))));
+        return missingOnPath(file, context).isPresent()
+                && FOUND_BY_ENV
+                        .matcher(begin(file))
+                        .results()
+                        .anyMatch(line -> usual.equals(Optional.of(withoutVersion(line.group(1)))));
     }
 
     private static String withoutVersion(String command) {
@@ -152,15 +165,23 @@ public final class ExecDiagnostics {
     }
 
     private static Optional<String> interpreter(Path file, Context context) {
-        return Optional.ofNullable(ending(file).equals(".ts") ? TypeScriptRuntime.commandFor(file, context)
-                : INTERPRETERS.get(ending(file)));
+        return Optional.ofNullable(
+                ending(file).equals(".ts")
+                        ? TypeScriptRuntime.commandFor(file, context)
+                        : INTERPRETERS.get(ending(file)));
     }
 
     /** The interpreter in the first line, if it is here. */
     private static Optional<List<String>> namedInFirstLine(String begin, Context context) {
-        return FIRST_LINE.matcher(begin).results().map(line -> List.of(line.group(1).strip().split("\\s+")))
-                .filter(words -> words.getFirst().startsWith("/") ? Files.isExecutable(Path.of(words.getFirst()))
-                        : context.onPath(words.getFirst()).isPresent()).findFirst();
+        return FIRST_LINE
+                .matcher(begin)
+                .results()
+                .map(line -> List.of(line.group(1).strip().split("\\s+")))
+                .filter(words ->
+                        words.getFirst().startsWith("/")
+                                ? Files.isExecutable(Path.of(words.getFirst()))
+                                : context.onPath(words.getFirst()).isPresent())
+                .findFirst();
     }
 
     /** Whether a file is a jar with a main class, and without a start script in front. */
@@ -170,8 +191,8 @@ public final class ExecDiagnostics {
 
     private static boolean hasMainClass(Path archive) {
         try (JarFile jar = new JarFile(archive.toFile())) {
-            return jar.getManifest() != null && jar.getManifest().getMainAttributes().containsKey(
-                    Attributes.Name.MAIN_CLASS);
+            return jar.getManifest() != null
+                    && jar.getManifest().getMainAttributes().containsKey(Attributes.Name.MAIN_CLASS);
         } catch (IOException e) {
             return false;
         }
@@ -180,7 +201,9 @@ public final class ExecDiagnostics {
     /** Whether a file says itself that it is a program, and is not only source code that an interpreter can run. */
     public static boolean isProgram(Path file) {
         String begin = begin(file);
-        return Files.isExecutable(file) || FIRST_LINE.matcher(begin).lookingAt() || !system(begin).isEmpty()
+        return Files.isExecutable(file)
+                || FIRST_LINE.matcher(begin).lookingAt()
+                || !system(begin).isEmpty()
                 || ending(file).equals(".jar");
     }
 
@@ -197,15 +220,24 @@ public final class ExecDiagnostics {
     /** Other machines have their interpreters elsewhere: {@code /opt/homebrew/bin/python3}. */
     private static Optional<String> missingInterpreter(String begin) {
         Matcher interpreter = INTERPRETER.matcher(begin);
-        return Optional.of(interpreter).filter(Matcher::lookingAt).map(line -> Path.of(line.group(1)))
-                .filter(Files::notExists).map(program -> (" names %s in its first line, which does not exist here; "
-                        + "#!/usr/bin/env %2$s finds %2$s on the PATH").formatted(program, program.getFileName()));
+        return Optional.of(interpreter)
+                .filter(Matcher::lookingAt)
+                .map(line -> Path.of(line.group(1)))
+                .filter(Files::notExists)
+                .map(program ->
+                        (" names %s in its first line, which does not exist here; "
+                                        + "#!/usr/bin/env %2$s finds %2$s on the PATH")
+                                .formatted(program, program.getFileName()));
     }
 
     /** Like {@link #mistake}, for a first line such as {@code #!/usr/bin/env deno} on a machine without it. */
     static Optional<String> missingOnPath(Path file, Context context) {
-        return FOUND_BY_ENV.matcher(begin(file)).results().map(line -> line.group(1))
-                .filter(interpreter -> context.onPath(interpreter).isEmpty()).findFirst()
+        return FOUND_BY_ENV
+                .matcher(begin(file))
+                .results()
+                .map(line -> line.group(1))
+                .filter(interpreter -> context.onPath(interpreter).isEmpty())
+                .findFirst()
                 .map(" needs %s, which is not on the PATH"::formatted);
     }
 
@@ -215,22 +247,35 @@ public final class ExecDiagnostics {
         String here = System.getProperty("os.name").replace("Mac OS X", "macOS");
         String processor = System.getProperty("os.arch").replace("x86_64", "amd64");
         String system = system(begin);
-        String built = !system.equals("Linux") || begin.length() <= PROCESSOR ? processor
-                : PROCESSORS.getOrDefault(begin.charAt(PROCESSOR), processor);
+        String built =
+                !system.equals("Linux") || begin.length() <= PROCESSOR
+                        ? processor
+                        : PROCESSORS.getOrDefault(begin.charAt(PROCESSOR), processor);
         if (system.isEmpty()) {
             return Optional.empty();
         } else if (system.equals(here) && built.equals(processor)) {
-            return ElfFile.missingLinker(file).map(linker -> ("%s was built on another Linux, and needs its dynamic "
-                    + "linker %s: build it here.").formatted(context.shown(file), Printable.text(linker)));
+            return ElfFile.missingLinker(file)
+                    .map(linker ->
+                            ("%s was built on another Linux, and needs its dynamic " + "linker %s: build it here.")
+                                    .formatted(context.shown(file), Printable.text(linker)));
         }
-        return Optional.of("%s is a program for %s%s. This machine has %s on %s: build it here.".formatted(
-                context.shown(file), system, built.equals(processor) ? "" : " on " + built, here, processor));
+        return Optional.of(
+                "%s is a program for %s%s. This machine has %s on %s: build it here."
+                        .formatted(
+                                context.shown(file),
+                                system,
+                                built.equals(processor) ? "" : " on " + built,
+                                here,
+                                processor));
     }
 
     /** For which system a program was built; empty if it is none. */
     private static String system(String begin) {
         return Map.of(LINUX, "Linux", WINDOWS, "Windows", MACOS, "macOS").entrySet().stream()
-                .filter(system -> begin.startsWith(system.getKey())).map(Map.Entry::getValue).findFirst().orElse("");
+                .filter(system -> begin.startsWith(system.getKey()))
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse("");
     }
 
     /** The words that start a script of the shell, wherever it is. */
@@ -245,7 +290,8 @@ public final class ExecDiagnostics {
             return lines.map(line -> line.split(" ")) // device, folder, type, options
                     .filter(mount -> real.startsWith(folder(mount)))
                     .reduce((one, other) -> folder(other).startsWith(folder(one)) ? other : one) // a later one hides it
-                    .filter(mount -> List.of(mount[3].split(",")).contains("noexec")).isPresent();
+                    .filter(mount -> List.of(mount[3].split(",")).contains("noexec"))
+                    .isPresent();
         } catch (IOException | UncheckedIOException e) {
             return false; // not Linux
         }

@@ -5,7 +5,6 @@ import bench.base.Context;
 
 /** The runtimes for TypeScript, and the files that mark a project for each. Earlier ones are preferred. */
 enum TypeScriptRuntime {
-
     BUN("bun run", "bun.lock", "bun.lockb", "bunfig.toml"),
     NODE("npx tsx", "package.json"),
     DENO("deno run --allow-all", "deno.json", "deno.jsonc", "deno.lock");
@@ -24,9 +23,13 @@ enum TypeScriptRuntime {
      */
     static String commandFor(Path source, Context context) {
         return Stream.iterate(source.getParent(), Objects::nonNull, Path::getParent)
-                .flatMap(folder -> Stream.of(values()).filter(runtime -> runtime.isUsedIn(folder))
-                        .sorted(Comparator.comparing(runtime -> runtime.isMissing(context))))
-                .findFirst().orElse(NODE).command;
+                .flatMap(folder ->
+                        Stream.of(values())
+                                .filter(runtime -> runtime.isUsedIn(folder))
+                                .sorted(Comparator.comparing(runtime -> runtime.isMissing(context))))
+                .findFirst()
+                .orElse(NODE)
+                .command;
     }
 
     private boolean isMissing(Context context) {

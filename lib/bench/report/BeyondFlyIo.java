@@ -20,8 +20,7 @@ public final class BeyondFlyIo {
 
     private static final Set<String> LIVENESS = Set.of("no-answers", "failed-requests", "deaf-node");
 
-    private BeyondFlyIo() {
-    }
+    private BeyondFlyIo() {}
 
     /** Empty if fly.io has no such challenge, or requires the same. */
     public static Optional<Finding> ofTest(TestOptions test) {
@@ -49,8 +48,10 @@ public final class BeyondFlyIo {
         if (run.test().isQuietRun()) {
             return !error.operations().isEmpty() && isAddedInQuietRun(added, run.history(), error);
         }
-        boolean isFoundByOfficialChecker = run.verdicts().get("workload") instanceof Verdict verdict
-                && verdict.violations().stream().anyMatch(violation -> violation.anomaly().equals(error.code()));
+        boolean isFoundByOfficialChecker =
+                run.verdicts().get("workload") instanceof Verdict verdict
+                        && verdict.violations().stream()
+                                .anyMatch(violation -> violation.anomaly().equals(error.code()));
         return isLiveness || !isFoundByOfficialChecker && added.anomalies().contains(error.code());
     }
 

@@ -51,12 +51,22 @@ final class CauseRanker {
         if (violation.code().equals(Judge.LIMITS)) {
             return List.of(); // an exceeded limit follows from no single event
         }
-        List<Incident> mistakes = incidents.stream().filter(each -> each.finding().kind().isCause()
-                && each.finding().severity() != Finding.Severity.NOTE && !isSideIssue(each)).toList();
+        List<Incident> mistakes =
+                incidents.stream()
+                        .filter(each ->
+                                each.finding().kind().isCause()
+                                        && each.finding().severity() != Finding.Severity.NOTE
+                                        && !isSideIssue(each))
+                        .toList();
         // A lost reply leaves nothing to explain for a mistake that was over by then.
         boolean isExplained = mistakes.stream().anyMatch(this::hasCostReply);
-        return mistakes.stream().filter(each -> hasCostReply(each) || hasStoppedNeededWork(each, mistakes)
-                && (!isExplained || each.isLasting() || cameWithFailure(each, Effect.OBJECTED, Effect.BLOCKED)))
+        return mistakes.stream()
+                .filter(each ->
+                        hasCostReply(each)
+                                || hasStoppedNeededWork(each, mistakes)
+                                        && (!isExplained
+                                                || each.isLasting()
+                                                || cameWithFailure(each, Effect.OBJECTED, Effect.BLOCKED)))
                 .toList();
     }
 
@@ -65,8 +75,10 @@ final class CauseRanker {
      * exception leads only if it has ended a thread or a task, or comes again in the recovery phase.
      */
     private boolean isSideIssue(Incident mistake) {
-        if (!Recovery.isFailedBy(detail.violation()) || mistake.finding().kind() != Finding.Kind.EXCEPTION
-                || mistake.isLasting() || mistake.has(Effect.ENDED_TASK)) {
+        if (!Recovery.isFailedBy(detail.violation())
+                || mistake.finding().kind() != Finding.Kind.EXCEPTION
+                || mistake.isLasting()
+                || mistake.has(Effect.ENDED_TASK)) {
             return false;
         }
         long runEndNanos = run.history.ops().getLast().time();
@@ -76,21 +88,29 @@ final class CauseRanker {
 
     /** A program that prints an exception may have recovered from it, unless it has lost a reply each time. */
     boolean hasCostReply(Incident mistake) {
-        return cameWithFailure(mistake, Effect.ENDED_HANDLER) || cameWithFailure(mistake, Effect.PRINTED)
-                && (mistake.isLasting() || run.replies().haveEachCostOne(mistake.until(endNanos)));
+        return cameWithFailure(mistake, Effect.ENDED_HANDLER)
+                || cameWithFailure(mistake, Effect.PRINTED)
+                        && (mistake.isLasting() || run.replies().haveEachCostOne(mistake.until(endNanos)));
     }
 
     private boolean cameWithFailure(Incident mistake, Effect... effects) {
-        return isFailedRequest && mistake.occurrences().stream().anyMatch(each ->
-                List.of(effects).contains(each.effect()) && run.replies().mayHaveCost(each, lastOperation()));
+        return isFailedRequest
+                && mistake.occurrences().stream()
+                        .anyMatch(each ->
+                                List.of(effects).contains(each.effect())
+                                        && run.replies().mayHaveCost(each, lastOperation()));
     }
 
     /** A failed request may have needed any work before it. A wrong answer has needed the nodes with the write. */
     private boolean hasStoppedNeededWork(Incident mistake, List<Incident> all) {
         if (mistake.finding().detail() instanceof Detail.MisreadReply(String name)) {
             List<Long> carriers = explained.get().finding().messages();
-            return detail.mayFollowFromStop() && (new MisreadReplies(run, name).wereNeeded(carriers) || all.stream()
-                    .anyMatch(it -> it.isThrownBy(mistake) && (carriers.isEmpty() || hasStoppedNeededWork(it, all))));
+            return detail.mayFollowFromStop()
+                    && (new MisreadReplies(run, name).wereNeeded(carriers)
+                            || all.stream()
+                                    .anyMatch(it ->
+                                            it.isThrownBy(mistake)
+                                                    && (carriers.isEmpty() || hasStoppedNeededWork(it, all))));
         } else if (violation.operations().isEmpty()) {
             return mistake.isLasting() || !mistake.has(Effect.PRINTED) && !mistake.has(Effect.BLOCKED);
         } else if (!detail.mayFollowFromStop() || Incident.since(mistake.finding()) > endNanos) {
@@ -98,15 +118,27 @@ final class CauseRanker {
         }
         Supplier<Map<String, Long>> holders = new Lazy<>(() -> holdersOfStuckWrite(mistake));
         BiPredicate<String, Long> held = (node, nanos) -> holders.get().getOrDefault(node, Long.MAX_VALUE) <= nanos;
-        return mistake.isLasting() || mistake.until(endNanos).anyMatch(each -> switch (each.effect()) {
-            case PRINTED -> isFailedRequest && !hasLogTimes;
-            case BLOCKED -> !wasRefused() && blocksLastOperation(each);
-            case OBJECTED -> isFailedRequest || holders.get().keySet().equals(Set.of(each.node()));
-            case ENDED_TASK -> isFailedRequest ? !wasRefused()
-                    : held.test(each.node(), each.nanos()) || interruptsSending(each);
-            case ENDED_HANDLER -> isFailedRequest || !held.test(each.node(), each.nanos()) && run.graph
-                    .find(each.by().cause()).filter(input -> held.test(input.src(), input.nanos())).isPresent();
-        });
+        return mistake.isLasting()
+                || mistake.until(endNanos)
+                        .anyMatch(each ->
+                                switch (each.effect()) {
+                                    case PRINTED -> isFailedRequest && !hasLogTimes;
+                                    case BLOCKED -> !wasRefused() && blocksLastOperation(each);
+                                    case OBJECTED ->
+                                            isFailedRequest || holders.get().keySet().equals(Set.of(each.node()));
+                                    case ENDED_TASK ->
+                                            isFailedRequest
+                                                    ? !wasRefused()
+                                                    : held.test(each.node(), each.nanos()) || interruptsSending(each);
+                                    case ENDED_HANDLER ->
+                                            isFailedRequest
+                                                    || !held.test(each.node(), each.nanos())
+                                                            && run.graph
+                                                                    .find(each.by().cause())
+                                                                    .filter(input ->
+                                                                            held.test(input.src(), input.nanos()))
+                                                                    .isPresent();
+                                });
     }
 
     /**
@@ -114,9 +146,10 @@ final class CauseRanker {
      * A send in the same instant may be another timer's, so it counts only where messages show their values.
      */
     private boolean interruptsSending(Occurrence end) {
-        boolean followsWrite = write.get().filter(it -> end.node().equals(run.nodeOf(it)) && it.time() <= end.nanos())
-                .isPresent();
-        return followsWrite && explained.get().finding().messages().isEmpty()
+        boolean followsWrite =
+                write.get().filter(it -> end.node().equals(run.nodeOf(it)) && it.time() <= end.nanos()).isPresent();
+        return followsWrite
+                && explained.get().finding().messages().isEmpty()
                 && (run.graph.find(end.by().cause()).filter(reply -> reply.request().isPresent()).isPresent()
                         || !explained.get().value().isEmpty() && run.graph.hasSentToServer(end.node(), end.nanos()));
     }
@@ -137,10 +170,15 @@ final class CauseRanker {
     /** Since when each node may have known of the write. None if its reader may have: the fault then lies elsewhere. */
     private Map<String, Long> holdersOfStuckWrite(Incident mistake) {
         String reader = run.nodeOf(lastOperation());
-        Set<Cause> unhandled = mistake.until(endNanos).filter(each -> each.effect() == Effect.ENDED_HANDLER)
-                .map(each -> each.by().cause()).collect(Collectors.toSet());
-        return write.get().map(it -> run.reach(it, endNanos, unhandled))
-                .filter(holders -> hasLogTimes && !holders.containsKey(reader)).orElse(Map.of());
+        Set<Cause> unhandled =
+                mistake.until(endNanos)
+                        .filter(each -> each.effect() == Effect.ENDED_HANDLER)
+                        .map(each -> each.by().cause())
+                        .collect(Collectors.toSet());
+        return write.get()
+                .map(it -> run.reach(it, endNanos, unhandled))
+                .filter(holders -> hasLogTimes && !holders.containsKey(reader))
+                .orElse(Map.of());
     }
 
     /** The last request that has brought a value to another node than the reader: of the proof, or else of the run. */
@@ -151,9 +189,11 @@ final class CauseRanker {
 
     private Optional<Op> lastWrite(Stream<Op> operations) {
         String reader = run.nodeOf(lastOperation());
-        return operations.map(run.history::invocationOf)
+        return operations
+                .map(run.history::invocationOf)
                 .filter(op -> op.value() != null && !op.isFinal() && op.time() <= endNanos)
-                .filter(op -> !Objects.equals(run.nodeOf(op), reader)).max(Comparator.comparingInt(Op::index));
+                .filter(op -> !Objects.equals(run.nodeOf(op), reader))
+                .max(Comparator.comparingInt(Op::index));
     }
 
     private Op lastOperation() {

@@ -91,8 +91,8 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
             CauseRanker ranker = new CauseRanker(explainer, run.upstream().isEmpty(), failure);
             for (Incident cause : ranker.causesAmong(incidents)) {
                 Finding error = cause.finding().with(Severity.ERROR);
-                boolean hasOwnTrace = failure.operations().isEmpty() || error.kind() == Kind.DEAF_NODE
-                        || ranker.hasCostReply(cause);
+                boolean hasOwnTrace =
+                        failure.operations().isEmpty() || error.kind() == Kind.DEAF_NODE || ranker.hasCostReply(cause);
                 errors.putIfAbsent(cause.finding(), hasOwnTrace ? error : error.with(new Detail.CauseOf(failure)));
             }
         }
@@ -111,8 +111,9 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
     private List<Finding> ofBroken(NodeFailure broken) {
         List<Finding> all = new ArrayList<>();
         for (Finding incident : incidents()) {
-            boolean leads = broken.kind() == NodeFailure.Kind.PROTOCOL
-                    || broken.kind() == NodeFailure.Kind.CRASH && incident.kind() == Kind.DEAF_NODE;
+            boolean leads =
+                    broken.kind() == NodeFailure.Kind.PROTOCOL
+                            || broken.kind() == NodeFailure.Kind.CRASH && incident.kind() == Kind.DEAF_NODE;
             if (incident.kind() != Kind.EXCEPTION) {
                 all.add(leads ? incident.with(Severity.ERROR) : incident);
             }
@@ -134,17 +135,25 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         explainer.run.log.withOccurrences().forEach((mistake, times) -> logged.put(inContext(mistake), times));
         List<Finding> all = new ArrayList<>(logged.keySet());
         // A sleep that blocks the reply that it waits for is told as that misuse.
-        all.removeIf(each -> each.is(Code.BLOCKING_SLEEP) && logged.keySet().stream()
-                .anyMatch(other -> other.is(Code.MISUSE) && other.hasStackOf(each)));
+        all.removeIf(each ->
+                each.is(Code.BLOCKING_SLEEP)
+                        && logged.keySet().stream().anyMatch(other -> other.is(Code.MISUSE) && other.hasStackOf(each)));
         Map<NodeError.Type, Finding> deafByMistake = new LinkedHashMap<>();
-        run.findings(Kind.DEAF_NODE).forEach(deaf -> deafByMistake.merge(
-                deaf.detail(Detail.Deafness.class).orElseThrow().mistake().type(), deaf, Finding::again));
+        run.findings(Kind.DEAF_NODE)
+                .forEach(deaf ->
+                        deafByMistake.merge(
+                                deaf.detail(Detail.Deafness.class).orElseThrow().mistake().type(),
+                                deaf,
+                                Finding::again));
         all.addAll(deafByMistake.values());
         all.addAll(run.findings(Kind.PROTOCOL));
         all.removeIf(each -> each.is(Code.MISSING_REPLY));
         // The first rpc that outlasted a client stands for all such calls, and for the late replies.
-        all.stream().filter(this::outlastedClient).findFirst().ifPresent(first ->
-                all.removeIf(each -> each != first && (outlastedClient(each) || each.is(Code.LATE_REPLY))));
+        all.stream()
+                .filter(this::outlastedClient)
+                .findFirst()
+                .ifPresent(first ->
+                        all.removeIf(each -> each != first && (outlastedClient(each) || each.is(Code.LATE_REPLY))));
         all.sort(Comparator.comparingLong(Incident::since));
         return all.stream().map(each -> new Incident(each, logged.getOrDefault(each, List.of()))).toList();
     }
@@ -154,8 +163,9 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
         Workload workload = run.test().newWorkload();
         Finding finding = logged;
         if (outlastedClient(logged)) {
-            finding = finding.with("client-timeout", workload.timeoutMillis())
-                    .with("better-timeout", workload.timeoutMillis() / 2);
+            finding =
+                    finding.with("client-timeout", workload.timeoutMillis())
+                            .with("better-timeout", workload.timeoutMillis() / 2);
         }
         if (run.test().stress() && workload.setup().isPresent()) { // stress holds back a request such as topology
             String type = workload.setup().orElseThrow().path("type").asString();
@@ -175,8 +185,11 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
     private long firstRequestNanos(String node, String type) {
         List<Long> found = new ArrayList<>();
         explainer.run.replay((nanos, event) -> {
-            if (found.isEmpty() && event instanceof Event.Send send && Message.isClient(send.src())
-                    && send.dest().equals(node) && Header.of(send.body()).type().equals(type)) {
+            if (found.isEmpty()
+                    && event instanceof Event.Send send
+                    && Message.isClient(send.src())
+                    && send.dest().equals(node)
+                    && Header.of(send.body()).type().equals(type)) {
                 found.add(nanos);
             }
         });
@@ -185,8 +198,9 @@ record Diagnosis(RunResult run, RunExplainer explainer) {
 
     /** Whether an incident is the malformed reply that ended one of a violation's operations. */
     private static boolean quotes(Finding violation, Finding incident) {
-        return incident.kind() == Kind.PROTOCOL && violation.detail(ViolationDetail.class).orElseThrow()
-                .violation().operations().stream()
-                .anyMatch(op -> op.time() == Incident.since(incident) && op.error() instanceof OpError.Malformed);
+        return incident.kind() == Kind.PROTOCOL
+                && violation.detail(ViolationDetail.class).orElseThrow().violation().operations().stream()
+                        .anyMatch(
+                                op -> op.time() == Incident.since(incident) && op.error() instanceof OpError.Malformed);
     }
 }

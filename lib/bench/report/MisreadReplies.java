@@ -19,8 +19,9 @@ record MisreadReplies(Run run, String name) {
         if (carriers.isEmpty()) { // a name is too little evidence if a fault can be the cause
             return haveAlternative() || mayRefuse() && run.history.ops().stream().allMatch(Op::isClient);
         }
-        return carriers.stream().map(run.graph::get).anyMatch(this::include) || (mayRefuse() || haveAlternative())
-                && carriers.stream().flatMap(id -> run.graph.replyTo(id).stream()).anyMatch(this::include);
+        return carriers.stream().map(run.graph::get).anyMatch(this::include)
+                || (mayRefuse() || haveAlternative())
+                        && carriers.stream().flatMap(id -> run.graph.replyTo(id).stream()).anyMatch(this::include);
     }
 
     private boolean mayRefuse() {
@@ -34,8 +35,11 @@ record MisreadReplies(Run run, String name) {
         List<String> nodes = run.nodes();
         run.replay((_, event) -> {
             if (event instanceof Event.Send send && nodes.contains(send.src()) && nodes.contains(send.dest())) {
-                run.graph.replyTo(send.id()).filter(reply -> !reply.type().equals("error")).ifPresent(reply ->
-                        (include(reply) ? answeredSo : answeredOtherwise).add(run.graph.get(send.id()).type()));
+                run.graph
+                        .replyTo(send.id())
+                        .filter(reply -> !reply.type().equals("error"))
+                        .ifPresent(reply ->
+                                (include(reply) ? answeredSo : answeredOtherwise).add(run.graph.get(send.id()).type()));
             }
         });
         return !Collections.disjoint(answeredSo, answeredOtherwise);

@@ -48,8 +48,13 @@ import bench.run.storage.Store;
  * @param profile   is made when it is first needed
  * @param pass      the steps of a short scenario that has passed
  */
-public record RunReport(RunResult run, RunExplainer explainer, Explanations findings, Optional<String> level,
-                        Supplier<Profile> profile, Optional<Explanation> pass) {
+public record RunReport(
+        RunResult run,
+        RunExplainer explainer,
+        Explanations findings,
+        Optional<String> level,
+        Supplier<Profile> profile,
+        Optional<Explanation> pass) {
 
     /** The field of {@code results.edn} that says what a valid run leaves open. */
     public static final String WARNING = "warning";
@@ -57,30 +62,47 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
     /** Explains a run of an engine. */
     public static RunReport of(RunResult run, Request request, Context context) throws IOException {
         BackgroundTask<?> advice = BackgroundTask.start(run::advice);
-        RunExplainer explainer = new RunExplainer(new Run(run.history(), run.test().newWorkload()::accesses,
-                hasJournal(run) ? run.store().orElseThrow().recording()::replay : _ -> { }, run.test().hasPlan()),
-                RaftCheck.hasRead(run) ? run.test().settings().nodes() : List.of());
+        RunExplainer explainer =
+                new RunExplainer(
+                        new Run(
+                                run.history(),
+                                run.test().newWorkload()::accesses,
+                                hasJournal(run) ? run.store().orElseThrow().recording()::replay : _ -> {},
+                                run.test().hasPlan()),
+                        RaftCheck.hasRead(run) ? run.test().settings().nodes() : List.of());
         if (run.upstream().isPresent() && run.store().isPresent()) {
             explainer.run.log.readFiles(run.store().get().folder(), run.test().settings().nodes());
         }
         advice.await();
-        return render(run, explainer, new Diagnosis(run, explainer).findings(), request::program,
-                new Lazy<>(() -> SourceFiles.of(request, context)), context);
+        return render(
+                run,
+                explainer,
+                new Diagnosis(run, explainer).findings(),
+                request::program,
+                new Lazy<>(() -> SourceFiles.of(request, context)),
+                context);
     }
 
     /** Explains only what nodes did wrong beside the history, for a run that no checker can judge. */
-    public static RunReport ofIncidents(RunResult run, RunExplainer explainer, Supplier<Program> program,
-                                        Context context) {
-        return render(run, explainer, new Diagnosis(run, explainer).incidents(), program,
-                new Lazy<>(() -> SourceFiles.of(program.get(), context)), context);
+    public static RunReport ofIncidents(
+            RunResult run, RunExplainer explainer, Supplier<Program> program, Context context) {
+        return render(
+                run,
+                explainer,
+                new Diagnosis(run, explainer).incidents(),
+                program,
+                new Lazy<>(() -> SourceFiles.of(program.get(), context)),
+                context);
     }
 
     /** Explains the violations of a run that is not stored. Without its journal, they have no trace. */
     public static Explanations violations(RunResult run) {
-        RunExplainer explainer = new RunExplainer(
-                new Run(run.history(), run.test().newWorkload()::accesses, _ -> { }, false));
-        return new Explanations(explainer.findings(run.cause().shownBy(run.verdicts())).stream()
-                .map(finding -> explain(run, explainer, finding, false)).toList());
+        RunExplainer explainer =
+                new RunExplainer(new Run(run.history(), run.test().newWorkload()::accesses, _ -> {}, false));
+        return new Explanations(
+                explainer.findings(run.cause().shownBy(run.verdicts())).stream()
+                        .map(finding -> explain(run, explainer, finding, false))
+                        .toList());
     }
 
     private static Explanation explain(RunResult run, RunExplainer explainer, Finding violation, boolean getsTrace) {
@@ -91,29 +113,48 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         return explained.withHint(Stream.concat(advice.stream(), explained.hint().stream()).toList());
     }
 
-    private static RunReport render(RunResult run, RunExplainer explainer, List<Finding> all, Supplier<Program> program,
-                                    Supplier<SourceFiles> sources, Context context) {
+    private static RunReport render(
+            RunResult run,
+            RunExplainer explainer,
+            List<Finding> all,
+            Supplier<Program> program,
+            Supplier<SourceFiles> sources,
+            Context context) {
         List<Explanation> rendered = new ArrayList<>();
         for (Finding finding : all) {
             if (finding.detail() instanceof ViolationDetail) {
-                rendered.add(explain(run, explainer, finding,
-                        rendered.isEmpty() || all.getFirst().detail().equals(new Detail.CauseOf(finding))));
+                rendered.add(
+                        explain(
+                                run,
+                                explainer,
+                                finding,
+                                rendered.isEmpty() || all.getFirst().detail().equals(new Detail.CauseOf(finding))));
             } else if (finding.detail() instanceof NodeFailure failure) {
                 Path log = Store.nodeLog(run.store().orElseThrow().folder(), finding.nodes().getFirst());
-                Explanation located = explainFailure(failure, explainer.run,
-                        HelperLine.withoutCodes(LastWords.end(log)), sources);
-                rendered.add(BinAdvice.afterCrash(program.get().file(), context)
-                        .map(why -> located.withHint(List.of(why))).orElse(located));
+                Explanation located =
+                        explainFailure(failure, explainer.run, HelperLine.withoutCodes(LastWords.end(log)), sources);
+                rendered.add(
+                        BinAdvice.afterCrash(program.get().file(), context)
+                                .map(why -> located.withHint(List.of(why)))
+                                .orElse(located));
             } else {
-                List<SourceExcerpt> source = finding.stack().isEmpty() ? List.of()
-                        : SourceAnnotator.ofLoggedStack(finding.stack(), sources.get());
-                rendered.add(FindingText.of(finding.withStack(source.stream().map(SourceExcerpt::frame).toList()))
-                        .withSource(source));
+                List<SourceExcerpt> source =
+                        finding.stack().isEmpty()
+                                ? List.of()
+                                : SourceAnnotator.ofLoggedStack(finding.stack(), sources.get());
+                rendered.add(
+                        FindingText.of(finding.withStack(source.stream().map(SourceExcerpt::frame).toList()))
+                                .withSource(source));
             }
         }
         traceFirst(rendered, explainer);
-        return new RunReport(run, explainer, new Explanations(rendered), Optional.empty(),
-                new Lazy<>(() -> explainer.run.profiler().profile(Sample.NONE)), Optional.empty());
+        return new RunReport(
+                run,
+                explainer,
+                new Explanations(rendered),
+                Optional.empty(),
+                new Lazy<>(() -> explainer.run.profiler().profile(Sample.NONE)),
+                Optional.empty());
     }
 
     /** Points to the first frame of the user's program, however many frames of libraries lie above it. */
@@ -129,7 +170,8 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         }
         List<SourceExcerpt> code = SourceAnnotator.ofLoggedStack(stack, sources.get());
         Explanation located = CrashExplainer.withCode(told, code);
-        return hasExited && !code.isEmpty() ? located.withLog(LastWords.withFrame(log, code.getFirst().frame()))
+        return hasExited && !code.isEmpty()
+                ? located.withLog(LastWords.withFrame(log, code.getFirst().frame()))
                 : located;
     }
 
@@ -151,7 +193,8 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
 
     /** A misuse has no steps of its own. Other warnings than violations have their line, which is enough. */
     private static boolean needsTrace(Finding leading) {
-        return leading.detail() instanceof ViolationDetail || leading.detail() instanceof Detail.CauseOf
+        return leading.detail() instanceof ViolationDetail
+                || leading.detail() instanceof Detail.CauseOf
                 || leading.severity() == Finding.Severity.ERROR && leading.kind() != Finding.Kind.MISUSE;
     }
 
@@ -174,17 +217,27 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
     public RunReport asPartOf(RunResult original) {
         Set<String> ofShrinking = new HashSet<>(Set.of(Stats.NEVER_SUCCEEDED, Violation.UNKNOWN));
         original.reason().anomalies().forEach(ofShrinking::remove);
-        Explanations rest = new Explanations(findings.ranked().stream()
-                .filter(each -> !ofShrinking.contains(each.finding().code())).toList());
+        Explanations rest =
+                new Explanations(
+                        findings.ranked().stream()
+                                .filter(each -> !ofShrinking.contains(each.finding().code()))
+                                .toList());
         return with(withNodesOf(original, rest.errors().isEmpty() ? findings : rest));
     }
 
     /** The note that Raft needs several nodes would mislead if only the shrinking has removed them. */
     private static Explanations withNodesOf(RunResult original, Explanations findings) {
         int count = original.test().settings().nodes().size();
-        return count == 1 ? findings : new Explanations(findings.ranked().stream()
-                .map(each -> each.finding().is(Code.RAFT_ON_ONE_NODE)
-                        ? FindingText.of(Finding.of(Code.SHRUNK_TO_ONE_NODE).with("count", count)) : each).toList());
+        return count == 1
+                ? findings
+                : new Explanations(
+                        findings.ranked().stream()
+                                .map(each ->
+                                        each.finding().is(Code.RAFT_ON_ONE_NODE)
+                                                ? FindingText.of(
+                                                        Finding.of(Code.SHRUNK_TO_ONE_NODE).with("count", count))
+                                                : each)
+                                .toList());
     }
 
     public RunReport with(Explanations other) {
@@ -193,8 +246,11 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
 
     /** Takes its findings as a replay has completed them. */
     public RunReport withReplayed(Explanations located) {
-        return with(new Explanations(located.ranked().stream()
-                .map(each -> explainer.withNamesOfTrace(each, findings.trace())).toList()));
+        return with(
+                new Explanations(
+                        located.ranked().stream()
+                                .map(each -> explainer.withNamesOfTrace(each, findings.trace()))
+                                .toList()));
     }
 
     public RunReport withProfile(Supplier<Profile> better) {
@@ -221,8 +277,12 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
 
     /** Whether the nodes have failed by what they cost, and not by an answer: then the profile explains it. */
     public boolean failsByCost() {
-        return run.failure().map(NodeFailure::isAboutTraffic).orElseGet(() -> findings.errors().stream().limit(1)
-                .anyMatch(error -> error.finding().code().equals(Judge.LIMITS)));
+        return run.failure()
+                .map(NodeFailure::isAboutTraffic)
+                .orElseGet(() ->
+                        findings.errors().stream()
+                                .limit(1)
+                                .anyMatch(error -> error.finding().code().equals(Judge.LIMITS)));
     }
 
     /** The content of {@code results.edn}; nothing if the run broke. */
@@ -230,10 +290,13 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         if (run.failure().isPresent()) {
             return EdnMap.NONE;
         }
-        EdnMap results = run.upstream().map(RunResult.Upstream::results)
-                .orElseGet(() -> Judge.results(run.verdicts(), run.advice()));
+        EdnMap results =
+                run.upstream()
+                        .map(RunResult.Upstream::results)
+                        .orElseGet(() -> Judge.results(run.verdicts(), run.advice()));
         return Status.of(results) == Status.VALID && !findings.warning().isEmpty()
-                ? results.with(WARNING, findings.warning()) : results;
+                ? results.with(WARNING, findings.warning())
+                : results;
     }
 
     /** Writes the verdict into the run's folder. Returns this with notes on what is missing there. */
@@ -248,9 +311,17 @@ public record RunReport(RunResult run, RunExplainer explainer, Explanations find
         } else if (run.failure().isEmpty()) {
             store.writeResults(results(), closingLine(run.ending()));
         }
-        return with(findings.and(Explanations.of(Stream.concat(
-                store.recording().failure().map(_ -> Finding.of(Code.INCOMPLETE_JOURNAL)).stream(),
-                store.trouble().map(RunReport::notStored).stream()).toList())));
+        return with(
+                findings.and(
+                        Explanations.of(
+                                Stream.concat(
+                                                store
+                                                        .recording()
+                                                        .failure()
+                                                        .map(_ -> Finding.of(Code.INCOMPLETE_JOURNAL))
+                                                        .stream(),
+                                                store.trouble().map(RunReport::notStored).stream())
+                                        .toList())));
     }
 
     /** Adds the profile, the explanations and the page. Returns a note if they are the first files to fail. */

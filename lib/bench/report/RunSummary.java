@@ -26,6 +26,7 @@ public final class RunSummary {
 
     /** The name of a run's folder; real Maelstroms add the offset of the time zone. */
     private static final DateTimeFormatter NAME = DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss.SSS[XX]");
+
     private static final DateTimeFormatter SHOWN = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss");
 
     /** So many runs are looked at, at most, before a verdict is printed. */
@@ -41,8 +42,12 @@ public final class RunSummary {
 
         static Subject of(StoredCommand stored) {
             Arguments command = new Arguments(stored.command());
-            Path script = command.args().reversed().stream().map(Path::of).filter(Path::isAbsolute).findFirst()
-                    .orElse(Path.of(command.value("--bin").orElseThrow()));
+            Path script =
+                    command.args().reversed().stream()
+                            .map(Path::of)
+                            .filter(Path::isAbsolute)
+                            .findFirst()
+                            .orElse(Path.of(command.value("--bin").orElseThrow()));
             return new Subject(CommandReader.optionsIn(command.all()).identity(), script);
         }
     }
@@ -55,21 +60,30 @@ public final class RunSummary {
 
         /** The level with this test; or else, because fly.io's own commands have no limits, with other limits. */
         static Optional<Level> of(TestOptions options, List<Level> levels) {
-            return levels.stream().filter(level -> level.options().equals(options)).findFirst()
-                    .or(() -> levels.stream()
-                            .filter(level -> level.options().withoutLimits().equals(options.withoutLimits()))
-                            .findFirst());
+            return levels.stream()
+                    .filter(level -> level.options().equals(options))
+                    .findFirst()
+                    .or(() ->
+                            levels.stream()
+                                    .filter(level -> level.options().withoutLimits().equals(options.withoutLimits()))
+                                    .findFirst());
         }
 
         /** One level for two that have the same test. */
         public Level and(Level next) {
-            return new Level(name + ", " + next.name, next.title, options, next.best == null ? best : next.best,
-                    next.note);
+            return new Level(
+                    name + ", " + next.name, next.title, options, next.best == null ? best : next.best, next.note);
         }
 
         public Map<Keyword, Object> toMap() {
-            Map<String, Double> limits = Map.of("messages", limit(TestOption.MAX_MSGS_PER_OP),
-                    "median", limit(TestOption.MAX_MEDIAN), "max", limit(TestOption.MAX_LATENCY));
+            Map<String, Double> limits =
+                    Map.of(
+                            "messages",
+                            limit(TestOption.MAX_MSGS_PER_OP),
+                            "median",
+                            limit(TestOption.MAX_MEDIAN),
+                            "max",
+                            limit(TestOption.MAX_LATENCY));
             return Keyword.map("name", name, "title", title, "limits", limits, "best", best, "note", note);
         }
 
@@ -80,7 +94,7 @@ public final class RunSummary {
     }
 
     /** @param otherProgram the program of the earlier run, unless it is that of this one */
-    public record EarlierCost(Cost cost, Optional<Path> otherProgram) { }
+    public record EarlierCost(Cost cost, Optional<Path> otherProgram) {}
 
     public RunSummary(StoredRun run) {
         this.run = run;
@@ -90,8 +104,10 @@ public final class RunSummary {
 
     /** The options of a command for a list of runs, without those that differ between runs of the same test. */
     private static String describe(StoredCommand stored) {
-        return new Arguments(stored.command()).without("--seed", "--sim-version", "--require", "--invariants", "--bin")
-                .options().stream().skip(1).collect(Collectors.joining(" "));
+        return new Arguments(stored.command())
+                .without("--seed", "--sim-version", "--require", "--invariants", "--bin").options().stream()
+                        .skip(1)
+                        .collect(Collectors.joining(" "));
     }
 
     /**
@@ -105,20 +121,34 @@ public final class RunSummary {
         if (subject.isEmpty() || !subject.get().options().has(TestOption.WORKLOAD) || !isCorrect(results)) {
             return Optional.empty();
         }
-        return run.before(NAME.format(commandBegan)).stream().limit(MAX_BEFORE).map(RunSummary::new)
+        return run.before(NAME.format(commandBegan)).stream()
+                .limit(MAX_BEFORE)
+                .map(RunSummary::new)
                 .filter(other -> other.subject.equals(subject) && other.engine().equals(engine()))
-                .map(RunSummary::results).filter(RunSummary::isCorrect)
-                .findFirst().map(before -> Figures.of(before).msgsPerOp());
+                .map(RunSummary::results)
+                .filter(RunSummary::isCorrect)
+                .findFirst()
+                .map(before -> Figures.of(before).msgsPerOp());
     }
 
     /** The last official run of a level by an earlier command, on the same engine, and without a wrong answer. */
     public Optional<EarlierCost> costBefore(String level, LocalDateTime commandBegan) {
-        return run.before(NAME.format(commandBegan)).stream().limit(MAX_BEFORE).map(RunSummary::new)
+        return run.before(NAME.format(commandBegan)).stream()
+                .limit(MAX_BEFORE)
+                .map(RunSummary::new)
                 .filter(other -> other.engine().equals(engine()))
-                .flatMap(other -> other.read("profile.json", () -> ProfileFile.ofLevel(other.run.folder(), level),
-                                Optional.<Profile>empty()).filter(_ -> isCorrect(other.results()))
-                        .map(profile -> new EarlierCost(new Cost(profile, Figures.of(other.results())),
-                                other.script().filter(_ -> !other.script().equals(script())))).stream())
+                .flatMap(other ->
+                        other
+                                .read(
+                                        "profile.json",
+                                        () -> ProfileFile.ofLevel(other.run.folder(), level),
+                                        Optional.<Profile>empty())
+                                .filter(_ -> isCorrect(other.results()))
+                                .map(profile ->
+                                        new EarlierCost(
+                                                new Cost(profile, Figures.of(other.results())),
+                                                other.script().filter(_ -> !other.script().equals(script()))))
+                                .stream())
                 .findFirst();
     }
 
@@ -142,8 +172,14 @@ public final class RunSummary {
         try {
             return reader.call();
         } catch (Exception e) { // a broken file may break its reader in any way
-            troubles.add(file + " cannot be read: " + (e instanceof IOException io ? Store.reason(io)
-                    : e instanceof IllegalArgumentException ? e.getMessage() : "it has an unknown form"));
+            troubles.add(
+                    file
+                            + " cannot be read: "
+                            + (e instanceof IOException io
+                                    ? Store.reason(io)
+                                    : e instanceof IllegalArgumentException
+                                            ? e.getMessage()
+                                            : "it has an unknown form"));
             return otherwise;
         }
     }
@@ -163,8 +199,11 @@ public final class RunSummary {
                 "script", subject.map(each -> shown(each.script(), store.getParent())).orElse(null),
                 "engine", engine().orElse(null),
                 "verdict", verdict,
-                "story", read(ExplanationFile.NAME,
-                        () -> story(ExplanationFile.read(run.folder()).errors(), results), null),
+                "story",
+                        read(
+                                ExplanationFile.NAME,
+                                () -> story(ExplanationFile.read(run.folder()).errors(), results),
+                                null),
                 "messages", figures.msgsPerOp(),
                 "median", figures.medianMillis(),
                 "max", figures.maxMillis(),
@@ -176,8 +215,8 @@ public final class RunSummary {
     private String began() {
         try {
             TemporalAccessor time = NAME.parseBest(run.name(), OffsetDateTime::from, LocalDateTime::from);
-            return SHOWN.format(time instanceof OffsetDateTime abroad
-                    ? abroad.atZoneSameInstant(ZoneId.systemDefault()) : time);
+            return SHOWN.format(
+                    time instanceof OffsetDateTime abroad ? abroad.atZoneSameInstant(ZoneId.systemDefault()) : time);
         } catch (DateTimeParseException e) {
             return null;
         }
@@ -189,7 +228,8 @@ public final class RunSummary {
 
     /** The first story in a line, or what a valid run leaves open. */
     private static String story(List<Explanation> stories, EdnMap results) {
-        return !stories.isEmpty() ? stories.getFirst().brief()
+        return !stories.isEmpty()
+                ? stories.getFirst().brief()
                 : results.get(RunReport.WARNING, String.class).map("Warning: "::concat).orElse(null);
     }
 

@@ -18,16 +18,20 @@ import bench.run.simulation.StartTimes;
 final class CausalNemesis implements Journal {
     /** A timer that is at most this much later than in the original run counts as the same. */
     private static final long TIMER_SHIFT_NANOS = 500_000_000;
+
     /** A message may be this much later than its latency, as under stress. So a timer may be as much earlier. */
     private static final long MAX_LATENESS_NANOS = 20_000_000;
 
     private final Fates fates;
     private final Fingerprinter fingerprinter;
     private final Map<Fingerprint, MessageFault> messageFaults = new HashMap<>();
+
     /** By link and type, the timers of the original run whose messages have mishaps, and that have not come yet. */
     private final Map<List<String>, NavigableSet<Long>> awaitedTimers = new HashMap<>();
+
     /** By link, type and time of a timer of this run, the timer of the original run that it stands for. */
     private final Map<List<Object>, Optional<Long>> matchedTimers = new HashMap<>();
+
     private final Map<List<String>, Link> links = new HashMap<>();
     private final boolean hasFixedLatency;
     private final long startNanos;
@@ -36,6 +40,7 @@ final class CausalNemesis implements Journal {
 
     private static final class Link {
         private long messages;
+
         /** When the last message arrives that later ones must wait for. */
         private long blockedUntilNanos;
     }
@@ -46,11 +51,14 @@ final class CausalNemesis implements Journal {
         this.hasFixedLatency = test.hasFixedLatency();
         this.startNanos = StartTimes.lastNanos(test);
         boolean isConstant = test.latency().distribution() == Fates.Latency.Distribution.CONSTANT;
-        this.minTransitNanos = DeliveryCost.NORMAL_NANOS
-                + (isConstant ? TimeUnit.MILLISECONDS.toNanos(test.latency().meanMillis()) : 0);
+        this.minTransitNanos =
+                DeliveryCost.NORMAL_NANOS
+                        + (isConstant ? TimeUnit.MILLISECONDS.toNanos(test.latency().meanMillis()) : 0);
         List<MessageFault> all = test.plan().causalMishaps();
-        this.maxTransitNanos = all.stream().mapToLong(MessageFault::transitNanos)
-                .reduce(minTransitNanos + MAX_LATENESS_NANOS, Math::max);
+        this.maxTransitNanos =
+                all.stream()
+                        .mapToLong(MessageFault::transitNanos)
+                        .reduce(minTransitNanos + MAX_LATENESS_NANOS, Math::max);
         for (MessageFault messageFault : all) {
             messageFaults.put(messageFault.message(), messageFault);
             if (messageFault.message().cause() instanceof Fingerprint.Timer(long nanos)) {
@@ -80,8 +88,8 @@ final class CausalNemesis implements Journal {
             delay(message, number, arrival(nanos, messageFault));
         } else {
             long earliestNanos = nanos + minTransitNanos;
-            long untilNanos = Math.max(link.blockedUntilNanos + 1,
-                    kind == null ? earliestNanos : arrival(nanos, messageFault));
+            long untilNanos =
+                    Math.max(link.blockedUntilNanos + 1, kind == null ? earliestNanos : arrival(nanos, messageFault));
             if (untilNanos > earliestNanos || kind != null && !hasFixedLatency) {
                 link.blockedUntilNanos = untilNanos;
                 delay(message, number, untilNanos);
@@ -92,7 +100,8 @@ final class CausalNemesis implements Journal {
     /** A message arrives when it did in the original run, unless it would have to be too slow or too quick. */
     private long arrival(long sentNanos, MessageFault delay) {
         long transitNanos = delay.nanos() - sentNanos;
-        return transitNanos >= minTransitNanos && transitNanos <= maxTransitNanos ? delay.nanos()
+        return transitNanos >= minTransitNanos && transitNanos <= maxTransitNanos
+                ? delay.nanos()
                 : sentNanos + delay.transitNanos();
     }
 
@@ -104,14 +113,17 @@ final class CausalNemesis implements Journal {
         if (!(message.cause() instanceof Fingerprint.Timer(long nanos))) {
             return Optional.of(message);
         }
-        return matchedTimers.computeIfAbsent(List.of(kindOf(message), nanos),
+        return matchedTimers
+                .computeIfAbsent(
+                        List.of(kindOf(message), nanos),
                         _ -> takeNearest(awaitedTimers.getOrDefault(kindOf(message), new TreeSet<>()), nanos))
                 .map(original -> message.with(new Fingerprint.Timer(original)));
     }
 
     private static Optional<Long> takeNearest(NavigableSet<Long> timers, long nanos) {
-        Optional<Long> nearest = timers.subSet(nanos - TIMER_SHIFT_NANOS, nanos + MAX_LATENESS_NANOS).stream()
-                .min(Comparator.comparingLong(original -> Math.abs(original - nanos)));
+        Optional<Long> nearest =
+                timers.subSet(nanos - TIMER_SHIFT_NANOS, nanos + MAX_LATENESS_NANOS).stream()
+                        .min(Comparator.comparingLong(original -> Math.abs(original - nanos)));
         nearest.ifPresent(taken -> timers.headSet(taken, true).clear());
         return nearest;
     }

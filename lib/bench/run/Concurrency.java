@@ -7,8 +7,8 @@ import bench.base.UsageException;
 public record Concurrency(int count, boolean isPerNode) {
 
     static Concurrency parse(String flag, String text) {
-        UsageException.require(text.matches("[1-9][0-9]{0,5}n?"), flag, text,
-                "Must be an integer, optionally followed by n.");
+        UsageException.require(
+                text.matches("[1-9][0-9]{0,5}n?"), flag, text, "Must be an integer, optionally followed by n.");
         return new Concurrency(Integer.parseInt(text.replace("n", "")), text.endsWith("n"));
     }
 

@@ -23,7 +23,7 @@ public final class Fingerprinter {
     private final Map<String, Turn> turns = new HashMap<>();
     private final Map<Fingerprint, Integer> counts = new HashMap<>();
 
-    private record Turn(long nanos, Cause cause) { }
+    private record Turn(long nanos, Cause cause) {}
 
     /** @param test has a plan */
     public Fingerprinter(TestOptions test) {
@@ -39,21 +39,24 @@ public final class Fingerprinter {
             case Event.Send send -> {
                 return send(nanos, send);
             }
-            default -> { }
+            default -> {}
         }
         return Optional.empty();
     }
 
     /** The index of the call that a client performs; empty for the bench's own clients. */
     public OptionalInt callOf(String client) {
-        return byClient.get(client) instanceof Fingerprint.Operation(int call) ? OptionalInt.of(call)
+        return byClient.get(client) instanceof Fingerprint.Operation(int call)
+                ? OptionalInt.of(call)
                 : OptionalInt.empty();
     }
 
     private Optional<Fingerprint> send(long nanos, Event.Send send) {
         Header header = Header.of(send.body());
-        Cause cause = Objects.requireNonNullElseGet(byRequest.get(List.of(send.dest(), send.src(), header.inReplyTo())),
-                () -> causeOfTurn(nanos, send.src()));
+        Cause cause =
+                Objects.requireNonNullElseGet(
+                        byRequest.get(List.of(send.dest(), send.src(), header.inReplyTo())),
+                        () -> causeOfTurn(nanos, send.src()));
         byMessage.put(send.id(), cause);
         if (!header.msgId().isEmpty()) {
             byRequest.put(List.of(send.src(), send.dest(), header.msgId()), cause);
@@ -70,7 +73,8 @@ public final class Fingerprinter {
         if (byClient.containsKey(sender)) {
             return byClient.get(sender);
         }
-        return turns.get(sender) instanceof Turn turn && turn.nanos == nanos ? turn.cause
+        return turns.get(sender) instanceof Turn turn && turn.nanos == nanos
+                ? turn.cause
                 : new Fingerprint.Timer(nanos - nanos % TIMER_PRECISION_NANOS);
     }
 }

@@ -8,8 +8,7 @@ import bench.base.text.Printable;
 /** Reads the file of {@code --nodes-file}, which has the name of one node on each line. */
 public final class NodesFile {
 
-    private NodesFile() {
-    }
+    private NodesFile() {}
 
     /** @throws Unreadable if the file cannot be read, or its names are not those of a cluster */
     public static List<String> read(Path file) {
@@ -21,16 +20,22 @@ public final class NodesFile {
                 continue;
             }
             if (!OptionsChecker.isNodeName(name)) {
-                throw new Unreadable(file, i + 1, "'%s' cannot be a node. Each line must be one name, %s"
-                        .formatted(Printable.brief(name), OptionsChecker.NODE_NAME_RULE));
+                throw new Unreadable(
+                        file,
+                        i + 1,
+                        "'%s' cannot be a node. Each line must be one name, %s"
+                                .formatted(Printable.brief(name), OptionsChecker.NODE_NAME_RULE));
             }
             if (!nodes.add(name)) {
                 throw new Unreadable(file, i + 1, name + " is named twice");
             }
         }
         if (nodes.isEmpty() || nodes.size() > OptionsChecker.MAX_NODES) {
-            throw new Unreadable(file, 0, "it names %d nodes; --nodes-file needs from 1 to %d, one on each line"
-                    .formatted(nodes.size(), OptionsChecker.MAX_NODES));
+            throw new Unreadable(
+                    file,
+                    0,
+                    "it names %d nodes; --nodes-file needs from 1 to %d, one on each line"
+                            .formatted(nodes.size(), OptionsChecker.MAX_NODES));
         }
         return List.copyOf(nodes);
     }

@@ -14,20 +14,23 @@ import bench.net.nemesis.Fates.Latency.Distribution;
  * How the values of a {@link TestOption} are parsed, written and checked. A value has one text for each time that its
  * option is given. The parser and the check get the option's flag, to name it in a {@link UsageException}.
  */
-record OptionType<T>(BiFunction<String, List<String>, T> parser, Function<T, List<String>> writer,
-                     BiConsumer<String, T> check) {
+record OptionType<T>(
+        BiFunction<String, List<String>, T> parser, Function<T, List<String>> writer, BiConsumer<String, T> check) {
 
     static final OptionType<String> TEXT = of((_, text) -> text, Object::toString);
     static final OptionType<Boolean> SWITCH = of(OptionType::parseSwitch, Object::toString);
     static final OptionType<List<String>> REPEATED =
-            new OptionType<>((_, texts) -> List.copyOf(texts), texts -> texts, (_, _) -> { });
+            new OptionType<>((_, texts) -> List.copyOf(texts), texts -> texts, (_, _) -> {});
 
     static final OptionType<List<String>> LIST = of((_, text) -> split(text), names -> String.join(",", names));
     static final OptionType<Set<String>> SET =
-            of((_, text) -> Collections.unmodifiableSet(new LinkedHashSet<>(split(text))),
+            of(
+                    (_, text) -> Collections.unmodifiableSet(new LinkedHashSet<>(split(text))),
                     names -> String.join(",", new TreeSet<>(names)));
-    static final OptionType<List<FaultType>> FAULTS = of(OptionType::parseFaults,
-            faults -> faults.stream().map(FaultType::toString).collect(Collectors.joining(",")));
+    static final OptionType<List<FaultType>> FAULTS =
+            of(
+                    OptionType::parseFaults,
+                    faults -> faults.stream().map(FaultType::toString).collect(Collectors.joining(",")));
     static final OptionType<Set<Requirement>> REQUIREMENTS = of(OptionType::parseRequirements, Requirement::join);
     static final OptionType<Distribution> DISTRIBUTION =
             of(OptionType::parseDistribution, value -> value.name().toLowerCase(Locale.ROOT));
@@ -37,13 +40,16 @@ record OptionType<T>(BiFunction<String, List<String>, T> parser, Function<T, Lis
     static final OptionType<Double> DOUBLE = number(Double::valueOf, "is not a number");
     static final OptionType<Double> LIMIT =
             DOUBLE.where(limit -> limit >= 0 && Double.isFinite(limit), "Must be a number that is not negative");
-    static final OptionType<Double> FRACTION = of(OptionType::parseFraction, OptionType::writeNumber)
-            .where(fraction -> fraction >= 0 && fraction <= 1, "Must be from 0 to 1");
+    static final OptionType<Double> FRACTION =
+            of(OptionType::parseFraction, OptionType::writeNumber)
+                    .where(fraction -> fraction >= 0 && fraction <= 1, "Must be from 0 to 1");
 
     /** A type with one text. If its option is given several times, the last one counts. */
     static <T> OptionType<T> of(BiFunction<String, String, T> parser, Function<T, String> writer) {
-        return new OptionType<>((flag, texts) -> parser.apply(flag, texts.getLast()),
-                value -> List.of(writer.apply(value)), (_, _) -> { });
+        return new OptionType<>(
+                (flag, texts) -> parser.apply(flag, texts.getLast()),
+                value -> List.of(writer.apply(value)),
+                (_, _) -> {});
     }
 
     static <T extends Number> OptionType<T> range(OptionType<T> type, long min, long max) {
@@ -59,14 +65,22 @@ record OptionType<T>(BiFunction<String, List<String>, T> parser, Function<T, Lis
     }
 
     private static <T extends Number> OptionType<T> number(Function<String, T> parser, String complaint) {
-        return of((flag, text) -> {
-            try {
-                return parser.apply(text);
-            } catch (NumberFormatException e) {
-                throw new UsageException("Invalid value for option '%s': '%s' %s".formatted(flag, text,
-                        text.matches(".*[0-9](m?s|m|min|/s)") ? "has a unit: type the number alone" : complaint));
-            }
-        }, OptionType::writeNumber);
+        return of(
+                (flag, text) -> {
+                    try {
+                        return parser.apply(text);
+                    } catch (NumberFormatException e) {
+                        throw new UsageException(
+                                "Invalid value for option '%s': '%s' %s"
+                                        .formatted(
+                                                flag,
+                                                text,
+                                                text.matches(".*[0-9](m?s|m|min|/s)")
+                                                        ? "has a unit: type the number alone"
+                                                        : complaint));
+                    }
+                },
+                OptionType::writeNumber);
     }
 
     /** Writes 100, not 100.0. */

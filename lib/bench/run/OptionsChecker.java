@@ -20,11 +20,13 @@ final class OptionsChecker {
 
     /** Such names are safe as names of folders and log files. Names that begin with c are clients'. */
     private static final Pattern NODE_NAME = Pattern.compile("(?!c)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
-    static final String NODE_NAME_RULE = "of letters, digits, ., - and _; a name that begins with c is a client's, and "
-            + String.join(", ", Service.NAMES) + " are services";
 
-    private OptionsChecker() {
-    }
+    static final String NODE_NAME_RULE =
+            "of letters, digits, ., - and _; a name that begins with c is a client's, and "
+                    + String.join(", ", Service.NAMES)
+                    + " are services";
+
+    private OptionsChecker() {}
 
     static void check(TestOptions test) {
         require(test.has(TestOption.WORKLOAD), "Missing required option: '--workload=NAME'");
@@ -34,24 +36,35 @@ final class OptionsChecker {
         if (test.has(TestOption.AIM) && !test.hasPlan()) {
             checkAim(test);
         }
-        require(!test.has(TestOption.ALLOW_STARVATION) || test.follows(Rule.RECOVERY_PHASE),
+        require(
+                !test.has(TestOption.ALLOW_STARVATION) || test.follows(Rule.RECOVERY_PHASE),
                 "--allow-starvation needs version 5 of the simulator or later, as with --seed 1v5");
-        test.hotNode().ifPresent(node -> {
-            require(test.has(TestOption.WRITES), "--hot-node needs --writes");
-            requireOneOf("--hot-node", node, test.settings().nodes().subList(0, test.settings().nodesWithClients()));
-        });
-        Stream.of(TestOption.STRESS, TestOption.WITHOUT).filter(test::has).forEach(option ->
-                require(!test.isQuietRun(), "--quiet-run cannot be combined with " + option));
-        require(test.settings().concurrency() <= MAX_CLIENTS, "--concurrency", test.get(TestOption.CONCURRENCY),
+        test.hotNode()
+                .ifPresent(node -> {
+                    require(test.has(TestOption.WRITES), "--hot-node needs --writes");
+                    requireOneOf(
+                            "--hot-node", node, test.settings().nodes().subList(0, test.settings().nodesWithClients()));
+                });
+        Stream.of(TestOption.STRESS, TestOption.WITHOUT)
+                .filter(test::has)
+                .forEach(option -> require(!test.isQuietRun(), "--quiet-run cannot be combined with " + option));
+        require(
+                test.settings().concurrency() <= MAX_CLIENTS,
+                "--concurrency",
+                test.get(TestOption.CONCURRENCY),
                 "There can be at most " + MAX_CLIENTS + " workers");
-        require(!test.isQuietRun() || test.settings().concurrency() >= test.get(TestOption.NODE_COUNT),
+        require(
+                !test.isQuietRun() || test.settings().concurrency() >= test.get(TestOption.NODE_COUNT),
                 "--quiet-run needs a client for each node, as with --concurrency 1n");
         String workload = test.workload();
         if (Workloads.names().contains(workload)) {
             checkOperations(test);
         } else {
-            require(test.hasPlan() && test.plan().hasOwnRequests() && workload.matches("\\w[\\w.-]{0,63}"),
-                    "--workload", workload, UsageException.oneOf(workload, Workloads.names())
+            require(
+                    test.hasPlan() && test.plan().hasOwnRequests() && workload.matches("\\w[\\w.-]{0,63}"),
+                    "--workload",
+                    workload,
+                    UsageException.oneOf(workload, Workloads.names())
                             + ". A scenario can test one of your own: maelstrom help scenario");
         }
     }
@@ -69,8 +82,10 @@ final class OptionsChecker {
 
     private static void checkOperations(TestOptions test) {
         try {
-            List<String> kinds = Workloads.create(test.workload(), test.settings()).operations().stream()
-                    .map(OperationType::name).toList();
+            List<String> kinds =
+                    Workloads.create(test.workload(), test.settings()).operations().stream()
+                            .map(OperationType::name)
+                            .toList();
             Set<String> without = test.without();
             without.forEach(kind -> requireOneOf("--without", kind, kinds));
             require(!without.containsAll(kinds), "--without", String.join(",", without), "No operation would be left");
@@ -80,9 +95,14 @@ final class OptionsChecker {
     }
 
     static void checkNodes(String flag, List<String> nodes) {
-        require(!nodes.isEmpty() && nodes.size() <= MAX_NODES && nodes.stream().allMatch(OptionsChecker::isNodeName)
+        require(
+                !nodes.isEmpty()
+                        && nodes.size() <= MAX_NODES
+                        && nodes.stream().allMatch(OptionsChecker::isNodeName)
                         && Set.copyOf(nodes).size() == nodes.size(),
-                flag, String.join(",", nodes), "Must be different names with commas between them, " + NODE_NAME_RULE);
+                flag,
+                String.join(",", nodes),
+                "Must be different names with commas between them, " + NODE_NAME_RULE);
     }
 
     static boolean isNodeName(String name) {
@@ -93,17 +113,26 @@ final class OptionsChecker {
         require(!models.isEmpty(), flag, "", "Must name a model");
         for (String model : models) {
             if (!ConsistencyModels.isKnown(model)) {
-                require(!model.matches("(?i).*eventual.*"), flag, model, "There is no such model. Use "
-                        + "read-uncommitted: for txn-rw-register, sim also checks that all nodes agree in the end");
+                require(
+                        !model.matches("(?i).*eventual.*"),
+                        flag,
+                        model,
+                        "There is no such model. Use "
+                                + "read-uncommitted: for txn-rw-register, sim also checks that all nodes agree in the end");
                 requireOneOf(flag, model, ConsistencyModels.names());
             }
         }
     }
 
     static void checkSourceLines(String flag, List<String> lines) {
-        lines.forEach(line -> require(ExactStall.lineOf(line).matches(".+\\.\\w+:[1-9]\\d{0,8}"), flag, line,
-                "Name a line of a source file, such as main.go:38"));
-        require(lines.stream().map(line -> ExactStall.parse(line).isPresent()).distinct().count() <= 1,
+        lines.forEach(line ->
+                require(
+                        ExactStall.lineOf(line).matches(".+\\.\\w+:[1-9]\\d{0,8}"),
+                        flag,
+                        line,
+                        "Name a line of a source file, such as main.go:38"));
+        require(
+                lines.stream().map(line -> ExactStall.parse(line).isPresent()).distinct().count() <= 1,
                 flag + " takes either lines or single stalls, but not both");
     }
 }

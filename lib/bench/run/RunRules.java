@@ -9,11 +9,22 @@ import bench.run.stress.Stress;
 /** What a run is. {@link #of} resolves the modes among its options, so that the code of a run need not know them. */
 public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
 
-    private static final Set<Rule> OF_ALLOW_SLOW = EnumSet.of(Rule.DRAIN_LONG_INBOXES, Rule.TOLERATE_FAILED_REQUESTS,
-            Rule.TOLERATE_LAG, Rule.OPTIONAL_FINAL_READS, Rule.CHECK_HANDLERS, Rule.SHRINK_SIZES);
+    private static final Set<Rule> OF_ALLOW_SLOW =
+            EnumSet.of(
+                    Rule.DRAIN_LONG_INBOXES,
+                    Rule.TOLERATE_FAILED_REQUESTS,
+                    Rule.TOLERATE_LAG,
+                    Rule.OPTIONAL_FINAL_READS,
+                    Rule.CHECK_HANDLERS,
+                    Rule.SHRINK_SIZES);
 
-    private static final Set<Rule> OF_SAFETY = EnumSet.of(Rule.AUDIT_COMMITS, Rule.TOLERATE_NO_PROGRESS,
-            Rule.EXCUSE_HINDERED_REQUESTS, Rule.SINGLE_USE_KEYS, Rule.READS_PROVE_KEYS);
+    private static final Set<Rule> OF_SAFETY =
+            EnumSet.of(
+                    Rule.AUDIT_COMMITS,
+                    Rule.TOLERATE_NO_PROGRESS,
+                    Rule.EXCUSE_HINDERED_REQUESTS,
+                    Rule.SINGLE_USE_KEYS,
+                    Rule.READS_PROVE_KEYS);
 
     private static final Set<Rule> RELY_ON_RECOVERY =
             EnumSet.of(Rule.TOLERATE_FAILED_REQUESTS, Rule.TOLERATE_STARVATION);

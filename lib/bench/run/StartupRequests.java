@@ -12,8 +12,7 @@ final class StartupRequests implements Journal {
     private final Set<String> watched = new HashSet<>();
     private final Map<String, Request> latest = new HashMap<>();
 
-    record Request(String type, String dest) {
-    }
+    record Request(String type, String dest) {}
 
     /** Forgets the node's earlier requests, and records those that follow. */
     void watch(String node) {

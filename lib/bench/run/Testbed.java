@@ -73,6 +73,7 @@ public final class Testbed {
     public final Faults faults;
     final Interpreter interpreter;
     public final History.Recorder recorder = new History.Recorder();
+
     /** What the run is doing, for a progress notice. */
     String phase = "starting";
 
@@ -95,8 +96,10 @@ public final class Testbed {
     private Optional<AimedFaults> aimed = Optional.empty();
     private long lastClient = -1;
     private boolean hasTimeouts = true;
+
     /** Taken after the clients' last operation, so later messages count only if nodes are allowed to lag. */
     private Network.Stats stats = Network.Stats.NONE;
+
     private boolean isOver;
     private boolean isCalm;
     private NodeFailure broken;
@@ -105,8 +108,13 @@ public final class Testbed {
      * @param wallClocks  those that the launcher's nodes read
      * @param isSimulated whether time is virtual; then the audit counts, too, which Maelstrom does not have
      */
-    public Testbed(TestOptions options, EventLoop loop, Node.Launcher launcher, WallClocks wallClocks,
-                   boolean isSimulated, Journal observer) {
+    public Testbed(
+            TestOptions options,
+            EventLoop loop,
+            Node.Launcher launcher,
+            WallClocks wallClocks,
+            boolean isSimulated,
+            Journal observer) {
         this.raft = new RaftCheck(options, isSimulated);
         Journal journal = raft.besides(observer);
         SplittableRandom seeds = new SplittableRandom(options.seed());
@@ -119,56 +127,90 @@ public final class Testbed {
         this.stress = options.rules().stress();
         this.fates = new Fates(options.latency(), seeds.nextLong());
         fates.delayServices(options.get(TestOption.SERVICE_LATENCY));
-        this.deliveryCost = new DeliveryCost(isSimulated ? DeliveryCost.NORMAL_NANOS : 0,
-                workload.requests().finalPhase().map(FinalPhase::beginsWith).orElse(_ -> false));
+        this.deliveryCost =
+                new DeliveryCost(
+                        isSimulated ? DeliveryCost.NORMAL_NANOS : 0,
+                        workload.requests().finalPhase().map(FinalPhase::beginsWith).orElse(_ -> false));
         if (options.follows(Rule.DRAIN_LONG_INBOXES)) {
             deliveryCost.drainLongInboxes();
         }
         this.safety = workload.checkers().safety();
-        Journal causalNemesis = options.hasPlan() && !options.plan().causalMishaps().isEmpty()
-                ? new CausalNemesis(options, fates) : Journal.NOBODY;
+        Journal causalNemesis =
+                options.hasPlan() && !options.plan().causalMishaps().isEmpty()
+                        ? new CausalNemesis(options, fates)
+                        : Journal.NOBODY;
         RecoveryPhase recovery = new RecoveryPhase(loop, options, workload, this::newClient, isSimulated);
-        this.closing = new ClosingChecks(options, workload, loop, this::newClient, this::endTest, recovery,
-                this::calmDown);
+        this.closing =
+                new ClosingChecks(options, workload, loop, this::newClient, this::endTest, recovery, this::calmDown);
         StartupRequests startupRequests = new StartupRequests();
         Journal ofClosing = closing.journal();
-        this.journal = (nanos, event) -> {
-            journal.record(nanos, event);
-            causalNemesis.record(nanos, event);
-            if (aimed.isPresent()) {
-                aimed.get().record(nanos, event);
-            }
-            deliveryCost.record(nanos, event);
-            if (!isCalm) { // a repeated request must not make up for what a client has missed
-                safety.record(nanos, event);
-            }
-            serviceUse.record(nanos, event);
-            startupRequests.record(nanos, event);
-            ofClosing.record(nanos, event);
-        };
-        this.network = new Network(loop, fates, deliveryCost,
-                stress.watchNetwork(loop, this.journal, this::hurryClients));
+        this.journal =
+                (nanos, event) -> {
+                    journal.record(nanos, event);
+                    causalNemesis.record(nanos, event);
+                    if (aimed.isPresent()) {
+                        aimed.get().record(nanos, event);
+                    }
+                    deliveryCost.record(nanos, event);
+                    if (!isCalm) { // a repeated request must not make up for what a client has missed
+                        safety.record(nanos, event);
+                    }
+                    serviceUse.record(nanos, event);
+                    startupRequests.record(nanos, event);
+                    ofClosing.record(nanos, event);
+                };
+        this.network =
+                new Network(loop, fates, deliveryCost, stress.watchNetwork(loop, this.journal, this::hurryClients));
         if (options.follows(Rule.INIT_BEFORE_DELAYED)) {
             network.putInitFirst();
         }
         if (isSimulated && options.follows(Rule.SERVICE_JITTER)) {
             network.addServiceJitter(options.seed());
         }
-        this.cluster = new Cluster(loop, network, conduct.overhear(launcher, loop), journal, deafNodes::add,
-                this::abort, options.required().isEmpty());
+        this.cluster =
+                new Cluster(
+                        loop,
+                        network,
+                        conduct.overhear(launcher, loop),
+                        journal,
+                        deafNodes::add,
+                        this::abort,
+                        options.required().isEmpty());
         this.serviceDice = new Fates.Dice(seeds.nextLong());
         this.services = Service.all(serviceDice, stress.lagsSeqKv());
         services.forEach(this::addService);
-        this.introduction = new Introduction(nodes(), workload, cluster, network, this::newClient, conduct,
-                startupRequests, this::abort);
-        this.interpreter = new Interpreter(loop, workload, options.settings(), recorder, random, this::newClient,
-                conduct, this.journal, recovery::note);
-        this.faults = new Faults(loop, nodes(), network, fates, cluster, wallClocks, this::restart, random,
-                stress.redrawsEmptyPartitions(), this::noteFault);
+        this.introduction =
+                new Introduction(
+                        nodes(), workload, cluster, network, this::newClient, conduct, startupRequests, this::abort);
+        this.interpreter =
+                new Interpreter(
+                        loop,
+                        workload,
+                        options.settings(),
+                        recorder,
+                        random,
+                        this::newClient,
+                        conduct,
+                        this.journal,
+                        recovery::note);
+        this.faults =
+                new Faults(
+                        loop,
+                        nodes(),
+                        network,
+                        fates,
+                        cluster,
+                        wallClocks,
+                        this::restart,
+                        random,
+                        stress.redrawsEmptyPartitions(),
+                        this::noteFault);
         this.plannedKills = new PlannedKills(loop, target -> faults.begin(FaultType.KILL, target));
         boolean splitsMoves = options.follows(Rule.KILL_INSIDE_MOVE);
-        killSwitch().ifPresent(asked -> launcher.connect((id, place) ->
-                (splitsMoves || !place.equals(KillPoint.INSIDE_MOVE)) && asked.kills(id, place)));
+        killSwitch()
+                .ifPresent(asked ->
+                        launcher.connect((id, place) ->
+                                (splitsMoves || !place.equals(KillPoint.INSIDE_MOVE)) && asked.kills(id, place)));
     }
 
     /** Only the runs that can kill inside a step pay for following each one. */
@@ -182,25 +224,30 @@ public final class Testbed {
     }
 
     /** Processes in real time. In a debugger, they may stand still, and its own output on stdout is no message. */
-    public static Testbed live(TestOptions options, LaunchSpec launch, Function<String, Path> disks, Journal journal,
-                               boolean isDebugged) {
+    public static Testbed live(
+            TestOptions options, LaunchSpec launch, Function<String, Path> disks, Journal journal, boolean isDebugged) {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Wall());
         BiConsumer<String, String> log = (node, line) -> journal.record(loop.now(), new Event.Log(node, line));
         Node.Launcher processes = ProcessNode.launcher(loop, launch, disks, log);
-        Node.Launcher debugged = (id, output) -> processes.launch(id, line -> {
-            if (line.mistake() == null || line.text().startsWith("{")) {
-                output.hear(line);
-            } else {
-                log.accept(id, line.text());
-            }
-        });
+        Node.Launcher debugged =
+                (id, output) ->
+                        processes.launch(
+                                id,
+                                line -> {
+                                    if (line.mistake() == null || line.text().startsWith("{")) {
+                                        output.hear(line);
+                                    } else {
+                                        log.accept(id, line.text());
+                                    }
+                                });
         Testbed bed = new Testbed(options, loop, isDebugged ? debugged : processes, new WallClocks(), false, journal);
         return isDebugged ? bed.withoutTimeouts() : bed;
     }
 
     /** Whether a run with these options begins with a partition that separates no nodes. It draws as the run would. */
     public static boolean beginsWithEmptyPartition(TestOptions options) {
-        if (options.get(TestOption.NEMESIS).indexOf(FaultType.PARTITION) != 0 || options.stress()
+        if (options.get(TestOption.NEMESIS).indexOf(FaultType.PARTITION) != 0
+                || options.stress()
                 || options.has(TestOption.WRITES)) {
             return false;
         }
@@ -226,11 +273,17 @@ public final class Testbed {
         Map<String, Long> startNanos = StartTimes.draw(options);
         nodes().forEach(network::awaitStart);
         startNanos.forEach((node, nanos) -> tryToStart(node, () -> launcher.prepare(node, nanos)));
-        introduction.ofAll((node, init) -> loop.at(startNanos.get(node), () -> {
-            launch(node);
-            init.run();
-            network.noteStart(node);
-        }), beforeSetup, next);
+        introduction.ofAll(
+                (node, init) ->
+                        loop.at(
+                                startNanos.get(node),
+                                () -> {
+                                    launch(node);
+                                    init.run();
+                                    network.noteStart(node);
+                                }),
+                beforeSetup,
+                next);
     }
 
     /** Lets the nemesis draw faults while clients work. */
@@ -239,9 +292,16 @@ public final class Testbed {
         boolean isChaotic = options.get(TestOption.CHAOS);
         Set<FaultType> timed = options.nemesis();
         if (options.get(TestOption.AIM)) {
-            aimed = Optional.of(new AimedFaults(loop, nodes(), faults, fates,
-                    AimedFaults.AIMABLE.stream().filter(timed::contains).toList(),
-                    FaultTiming.of(loop.now(), workNanos, intervalNanos, isChaotic), random));
+            aimed =
+                    Optional.of(
+                            new AimedFaults(
+                                    loop,
+                                    nodes(),
+                                    faults,
+                                    fates,
+                                    AimedFaults.AIMABLE.stream().filter(timed::contains).toList(),
+                                    FaultTiming.of(loop.now(), workNanos, intervalNanos, isChaotic),
+                                    random));
             timed.removeAll(AimedFaults.AIMABLE);
         }
         faults.alternate(timed, intervalNanos, workNanos, isChaotic);
@@ -260,12 +320,14 @@ public final class Testbed {
             }
         }
         if (plan.fork() != null) {
-            loop.at(plan.fork().nanos(), () -> {
-                plannedKills.cancel();
-                faults.stop(FaultType.OF_NEMESIS);
-                fates.fork(plan.fork().seed());
-                serviceDice.reseed(plan.fork().seed());
-            });
+            loop.at(
+                    plan.fork().nanos(),
+                    () -> {
+                        plannedKills.cancel();
+                        faults.stop(FaultType.OF_NEMESIS);
+                        fates.fork(plan.fork().seed());
+                        serviceDice.reseed(plan.fork().seed());
+                    });
         }
     }
 
@@ -273,8 +335,10 @@ public final class Testbed {
         if (fault == FaultType.KILL) {
             List<KillPoint> missed = plannedKills.killOverdue();
             if (!missed.isEmpty() && notes.stream().noneMatch(note -> note.is(Code.KILL_POINT_MISSED))) {
-                notes.add(Finding.of(Code.KILL_POINT_MISSED).at(missed.getFirst().node(), loop.now())
-                        .with("point", missed.getFirst().write()));
+                notes.add(
+                        Finding.of(Code.KILL_POINT_MISSED)
+                                .at(missed.getFirst().node(), loop.now())
+                                .with("point", missed.getFirst().write()));
             }
         }
         faults.end(fault);
@@ -283,23 +347,27 @@ public final class Testbed {
     /** Waits a moment, which reveals a node that dies after its last reply. */
     void awaitLateCrashes(Runnable next) {
         stats = network.stats();
-        loop.after(WATCH_NANOS, () -> {
-            abortIfCrashed();
-            if (broken == null) {
-                next.run();
-            }
-        });
+        loop.after(
+                WATCH_NANOS,
+                () -> {
+                    abortIfCrashed();
+                    if (broken == null) {
+                        next.run();
+                    }
+                });
     }
 
     void runClosingChecks(Runnable next) {
-        closing.run(recorder.history(), () -> {
-            if (options.follows(Rule.TOLERATE_LAG)) { // catching up is then part of a node's work
-                stats = network.stats();
-            } else if (isCalm) {
-                stats = stats.followedBy(network.stats());
-            }
-            next.run();
-        });
+        closing.run(
+                recorder.history(),
+                () -> {
+                    if (options.follows(Rule.TOLERATE_LAG)) { // catching up is then part of a node's work
+                        stats = network.stats();
+                    } else if (isCalm) {
+                        stats = stats.followedBy(network.stats());
+                    }
+                    next.run();
+                });
     }
 
     /**
@@ -349,17 +417,31 @@ public final class Testbed {
     public RunResult result() {
         History history = recorder.history();
         Network.Stats traffic = stats;
-        RequirementChecker requirements = new RequirementChecker(options, history, deafNodes, safety, serviceUse,
-                closing.safetyViolations(), closing.recovery());
+        RequirementChecker requirements =
+                new RequirementChecker(
+                        options,
+                        history,
+                        deafNodes,
+                        safety,
+                        serviceUse,
+                        closing.safetyViolations(),
+                        closing.recovery());
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
         Map<String, Verdict> counted = new LinkedHashMap<>(auditCounts ? closing.auditVerdicts() : Map.of());
         counted.putAll(closing.progressVerdict());
         Map<String, Verdict> advised = auditCounts ? Map.of() : closing.auditVerdicts();
         TestOptions test = options; // so that the result does not keep the nodes in memory
-        RunResult checked = new RunResult(test, history, traffic,
-                Stream.of(deafNodes, conduct.kinds(), closing.notes(), notes, lateness()).flatMap(List::stream)
-                        .toList(), Optional.empty(),
-                () -> Judge.judge(test, history, traffic, counted, requirements), () -> requirements.advice(advised));
+        RunResult checked =
+                new RunResult(
+                        test,
+                        history,
+                        traffic,
+                        Stream.of(deafNodes, conduct.kinds(), closing.notes(), notes, lateness())
+                                .flatMap(List::stream)
+                                .toList(),
+                        Optional.empty(),
+                        () -> Judge.judge(test, history, traffic, counted, requirements),
+                        () -> requirements.advice(advised));
         // A breakdown in the recovery phase must not hide what was wrong before it.
         boolean keepsVerdict = broken == null || isCalm && checked.asVariant().ending() == Status.INVALID;
         return raft.complete(keepsVerdict ? checked : checked.brokenBy(broken));
@@ -368,8 +450,12 @@ public final class Testbed {
     /** A note if the machine was too busy for exact latencies. */
     private List<Finding> lateness() {
         long late = loop.lateness().quantileMillis(0.99);
-        return broken != null || late < LATE_MILLIS ? List.of() : List.of(
-                Finding.of(Code.BENCH_LATE).with("late", late).with("latest", loop.lateness().quantileMillis(1)));
+        return broken != null || late < LATE_MILLIS
+                ? List.of()
+                : List.of(
+                        Finding.of(Code.BENCH_LATE)
+                                .with("late", late)
+                                .with("latest", loop.lateness().quantileMillis(1)));
     }
 
     List<String> nodes() {
@@ -378,8 +464,12 @@ public final class Testbed {
 
     /** Gives the nodes time to end by themselves, and to write what they have kept so far. */
     void letNodesEnd(Duration timeout) {
-        cluster.letEnd(timeout).forEach(node -> notes.add(Finding.of(Code.NODE_NOT_ENDED)
-                .at(node, loop.now()).with("seconds", timeout.toSeconds())));
+        cluster.letEnd(timeout)
+                .forEach(node ->
+                        notes.add(
+                                Finding.of(Code.NODE_NOT_ENDED)
+                                        .at(node, loop.now())
+                                        .with("seconds", timeout.toSeconds())));
     }
 
     public void killAll() {
@@ -396,22 +486,30 @@ public final class Testbed {
             start.run();
         } catch (UncheckedIOException e) {
             String reason = String.valueOf(e.getCause().getMessage());
-            abort(node, (reason.contains("No such file") ? NodeError.Type.NO_INTERPRETER : NodeError.Type.NOT_STARTED)
-                    .with(reason));
+            abort(
+                    node,
+                    (reason.contains("No such file") ? NodeError.Type.NO_INTERPRETER : NodeError.Type.NOT_STARTED)
+                            .with(reason));
         }
     }
 
     private void addService(String name, Service service) {
-        network.add(name, message -> {
-            ObjectNode reply = service.handle(message.claimedSrc(), message.body().json());
-            if (reply == null) {
-                conduct.note(message.src(), Code.UNKNOWN_REQUEST, message.body().type(),
-                        loop.now(), name + ": " + message.text());
-            } else if (network.knows(message.claimedSrc())) {
-                reply.set("in_reply_to", message.body().json().path("msg_id"));
-                network.answer(message, reply);
-            }
-        });
+        network.add(
+                name,
+                message -> {
+                    ObjectNode reply = service.handle(message.claimedSrc(), message.body().json());
+                    if (reply == null) {
+                        conduct.note(
+                                message.src(),
+                                Code.UNKNOWN_REQUEST,
+                                message.body().type(),
+                                loop.now(),
+                                name + ": " + message.text());
+                    } else if (network.knows(message.claimedSrc())) {
+                        reply.set("in_reply_to", message.body().json().path("msg_id"));
+                        network.answer(message, reply);
+                    }
+                });
     }
 
     /** Keeps checking for nodes that ended by themselves. They break the test, so it need not go on. */
@@ -425,10 +523,11 @@ public final class Testbed {
     }
 
     private void abortIfCrashed() {
-        cluster.crashes().forEach((node, how) -> {
-            noteCrash(node, how);
-            abort(node, how);
-        });
+        cluster.crashes()
+                .forEach((node, how) -> {
+                    noteCrash(node, how);
+                    abort(node, how);
+                });
     }
 
     /** Notes a crash when it is noticed, which is before the test ends. */
@@ -445,8 +544,9 @@ public final class Testbed {
     /** Ends the test early. What is left of it says nothing about the nodes. */
     private void abort(String node, NodeError reason) {
         if (broken == null) {
-            broken = new NodeFailure(node, reason,
-                    cluster.node(node) == null ? Optional.empty() : cluster.node(node).exit());
+            broken =
+                    new NodeFailure(
+                            node, reason, cluster.node(node) == null ? Optional.empty() : cluster.node(node).exit());
             stats = network.stats();
             loop.stop();
         }

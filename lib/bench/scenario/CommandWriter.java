@@ -11,20 +11,47 @@ public final class CommandWriter {
     // The names of remembered failures are hashes of commands, so the order in these lists must not change.
 
     /** The options that generate operations and faults. A plan replaces them. */
-    private static final List<TestOption<?>> GENERATING = List.of(TestOption.TIME_LIMIT, TestOption.RATE,
-            TestOption.MAX_TXN_LENGTH, TestOption.MAX_WRITES_PER_KEY, TestOption.NEMESIS, TestOption.NEMESIS_INTERVAL,
-            TestOption.KEY_COUNT, TestOption.WRITES, TestOption.HOT_NODE, TestOption.AIM);
+    private static final List<TestOption<?>> GENERATING =
+            List.of(
+                    TestOption.TIME_LIMIT,
+                    TestOption.RATE,
+                    TestOption.MAX_TXN_LENGTH,
+                    TestOption.MAX_WRITES_PER_KEY,
+                    TestOption.NEMESIS,
+                    TestOption.NEMESIS_INTERVAL,
+                    TestOption.KEY_COUNT,
+                    TestOption.WRITES,
+                    TestOption.HOT_NODE,
+                    TestOption.AIM);
 
     /** The options that also apply to a plan. */
-    private static final List<TestOption<?>> GENERAL = List.of(TestOption.STRESS, TestOption.STALL_AT,
-            TestOption.WITHOUT, TestOption.CONCURRENCY, TestOption.LATENCY, TestOption.LATENCY_DIST,
-            TestOption.TOPOLOGY, TestOption.CONSISTENCY_MODELS, TestOption.AVAILABILITY, TestOption.MAX_MSGS_PER_OP,
-            TestOption.MAX_MEDIAN, TestOption.MAX_LATENCY, TestOption.CHAOS, TestOption.QUIET_RUN, TestOption.REQUIRE,
-            TestOption.INVARIANTS, TestOption.ADDED_CLIENTS, TestOption.SERVICE_LATENCY, TestOption.ALLOW_SLOW,
-            TestOption.ALLOW_STARVATION, TestOption.POWER_LOSS, TestOption.SIM_VERSION, TestOption.SEED);
+    private static final List<TestOption<?>> GENERAL =
+            List.of(
+                    TestOption.STRESS,
+                    TestOption.STALL_AT,
+                    TestOption.WITHOUT,
+                    TestOption.CONCURRENCY,
+                    TestOption.LATENCY,
+                    TestOption.LATENCY_DIST,
+                    TestOption.TOPOLOGY,
+                    TestOption.CONSISTENCY_MODELS,
+                    TestOption.AVAILABILITY,
+                    TestOption.MAX_MSGS_PER_OP,
+                    TestOption.MAX_MEDIAN,
+                    TestOption.MAX_LATENCY,
+                    TestOption.CHAOS,
+                    TestOption.QUIET_RUN,
+                    TestOption.REQUIRE,
+                    TestOption.INVARIANTS,
+                    TestOption.ADDED_CLIENTS,
+                    TestOption.SERVICE_LATENCY,
+                    TestOption.ALLOW_SLOW,
+                    TestOption.ALLOW_STARVATION,
+                    TestOption.POWER_LOSS,
+                    TestOption.SIM_VERSION,
+                    TestOption.SEED);
 
-    private CommandWriter() {
-    }
+    private CommandWriter() {}
 
     /**
      * The arguments after {@code maelstrom}.
@@ -46,14 +73,19 @@ public final class CommandWriter {
     }
 
     private static Stream<String> permutations(List<String> names) {
-        return names.size() < 2 ? Stream.of(String.join(",", names)) : names.stream().flatMap(first ->
-                permutations(names.stream().filter(name -> !name.equals(first)).toList())
-                        .map(rest -> first + "," + rest));
+        return names.size() < 2
+                ? Stream.of(String.join(",", names))
+                : names.stream()
+                        .flatMap(first ->
+                                permutations(names.stream().filter(name -> !name.equals(first)).toList())
+                                        .map(rest -> first + "," + rest));
     }
 
     /** The arguments for upstream Maelstrom, which has no limits or seeds, and splits names of models at blanks. */
     public static List<String> forMaelstrom(TestOptions options) {
-        return respell(write(options.identity().withoutLimits()), TestOption.CONSISTENCY_MODELS,
+        return respell(
+                write(options.identity().withoutLimits()),
+                TestOption.CONSISTENCY_MODELS,
                 String.join(" , ", options.get(TestOption.CONSISTENCY_MODELS)));
     }
 

@@ -18,8 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class RequestStep {
 
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
+    private static final JsonMapper JSON =
+            JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
     private static final Pattern ARROW = Pattern.compile("\\s*[-=]+>\\s*");
     private static final Pattern SAME = Pattern.compile("(?i)\\s*(?:the )?same(?: answer)?(?: everywhere)?\\b\\s*");
@@ -42,9 +42,17 @@ final class RequestStep {
     static String write(Object value) {
         RequestExpectation question = RequestExpectation.of(value);
         List<?> expected = question.expected();
-        return Json.write(question.body()) + (expected.isEmpty() ? "" : expected.stream()
-                .map(each -> each.equals(RequestExpectation.SAME) ? RequestExpectation.SAME : Json.write(each))
-                .collect(Collectors.joining(" or ", " -> ", question.isInAnyOrder() ? " in any order" : "")));
+        return Json.write(question.body())
+                + (expected.isEmpty()
+                        ? ""
+                        : expected.stream()
+                                .map(each ->
+                                        each.equals(RequestExpectation.SAME)
+                                                ? RequestExpectation.SAME
+                                                : Json.write(each))
+                                .collect(
+                                        Collectors.joining(
+                                                " or ", " -> ", question.isInAnyOrder() ? " in any order" : "")));
     }
 
     private Invocation step() {
@@ -61,12 +69,13 @@ final class RequestStep {
         boolean isInAnyOrder = follows(IN_ANY_ORDER);
         List<String> flags = follows(FINAL) ? List.of("final?") : List.of();
         if (at < text.length() && !text.substring(at).isBlank()) {
-            throw new IllegalArgumentException("a request may be followed by \" -> \" and the expected reply, "
-                    + "but not by "
-                    + Printable.brief(text.substring(at).strip()));
+            throw new IllegalArgumentException(
+                    "a request may be followed by \" -> \" and the expected reply, "
+                            + "but not by "
+                            + Printable.brief(text.substring(at).strip()));
         }
-        return new Invocation(RequestExpectation.REQUEST, new RequestExpectation(request, expected, isInAnyOrder)
-                .value(), flags);
+        return new Invocation(
+                RequestExpectation.REQUEST, new RequestExpectation(request, expected, isInAnyOrder).value(), flags);
     }
 
     private boolean follows(Pattern word) {
@@ -82,14 +91,22 @@ final class RequestStep {
         try (JsonParser parser = JSON.createParser(rest)) {
             JsonNode body = JSON.readTree(parser);
             if (!body.path("type").isString()) {
-                throw new IllegalArgumentException(body.has("body") ? "write only the body of the message"
-                        : "the " + what + " must be an object with a type, such as {\"type\":\"read\"}");
+                throw new IllegalArgumentException(
+                        body.has("body")
+                                ? "write only the body of the message"
+                                : "the " + what + " must be an object with a type, such as {\"type\":\"read\"}");
             }
             at += (int) parser.currentLocation().getCharOffset();
             return Json.read(body);
         } catch (JacksonException e) {
-            throw new IllegalArgumentException("the " + what + " is not JSON from " + Printable.brief(rest.substring(
-                    Math.clamp(e.getLocation().getCharOffset(), 0, rest.length()))) + " on", e);
+            throw new IllegalArgumentException(
+                    "the "
+                            + what
+                            + " is not JSON from "
+                            + Printable.brief(
+                                    rest.substring(Math.clamp(e.getLocation().getCharOffset(), 0, rest.length())))
+                            + " on",
+                    e);
         }
     }
 }

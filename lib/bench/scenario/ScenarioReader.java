@@ -21,16 +21,21 @@ final class ScenarioReader {
 
     /** What a mail, a list in a chat, or a diff has in front of a line. */
     private static final Pattern QUOTED = Pattern.compile("^(?:(?:> ?)+|\\s*[-*\u2022] |\\+ ?)");
+
     private static final String TIME = "([0-9]{1,9}(?:\\.[0-9]{1,9})?)\\s*(?i:(m?s)(?:ec(?:ond)?s?)?)";
     private static final Pattern TIMED = Pattern.compile(TIME + "\\s+(\\S+)(?:\\s+(.*))?");
     private static final Pattern COMMA = Pattern.compile("([0-9]+),([0-9]+\\s*m?s)\\s.*");
-    private static final Pattern MISHAP = Pattern.compile("(?i:(lose|double|delay))\\s+(\\S+?)\\s*->\\s*(\\S+)\\s+"
-            + "#?([1-9][0-9]{0,8})(?:\\s+until " + TIME + ")?");
+    private static final Pattern MISHAP =
+            Pattern.compile(
+                    "(?i:(lose|double|delay))\\s+(\\S+?)\\s*->\\s*(\\S+)\\s+"
+                            + "#?([1-9][0-9]{0,8})(?:\\s+until "
+                            + TIME
+                            + ")?");
     private static final Pattern WORKER = Pattern.compile("(.+?)(?:/([0-9]{1,4}))?");
     private static final String ALL = "all";
     private static final String FLAG = ":?[a-z-]+\\?";
-    private static final Pattern CALL = Pattern.compile("(\\S+)(?:\\s+(?!" + FLAG + "(?:\\s|$))(.*?))?((?:\\s+"
-            + FLAG + ")*)");
+    private static final Pattern CALL =
+            Pattern.compile("(\\S+)(?:\\s+(?!" + FLAG + "(?:\\s|$))(.*?))?((?:\\s+" + FLAG + ")*)");
 
     private final Object file;
     private final ScenarioValidator check;
@@ -48,14 +53,22 @@ final class ScenarioReader {
     }
 
     Scenario read(List<String> lines) {
-        List<Consumer<String>> parts = List.of(line -> command.addAll(Arguments.pasted(line)), this::step,
-                line -> expected.add(Reason.parse(line).toString()));
+        List<Consumer<String>> parts =
+                List.of(
+                        line -> command.addAll(Arguments.pasted(line)),
+                        this::step,
+                        line -> expected.add(Reason.parse(line).toString()));
         int part = 0;
         for (int i = 0; i < lines.size(); i++) {
             String line = QUOTED.matcher(LenientText.plain(lines.get(i))).replaceFirst("").strip();
             String said = LenientText.withoutComment(line);
-            if (line.startsWith("#") || part == 0 && command.isEmpty() && !Arguments.isCommand(line)
-                    && !line.isEmpty() && !line.startsWith(CODE) && !LenientText.isRule(line)) {
+            if (line.startsWith("#")
+                    || part == 0
+                            && command.isEmpty()
+                            && !Arguments.isCommand(line)
+                            && !line.isEmpty()
+                            && !line.startsWith(CODE)
+                            && !LenientText.isRule(line)) {
                 title.add(lines.get(i).replaceFirst("^[^\\w#]*#", "").strip());
             } else if (LenientText.isRule(line)) {
                 part++;
@@ -73,18 +86,20 @@ final class ScenarioReader {
             }
         }
         if (part == 0) {
-            throw new LenientText.Unreadable(file, lines.size(), "there is no line of " + Scenario.DASHES
-                    + " between the command and the scenario lines");
+            throw new LenientText.Unreadable(
+                    file,
+                    lines.size(),
+                    "there is no line of " + Scenario.DASHES + " between the command and the scenario lines");
         }
         if (command.isEmpty()) {
-            throw new LenientText.Unreadable(file, 1, "a scenario must begin with a test command, as in: "
-                    + "test -w echo --nodes n0,n1");
+            throw new LenientText.Unreadable(
+                    file, 1, "a scenario must begin with a test command, as in: " + "test -w echo --nodes n0,n1");
         }
         List<String> words = Stream.concat(Stream.of("test"), Arguments.options(command).stream()).toList();
         calls.sort(Comparator.comparingLong(Plan.Call::nanos));
         faults.sort(Comparator.comparingLong(Plan.FaultChange::nanos));
-        return new Scenario(String.join("\n", title), words, new Plan(calls, faults, mishaps, null),
-                String.join("\n", expected));
+        return new Scenario(
+                String.join("\n", title), words, new Plan(calls, faults, mishaps, null), String.join("\n", expected));
     }
 
     private LenientText.Unreadable unreadable(int number, String line, String reason) {
@@ -96,19 +111,24 @@ final class ScenarioReader {
         Matcher timed = TIMED.matcher(line);
         Matcher comma = COMMA.matcher(line);
         if (mishap.matches()) {
-            mishaps.add(mishap(mishap.group(1).toLowerCase(Locale.ROOT), mishap.group(2), mishap.group(3),
-                    Long.parseLong(mishap.group(4)),
-                    mishap.group(5) == null ? null : nanos(mishap.group(5), mishap.group(6))));
+            mishaps.add(
+                    mishap(
+                            mishap.group(1).toLowerCase(Locale.ROOT),
+                            mishap.group(2),
+                            mishap.group(3),
+                            Long.parseLong(mishap.group(4)),
+                            mishap.group(5) == null ? null : nanos(mishap.group(5), mishap.group(6))));
             check(check -> check.check(mishaps.getLast()));
         } else if (timed.matches()) {
             String rest = timed.group(4) == null ? "" : timed.group(4).strip();
             step(nanos(timed.group(1), timed.group(2)), timed.group(3), rest);
         } else if (comma.matches()) {
-            throw new IllegalArgumentException("a time is written with a decimal point, as in " + comma.group(1) + "."
-                    + comma.group(2));
+            throw new IllegalArgumentException(
+                    "a time is written with a decimal point, as in " + comma.group(1) + "." + comma.group(2));
         } else {
-            throw new IllegalArgumentException("a scenario line is \"SECONDS s  NODE OPERATION VALUE\", a fault, or "
-                    + "\"lose NODE -> NODE #NUMBER\"");
+            throw new IllegalArgumentException(
+                    "a scenario line is \"SECONDS s  NODE OPERATION VALUE\", a fault, or "
+                            + "\"lose NODE -> NODE #NUMBER\"");
         }
     }
 
@@ -129,8 +149,10 @@ final class ScenarioReader {
 
     private void step(long nanos, String typed, String rest) {
         String word = typed.toLowerCase(Locale.ROOT);
-        Optional<FaultType> fault = FaultType.OF_NEMESIS.stream()
-                .filter(each -> List.of(each.toString(), each.beginWords, each.endWords).contains(word)).findFirst();
+        Optional<FaultType> fault =
+                FaultType.OF_NEMESIS.stream()
+                        .filter(each -> List.of(each.toString(), each.beginWords, each.endWords).contains(word))
+                        .findFirst();
         if (word.equals("begin")) {
             String[] words = (rest + " ").split("\\s+", 2);
             change(nanos, known(words[0]), true, words[1].strip());
@@ -148,7 +170,8 @@ final class ScenarioReader {
 
     /** The nodes that a step names. As long as the test is not known, {@code all} is one. */
     private List<String> named(String word) {
-        return check != null && word.equalsIgnoreCase(ALL) && !check.nodes().contains(word) ? check.nodes()
+        return check != null && word.equalsIgnoreCase(ALL) && !check.nodes().contains(word)
+                ? check.nodes()
                 : List.of(word);
     }
 
@@ -158,7 +181,8 @@ final class ScenarioReader {
     }
 
     private static FaultType known(String name) {
-        return FaultType.named(name).filter(FaultType.OF_NEMESIS::contains)
+        return FaultType.named(name)
+                .filter(FaultType.OF_NEMESIS::contains)
                 .orElseThrow(() -> new IllegalArgumentException("there is no fault \"" + name + "\""));
     }
 
@@ -172,11 +196,15 @@ final class ScenarioReader {
         if (!worker.matches() || !call.matches()) {
             throw new IllegalArgumentException("an operation is \"NODE OPERATION VALUE\"");
         }
-        List<String> flags = Stream.of(call.group(3).strip().split("\\s+")).filter(flag -> !flag.isEmpty())
-                .map(flag -> flag.replace(":", "")).toList();
+        List<String> flags =
+                Stream.of(call.group(3).strip().split("\\s+"))
+                        .filter(flag -> !flag.isEmpty())
+                        .map(flag -> flag.replace(":", ""))
+                        .toList();
         Object value = call.group(2) == null || call.group(2).isEmpty() ? null : Edn.read(call.group(2));
-        calls.add(new Plan.Call(nanos, worker.group(1), worker(worker),
-                new Invocation(call.group(1), steps(value), flags)));
+        calls.add(
+                new Plan.Call(
+                        nanos, worker.group(1), worker(worker), new Invocation(call.group(1), steps(value), flags)));
     }
 
     private static int worker(MatchResult name) {
@@ -185,13 +213,17 @@ final class ScenarioReader {
 
     /** The steps of a transaction as a list of lists, whose texts in front are keywords; in JSON there are none. */
     private static Object steps(Object value) {
-        return !(value instanceof List<?> list) ? value : list.stream().map(each -> {
-            List<Object> step = each instanceof List<?> parts ? new ArrayList<>(parts) : List.of();
-            if (!step.isEmpty() && step.getFirst() instanceof String name) {
-                step.set(0, Keyword.of(name));
-            }
-            return step.isEmpty() ? each : step;
-        }).toList();
+        return !(value instanceof List<?> list)
+                ? value
+                : list.stream()
+                        .map(each -> {
+                            List<Object> step = each instanceof List<?> parts ? new ArrayList<>(parts) : List.of();
+                            if (!step.isEmpty() && step.getFirst() instanceof String name) {
+                                step.set(0, Keyword.of(name));
+                            }
+                            return step.isEmpty() ? each : step;
+                        })
+                        .toList();
     }
 
     private static long nanos(String number, String unit) {

@@ -28,13 +28,12 @@ public final class ScheduleRecorder implements Journal {
                     faults.add(new Plan.FaultChange(nanos, fault.type(), fault.begins(), fault.target()));
             case Event.Send(long id, String src, String dest, _, _, _, _) when Message.isBetweenServers(src, dest) ->
                     underWay.put(id, new Mishap.Loss(src, dest, counts.merge(src + " " + dest, 1L, Long::sum)));
-            case Event.Lost(long id, _, _, Event.Loss why) when why == Event.Loss.LOSS ->
-                    mishaps.add(underWay.get(id));
+            case Event.Lost(long id, _, _, Event.Loss why) when why == Event.Loss.LOSS -> mishaps.add(underWay.get(id));
             case Event.Late(long id, String src, String dest, long untilNanos) ->
                     mishaps.add(new Mishap.Delay(src, dest, underWay.get(id).number(), untilNanos));
             case Event.Recv(long id, String src, String dest) when underWay.containsKey(id) && !arrived.add(id) ->
                     mishaps.add(new Mishap.Duplication(src, dest, underWay.get(id).number()));
-            default -> { }
+            default -> {}
         }
     }
 
@@ -46,9 +45,15 @@ public final class ScheduleRecorder implements Journal {
     /** @param history of the run, which has ended */
     public Plan plan(TestOptions options, History history) {
         Settings settings = options.settings();
-        List<Plan.Call> calls = history.invocations().map(op -> new Plan.Call(op.time(), settings.nodeOf(op.process()),
-                op.process() % settings.concurrency() / settings.nodes().size(),
-                new Invocation(op.f(), op.value(), op.flags()))).toList();
+        List<Plan.Call> calls =
+                history.invocations()
+                        .map(op ->
+                                new Plan.Call(
+                                        op.time(),
+                                        settings.nodeOf(op.process()),
+                                        op.process() % settings.concurrency() / settings.nodes().size(),
+                                        new Invocation(op.f(), op.value(), op.flags())))
+                        .toList();
         return new Plan(calls, faults, mishaps, null);
     }
 }

@@ -13,11 +13,11 @@ public final class SeedText {
     private static final String VERSION = TestOption.SIM_VERSION.flag;
     private static final List<String> OPTIONS = List.of("--seeds", "--seed", "--search-seed");
     private static final Pattern VERSIONED = Pattern.compile("(?i)((?:--[a-z-]+=)?-?[\\d.]+)v(.*)");
+
     /** In a command of {@link CommandWriter}, before any text of the user. */
     private static final Pattern WRITTEN = Pattern.compile(" --sim-version (\\d+)( --seed -?\\d+)(?= --bin )");
 
-    private SeedText() {
-    }
+    private SeedText() {}
 
     /** Such as {@code 17v2}. A seed without a version means version 1. */
     public static String of(TestOptions run) {
@@ -43,12 +43,17 @@ public final class SeedText {
             int flag = command.get(i).startsWith("--") ? i : i - 1;
             if (seed.matches() && flag >= 0 && OPTIONS.contains(command.get(flag).replaceFirst("=.*", ""))) {
                 String given = String.join(" ", command.subList(flag, i + 1));
-                boolean exists = IntStream.rangeClosed(1, SimVersion.LATEST).mapToObj(Integer::toString)
-                        .anyMatch(seed.group(2)::equals);
-                UsageException.require(exists, "%s: end it with one version from 1 to %d, as in 17v2 or 1..9v2"
-                        .formatted(given, SimVersion.LATEST));
+                boolean exists =
+                        IntStream.rangeClosed(1, SimVersion.LATEST)
+                                .mapToObj(Integer::toString)
+                                .anyMatch(seed.group(2)::equals);
+                UsageException.require(
+                        exists,
+                        "%s: end it with one version from 1 to %d, as in 17v2 or 1..9v2"
+                                .formatted(given, SimVersion.LATEST));
                 String named = typed.value(VERSION).orElse(seed.group(2));
-                UsageException.require(named.equals(seed.group(2)),
+                UsageException.require(
+                        named.equals(seed.group(2)),
                         "%s and %s %s name different versions".formatted(given, VERSION, named));
                 all.set(i, seed.group(1));
                 all.addAll(flag, List.of(VERSION, named));

@@ -47,7 +47,8 @@ public record RecordedRun(RunResult result, ScheduleRecorder schedule, LogHead l
 
     /** A finding with what is known of this run's failure, for when no replay shows it. */
     public Finding describeIn(Code code) {
-        return Finding.of(code).with("cause", result.cause())
+        return Finding.of(code)
+                .with("cause", result.cause())
                 .with("breakdown", result.failure().map(broken -> broken.node() + " " + broken.reason()).orElse(""))
                 .with("exception", log.firstException().orElse(""));
     }

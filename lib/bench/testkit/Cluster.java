@@ -15,8 +15,10 @@ import tools.jackson.databind.JsonNode;
 public final class Cluster implements AutoCloseable {
 
     private final ClusterRun run;
+
     /** For each node, the nodes whose messages do not reach it. */
     private final Map<String, Set<String>> drops = new TreeMap<>();
+
     private boolean isClosed;
 
     Cluster(ClusterRun run) {
@@ -59,7 +61,10 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts a request, and returns before any time passes. Requests that overlap come from different clients. */
     public PendingRequest send(String node, Record request) {
-        return new PendingRequest(this, node, Bodies.typeOf(request.getClass()),
+        return new PendingRequest(
+                this,
+                node,
+                Bodies.typeOf(request.getClass()),
                 steps().send(known(node), Bodies.encode(request), PendingRequest.TIMEOUT));
     }
 
@@ -173,8 +178,9 @@ public final class Cluster implements AutoCloseable {
 
     private String knownServer(String name) {
         if (!nodes().contains(name) && !Service.NAMES.contains(name)) {
-            throw new IllegalArgumentException("there is no node or service %s; the nodes are %s, and the services %s"
-                    .formatted(name, nodes(), new TreeSet<>(Service.NAMES)));
+            throw new IllegalArgumentException(
+                    "there is no node or service %s; the nodes are %s, and the services %s"
+                            .formatted(name, nodes(), new TreeSet<>(Service.NAMES)));
         }
         return name;
     }

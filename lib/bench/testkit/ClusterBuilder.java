@@ -22,8 +22,10 @@ public final class ClusterBuilder {
 
     private final String program;
     private final Optional<NodeFactory> loaded;
+
     /** The test sends all requests itself, so this names a workload that has no set-up. */
     private TestOptions.Builder options = TestOptions.builder("echo").nodeCount(1).seed(1);
+
     private List<String> args = List.of();
     private final List<Invariant> invariants = new ArrayList<>();
 
@@ -93,19 +95,25 @@ public final class ClusterBuilder {
         Context context = Context.ofProcess();
         TestOptions test = options.build().waiving(Rule.SPARE_SOME_FILE_NAMES);
         TestSpec spec = TestSpec.of(program, test).withArgs(args).withEngine(EngineKind.SIM).with(TestSpec.Policy.ONCE);
-        return new Cluster(loaded.map(nodes -> new ClusterRun(context, spec, nodes, Optional.empty(), invariants))
-                .orElseGet(() -> build(context, spec)));
+        return new Cluster(
+                loaded.map(nodes -> new ClusterRun(context, spec, nodes, Optional.empty(), invariants))
+                        .orElseGet(() -> build(context, spec)));
     }
 
     private ClusterRun build(Context context, TestSpec spec) {
         try {
             TestService service = new TestService(context);
             TestPlan test = service.prepare(spec);
-            test.engine().fallbacks(test.request())
+            test.engine()
+                    .fallbacks(test.request())
                     .forEach(fallback -> context.out().println(FindingText.of(fallback).asNote()));
             SimEngine sim = service.engines().sim();
-            return new ClusterRun(context, spec, sim.player(test.request()).nodes(),
-                    Optional.of(explainer -> new SourceLocator(sim, test.request(), explainer)), invariants);
+            return new ClusterRun(
+                    context,
+                    spec,
+                    sim.player(test.request()).nodes(),
+                    Optional.of(explainer -> new SourceLocator(sim, test.request(), explainer)),
+                    invariants);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

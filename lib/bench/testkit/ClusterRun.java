@@ -43,18 +43,23 @@ final class ClusterRun {
     private final SteppedRun steps;
     private final Set<List<Object>> reported = new HashSet<>();
 
-    private record Entry(long nanos, Event event) {
-    }
+    private record Entry(long nanos, Event event) {}
 
-    ClusterRun(Context context, TestSpec spec, NodeFactory nodes,
-               Optional<Function<RunExplainer, SourceLocator>> locator, List<Invariant> invariants) {
+    ClusterRun(
+            Context context,
+            TestSpec spec,
+            NodeFactory nodes,
+            Optional<Function<RunExplainer, SourceLocator>> locator,
+            List<Invariant> invariants) {
         this.context = context;
         this.spec = spec;
         this.locator = locator;
-        Journal journal = new RunLogs.LogLimit(new ReplyLinker((nanos, event) -> events.add(new Entry(nanos, event))),
-                context.limits().logMegabytes());
-        this.steps = new SteppedRun(spec.options(), nodes, journal, context.patience(),
-                Invariant.conditions(invariants));
+        Journal journal =
+                new RunLogs.LogLimit(
+                        new ReplyLinker((nanos, event) -> events.add(new Entry(nanos, event))),
+                        context.limits().logMegabytes());
+        this.steps =
+                new SteppedRun(spec.options(), nodes, journal, context.patience(), Invariant.conditions(invariants));
     }
 
     SteppedRun steps() {
@@ -83,26 +88,39 @@ final class ClusterRun {
     String report(String failure) throws IOException {
         RunReport mistakes = mistakes();
         Explanation traced = mistakes.explainer().trace(cause(failure, mistakes));
-        SourceLocator.Annotated annotated = locator.isEmpty() ? new SourceLocator.Annotated(traced, Explanations.NONE)
-                : locator.get().apply(mistakes.explainer()).annotate(traced, this::replay);
+        SourceLocator.Annotated annotated =
+                locator.isEmpty()
+                        ? new SourceLocator.Annotated(traced, Explanations.NONE)
+                        : locator.get().apply(mistakes.explainer()).annotate(traced, this::replay);
         Explanation failed = annotated.traced();
         Explanations findings = mistakes.findings().and(annotated.notes());
         EdnMap results = EdnMap.NONE.with("valid?", false);
         Store store = Store.create(context.absoluteFolder(), STORE_FOLDER);
-        try (Recording recording = store.recording(); RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
+        try (Recording recording = store.recording();
+                RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
             replay(Journal.all(List.of(recording, logs)));
         }
         store.writeHistory(mistakes.run().history());
         store.writeResults(results, RunReport.closingLine(Status.INVALID));
-        new StoredRun(store.folder()).report(context.installation(), results,
-                new Explanations(List.of(failed)).and(findings),
-                store.recording(), mistakes.explainer());
-        String head = findings.ranked().stream().map(ClusterRun::text)
-                .filter(text -> !failure.contains(text)).map(text -> text + "\n").collect(Collectors.joining());
+        new StoredRun(store.folder())
+                .report(
+                        context.installation(),
+                        results,
+                        new Explanations(List.of(failed)).and(findings),
+                        store.recording(),
+                        mistakes.explainer());
+        String head =
+                findings.ranked().stream()
+                        .map(ClusterRun::text)
+                        .filter(text -> !failure.contains(text))
+                        .map(text -> text + "\n")
+                        .collect(Collectors.joining());
         String heading = steps.brokenInvariant().isPresent() ? "Up to that step:" : "Up to the last request:";
-        return (failed.trace().steps().isEmpty() ? head
-                : TraceMessage.of(failure, head + heading, failed, store.folder(), context) + "\n")
-                + "Report: " + context.shown(store.folder().resolve("report.html"));
+        return (failed.trace().steps().isEmpty()
+                        ? head
+                        : TraceMessage.of(failure, head + heading, failed, store.folder(), context) + "\n")
+                + "Report: "
+                + context.shown(store.folder().resolve("report.html"));
     }
 
     /** A broken invariant knows its step. Any other failure is taken to be about the last request. */
@@ -134,12 +152,16 @@ final class ClusterRun {
 
     private RunReport mistakes() {
         RunResult run = steps.result();
-        return RunReport.ofIncidents(run, new RunExplainer(new Run(run.history(), this::replay)),
-                () -> BinParser.parse(spec.bin(), context), context);
+        return RunReport.ofIncidents(
+                run,
+                new RunExplainer(new Run(run.history(), this::replay)),
+                () -> BinParser.parse(spec.bin(), context),
+                context);
     }
 
     private static String text(Explanation mistake) {
-        return Printable.lines(Stream.concat(mistake.text().stream(),
-                mistake.source().stream().map(SourceExcerpt::text)).collect(Collectors.joining("\n")));
+        return Printable.lines(
+                Stream.concat(mistake.text().stream(), mistake.source().stream().map(SourceExcerpt::text))
+                        .collect(Collectors.joining("\n")));
     }
 }

@@ -25,27 +25,41 @@ public record Invariant(String name, Supplier<Predicate<Step>> newCheck) {
 
     /** The invariant that no key ever has two values, such as a term and its leader. */
     public static Invariant unique(String name, BiConsumer<Step, Facts> observer) {
-        record Seen(Object value, String node, Duration time) {
-        }
-        return new Invariant(name, () -> {
-            Map<Object, Seen> seen = new HashMap<>();
-            return step -> {
-                observer.accept(step, (key, value) -> {
-                    Seen first = seen.computeIfAbsent(key, _ -> new Seen(value, step.node().id(), step.time()));
-                    if (!Objects.equals(first.value, value)) {
-                        throw new AssertionError("For %s it has %s, but %s had %s at %s.".formatted(key, value,
-                                first.node, first.value, Times.seconds(first.time.toNanos())));
-                    }
+        record Seen(Object value, String node, Duration time) {}
+        return new Invariant(
+                name,
+                () -> {
+                    Map<Object, Seen> seen = new HashMap<>();
+                    return step -> {
+                        observer.accept(
+                                step,
+                                (key, value) -> {
+                                    Seen first =
+                                            seen.computeIfAbsent(
+                                                    key, _ -> new Seen(value, step.node().id(), step.time()));
+                                    if (!Objects.equals(first.value, value)) {
+                                        throw new AssertionError(
+                                                "For %s it has %s, but %s had %s at %s."
+                                                        .formatted(
+                                                                key,
+                                                                value,
+                                                                first.node,
+                                                                first.value,
+                                                                Times.seconds(first.time.toNanos())));
+                                    }
+                                });
+                        return true;
+                    };
                 });
-                return true;
-            };
-        });
     }
 
     static List<Supplier<Condition>> conditions(List<Invariant> invariants) {
-        return invariants.stream().<Supplier<Condition>>map(each -> () -> {
-            Predicate<Step> check = each.newCheck.get();
-            return new Condition(each.name, turn -> check.test(new Step(turn)));
-        }).toList();
+        return invariants.stream()
+                .<Supplier<Condition>>map(each ->
+                        () -> {
+                            Predicate<Step> check = each.newCheck.get();
+                            return new Condition(each.name, turn -> check.test(new Step(turn)));
+                        })
+                .toList();
     }
 }

@@ -14,19 +14,26 @@ import tools.jackson.databind.json.JsonMapper;
 public final class NodeState {
 
     /** Calls no getter, which could change the node. */
-    private static final JsonMapper JSON = JsonMapper.builder().changeDefaultVisibility(all -> all
-            .withFieldVisibility(Visibility.ANY).withGetterVisibility(Visibility.NONE)
-            .withIsGetterVisibility(Visibility.NONE)).build();
+    private static final JsonMapper JSON =
+            JsonMapper.builder()
+                    .changeDefaultVisibility(all ->
+                            all.withFieldVisibility(Visibility.ANY)
+                                    .withGetterVisibility(Visibility.NONE)
+                                    .withIsGetterVisibility(Visibility.NONE))
+                    .build();
 
-    private static final ClassValue<Map<String, Field>> FIELDS = new ClassValue<>() {
-        @Override
-        protected Map<String, Field> computeValue(Class<?> type) {
-            Map<String, Field> fields = new HashMap<>(type == Object.class ? Map.of() : get(type.getSuperclass()));
-            Stream.of(type.getDeclaredFields()).filter(field -> !field.isSynthetic() && field.trySetAccessible())
-                    .forEach(field -> fields.put(field.getName(), field));
-            return fields;
-        }
-    };
+    private static final ClassValue<Map<String, Field>> FIELDS =
+            new ClassValue<>() {
+                @Override
+                protected Map<String, Field> computeValue(Class<?> type) {
+                    Map<String, Field> fields =
+                            new HashMap<>(type == Object.class ? Map.of() : get(type.getSuperclass()));
+                    Stream.of(type.getDeclaredFields())
+                            .filter(field -> !field.isSynthetic() && field.trySetAccessible())
+                            .forEach(field -> fields.put(field.getName(), field));
+                    return fields;
+                }
+            };
 
     private final String id;
     private final Optional<Object> script;
@@ -52,8 +59,8 @@ public final class NodeState {
                 default -> JSON.readTree(JSON.writeValueAsString(value)); // numbers then equal those of messages
             };
         } catch (JacksonException e) {
-            throw new IllegalArgumentException(describe(path) + " has no JSON form; name a part of it. "
-                    + e.getOriginalMessage());
+            throw new IllegalArgumentException(
+                    describe(path) + " has no JSON form; name a part of it. " + e.getOriginalMessage());
         }
     }
 
@@ -67,16 +74,20 @@ public final class NodeState {
     }
 
     private Object find(Object... path) {
-        Object value = script.orElseThrow(() -> new IllegalStateException(
-                id + " runs as a process, so an invariant sees its messages, but not its fields"));
+        Object value =
+                script.orElseThrow(() ->
+                        new IllegalStateException(
+                                id + " runs as a process, so an invariant sees its messages, but not its fields"));
         for (Object part : path) {
-            value = switch (value) {
-                case null -> null;
-                case List<?> items when part instanceof Integer index -> items.get(index);
-                case Map<?, ?> map -> map.get(part);
-                case Object array when array.getClass().isArray() && part instanceof Integer i -> Array.get(array, i);
-                default -> field(value, part, path);
-            };
+            value =
+                    switch (value) {
+                        case null -> null;
+                        case List<?> items when part instanceof Integer index -> items.get(index);
+                        case Map<?, ?> map -> map.get(part);
+                        case Object array when array.getClass().isArray() && part instanceof Integer i ->
+                                Array.get(array, i);
+                        default -> field(value, part, path);
+                    };
         }
         return value;
     }
@@ -84,8 +95,9 @@ public final class NodeState {
     private Object field(Object owner, Object name, Object... path) {
         Map<String, Field> fields = FIELDS.get(owner instanceof Class<?> type ? type : owner.getClass());
         if (!fields.containsKey(name)) {
-            throw new IllegalArgumentException("%s: there is no field %s, only %s".formatted(describe(path), name,
-                    new TreeSet<>(fields.keySet())));
+            throw new IllegalArgumentException(
+                    "%s: there is no field %s, only %s"
+                            .formatted(describe(path), name, new TreeSet<>(fields.keySet())));
         }
         try {
             return fields.get(name).get(owner);

@@ -34,13 +34,18 @@ public final class PendingRequest {
      * @throws RequestFailedException if the node replies with an error, or not within 5 s of the request
      */
     public JsonNode await() {
-        ObjectNode reply = switch (cluster.steps().await(answer)) {
-            case RpcClient.Reply(ObjectNode body) -> body;
-            case RpcClient.Failure failure -> throw new RequestFailedException(failure.code(),
-                    "%s answered %s with %s".formatted(node, type, failure.describe(text -> text)));
-            case RpcClient.Silence _ -> throw new RequestFailedException(RequestFailedException.TIMEOUT,
-                    "%s did not answer %s within %d s".formatted(node, type, TIMEOUT.toSeconds()));
-        };
+        ObjectNode reply =
+                switch (cluster.steps().await(answer)) {
+                    case RpcClient.Reply(ObjectNode body) -> body;
+                    case RpcClient.Failure failure ->
+                            throw new RequestFailedException(
+                                    failure.code(),
+                                    "%s answered %s with %s".formatted(node, type, failure.describe(text -> text)));
+                    case RpcClient.Silence _ ->
+                            throw new RequestFailedException(
+                                    RequestFailedException.TIMEOUT,
+                                    "%s did not answer %s within %d s".formatted(node, type, TIMEOUT.toSeconds()));
+                };
         if (!reply.path("type").asString("").equals(type + "_ok")) {
             throw new AssertionError("%s answered with %s, whose type is not \"%s_ok\"".formatted(node, reply, type));
         }

@@ -17,12 +17,13 @@ public final class ReportOnFailure
         implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
 
     /** It is inherited, because a test with a timeout may run on a thread of its own. */
-    private static final ThreadLocal<AtomicReference<ClusterRun>> LAST_USED = new InheritableThreadLocal<>() {
-        @Override
-        protected AtomicReference<ClusterRun> initialValue() {
-            return new AtomicReference<>();
-        }
-    };
+    private static final ThreadLocal<AtomicReference<ClusterRun>> LAST_USED =
+            new InheritableThreadLocal<>() {
+                @Override
+                protected AtomicReference<ClusterRun> initialValue() {
+                    return new AtomicReference<>();
+                }
+            };
 
     /** Text that launchers print with the failure, as a suppressed exception without a stack trace. */
     private static final class Details extends Exception {
@@ -32,8 +33,7 @@ public final class ReportOnFailure
     }
 
     /** Called by JUnit. */
-    public ReportOnFailure() {
-    }
+    public ReportOnFailure() {}
 
     static void noteUse(ClusterRun run) {
         LAST_USED.get().set(run);

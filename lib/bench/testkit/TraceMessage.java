@@ -10,8 +10,7 @@ import bench.report.explain.trace.print.TraceFile;
 /** Puts a trace into the message of a failed assertion. */
 final class TraceMessage {
 
-    private TraceMessage() {
-    }
+    private TraceMessage() {}
 
     /**
      * @param headline says in its first line what is wrong
@@ -21,8 +20,8 @@ final class TraceMessage {
     static String of(String headline, String head, Explanation traced, Path folder, Context context) {
         ExplanationLayout layout = ExplanationLayout.ofFailure(traced);
         List<String> above = Stream.concat(head.lines(), layout.excerpts().stream()).toList();
-        LastScreen screen = new LastScreen(headline.lines().limit(1).toList(), above, layout.table(TraceFile.COLUMNS),
-                List.of());
+        LastScreen screen =
+                new LastScreen(headline.lines().limit(1).toList(), above, layout.table(TraceFile.COLUMNS), List.of());
         String rows = String.join("\n", screen.rows());
         return layout.isAbridged() ? rows + "\nTrace: " + TraceFile.in(folder).keep(traced, context) : rows;
     }

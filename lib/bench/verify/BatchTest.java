@@ -28,8 +28,9 @@ public record BatchTest(TestSpec spec) implements WorkerMessage.Job {
                     throw error;
                 }
             }
-            UserFacingError why = UserFacingError.of(e, context)
-                    .orElse(new UserFacingError(Status.BROKEN, "The bench itself failed: " + e));
+            UserFacingError why =
+                    UserFacingError.of(e, context)
+                            .orElse(new UserFacingError(Status.BROKEN, "The bench itself failed: " + e));
             return unfinished(why.status(), why.message(), begin);
         } finally {
             ShutdownHook.haltIfEnding(); // a signal has killed the nodes, so the result means nothing
@@ -49,7 +50,7 @@ public record BatchTest(TestSpec spec) implements WorkerMessage.Job {
     }
 
     private TestResult unfinished(Status status, String why, long beginNanos) {
-        return TestResult.unfinished(spec.name(), spec.bin(), status, why.strip(),
-                Duration.ofNanos(System.nanoTime() - beginNanos));
+        return TestResult.unfinished(
+                spec.name(), spec.bin(), status, why.strip(), Duration.ofNanos(System.nanoTime() - beginNanos));
     }
 }

@@ -27,8 +27,7 @@ import bench.search.shrink.ScenarioRepair;
  *                 those that need an option which it lacks
  * @param recalled the failures that were there when the test began
  */
-public record FailureMemory(Context context, Path folder, List<String> names, TestOptions test,
-                            List<Entry> recalled) {
+public record FailureMemory(Context context, Path folder, List<String> names, TestOptions test, List<Entry> recalled) {
 
     private static final String FOLDER = ".maelstrom-failures";
     private static final String COMMAND = ".command";
@@ -62,26 +61,39 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
 
     /** Reads the failures of a test. */
     public static FailureMemory recall(Context context, TestSpec spec, Request request) throws IOException {
-        String program = request.isCommand() && request.build().isEmpty() ? spec.bin()
-                : context.shown(request.file()).toString();
+        String program =
+                request.isCommand() && request.build().isEmpty()
+                        ? spec.bin()
+                        : context.shown(request.file()).toString();
         Path folder = context.resolve(FOLDER).resolve(folderName(program));
         String prefix = spec.level().orElse(request.options().workload());
-        List<String> names = CommandWriter.spellings(request.options(), request.args())
-                .map(test -> spec.level().isPresent() && request.args().isEmpty() ? prefix
-                        : "%s-%08x".formatted(prefix, test.hashCode())).distinct().toList();
-        return new FailureMemory(context, folder, names, request.options(),
+        List<String> names =
+                CommandWriter.spellings(request.options(), request.args())
+                        .map(test ->
+                                spec.level().isPresent() && request.args().isEmpty()
+                                        ? prefix
+                                        : "%s-%08x".formatted(prefix, test.hashCode()))
+                        .distinct()
+                        .toList();
+        return new FailureMemory(
+                context,
+                folder,
+                names,
+                request.options(),
                 new FailureMemory(context, folder, names, request.options(), List.of()).read());
     }
 
     /** Whether a failure of any program at this level is remembered in a working directory. */
     public static boolean hasAny(Path folder, String level) {
-        return FileTree.children(folder.resolve(FOLDER)).flatMap(FileTree::children)
+        return FileTree.children(folder.resolve(FOLDER))
+                .flatMap(FileTree::children)
                 .anyMatch(file -> file.getFileName().toString().matches(level + "[-.].*"));
     }
 
     private static String folderName(String program) {
         String safe = program.replaceAll("[^\\w.-]", "_");
-        return safe.equals(program) && safe.length() <= LONGEST_NAME && !safe.startsWith(".") ? safe
+        return safe.equals(program) && safe.length() <= LONGEST_NAME && !safe.startsWith(".")
+                ? safe
                 : "%s-%08x".formatted(safe.substring(Math.max(0, safe.length() - LONGEST_NAME)), program.hashCode());
     }
 
@@ -91,21 +103,32 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
 
     /** The stems that have a file now, in the order of their numbers. */
     private List<Path> stems() {
-        Pattern own = Pattern.compile(names.stream().map(Pattern::quote).collect(Collectors.joining("|", "((?:", ")"))
-                + "(?:\\.\\d+)?)(?:\\" + COMMAND + "|\\" + SCENARIO + ")");
-        return FileTree.children(folder).map(file -> own.matcher(file.getFileName().toString()))
-                .filter(Matcher::matches).map(name -> name.group(1)).distinct()
+        Pattern own =
+                Pattern.compile(
+                        names.stream().map(Pattern::quote).collect(Collectors.joining("|", "((?:", ")"))
+                                + "(?:\\.\\d+)?)(?:\\"
+                                + COMMAND
+                                + "|\\"
+                                + SCENARIO
+                                + ")");
+        return FileTree.children(folder)
+                .map(file -> own.matcher(file.getFileName().toString()))
+                .filter(Matcher::matches)
+                .map(name -> name.group(1))
+                .distinct()
                 .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
-                .map(folder::resolve).toList();
+                .map(folder::resolve)
+                .toList();
     }
 
     private List<Entry> read() throws IOException {
         List<Entry> entries = new ArrayList<>();
         for (Path stem : stems()) {
             Entry entry = read(stem);
-            boolean needsMore = entry.run.or(entry::scenario).stream()
-                    .flatMap(run -> TestOption.ADDED_TO_LEVELS.stream().filter(run::has))
-                    .anyMatch(option -> !test.has(option));
+            boolean needsMore =
+                    entry.run.or(entry::scenario).stream()
+                            .flatMap(run -> TestOption.ADDED_TO_LEVELS.stream().filter(run::has))
+                            .anyMatch(option -> !test.has(option));
             if (!needsMore) {
                 entries.add(new Entry(stem, entry.run.map(this::withAdded), entry.scenario.map(this::withAdded)));
             }
@@ -120,16 +143,23 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
     /** A scenario that a correct node may fail, as earlier releases stored some, is left out. */
     private Entry read(Path stem) throws IOException {
         Optional<TestOptions> run = readRun(file(stem, COMMAND));
-        return new Entry(stem, run, readScenario(file(stem, SCENARIO))
-                .filter(small -> ScenarioRepair.isFair(small, run.orElse(small).settings().nodes())));
+        return new Entry(
+                stem,
+                run,
+                readScenario(file(stem, SCENARIO))
+                        .filter(small -> ScenarioRepair.isFair(small, run.orElse(small).settings().nodes())));
     }
 
     private Optional<TestOptions> readRun(Path file) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        String line = LenientText.read(file).lines().map(String::strip)
-                .filter(each -> !each.startsWith("#")).collect(Collectors.joining(" "));
+        String line =
+                LenientText.read(file)
+                        .lines()
+                        .map(String::strip)
+                        .filter(each -> !each.startsWith("#"))
+                        .collect(Collectors.joining(" "));
         return Optional.of(parse(file, ShellWords.split(context.shown(file).toString(), line)));
     }
 
@@ -145,12 +175,13 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
 
     private TestOptions parse(Path file, List<String> words) {
         try {
-            UsageException.require(words.indexOf("test") == 0 && words.contains("-w") && words.contains("--seed"),
+            UsageException.require(
+                    words.indexOf("test") == 0 && words.contains("-w") && words.contains("--seed"),
                     "expected a command such as: test -w broadcast --seed 17");
             return CommandReader.parse(words.subList(1, words.size()));
         } catch (UsageException e) {
-            throw new UsageException("%s: %s. Delete the file to forget this failure".formatted(context.shown(file),
-                    e.getMessage()));
+            throw new UsageException(
+                    "%s: %s. Delete the file to forget this failure".formatted(context.shown(file), e.getMessage()));
         }
     }
 
@@ -170,8 +201,11 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
             stem = folder.resolve(names.getFirst() + "." + number);
         }
         Files.createDirectories(folder);
-        AtomicFile.write(file(stem, COMMAND), "# This run failed. The bench replays it until it passes.\n"
-                + ShellQuoting.command(CommandWriter.write(run, true, List.of(), List.of())) + "\n");
+        AtomicFile.write(
+                file(stem, COMMAND),
+                "# This run failed. The bench replays it until it passes.\n"
+                        + ShellQuoting.command(CommandWriter.write(run, true, List.of(), List.of()))
+                        + "\n");
     }
 
     /** Gives a run that is remembered its scenario, or another one. */

@@ -13,8 +13,12 @@ import bench.verify.steps.TestState;
  * @param official the official run, if the test got that far
  * @param search   the search at the end of the test
  */
-public record RetainedRuns(Optional<RunReport> deciding, Optional<TestEvent.Shrunk> shrunk, Optional<SearchResult> finder,
-                         Optional<RunReport> official, Optional<SearchResult> search) {
+public record RetainedRuns(
+        Optional<RunReport> deciding,
+        Optional<TestEvent.Shrunk> shrunk,
+        Optional<SearchResult> finder,
+        Optional<RunReport> official,
+        Optional<SearchResult> search) {
 
     static final RetainedRuns NONE = of(Optional.empty(), Optional.empty());
 

@@ -17,8 +17,14 @@ import bench.search.swarm.SwarmResult;
  * @param remembered what has become of the remembered failures
  * @param failure    the run that shows a bug
  */
-public record SearchResult(long seed, RunCounts counts, Optional<SwarmResult> swarm, Optional<RaceResult> races,
-                           List<Finding> evidence, List<Finding> remembered, Optional<RecordedRun> failure) {
+public record SearchResult(
+        long seed,
+        RunCounts counts,
+        Optional<SwarmResult> swarm,
+        Optional<RaceResult> races,
+        List<Finding> evidence,
+        List<Finding> remembered,
+        Optional<RecordedRun> failure) {
 
     /**
      * How many randomized runs there have been.
@@ -39,8 +45,8 @@ public record SearchResult(long seed, RunCounts counts, Optional<SwarmResult> sw
 
     /** The result of a search that has not begun. */
     public static SearchResult empty(long seed) {
-        return new SearchResult(seed, RunCounts.NONE, Optional.empty(), Optional.empty(), List.of(), List.of(),
-                Optional.empty());
+        return new SearchResult(
+                seed, RunCounts.NONE, Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty());
     }
 
     public SearchResult withCounts(RunCounts other) {
@@ -49,19 +55,37 @@ public record SearchResult(long seed, RunCounts counts, Optional<SwarmResult> sw
 
     public SearchResult withSwarm(SwarmResult result) {
         RunCounts soFar = new RunCounts(result.played(), result.judged(), result.warnings().size());
-        return new SearchResult(seed, soFar, Optional.of(result), races, result.evidence().stream().toList(),
-                remembered, result.failure().map(SwarmResult.Failure::run));
+        return new SearchResult(
+                seed,
+                soFar,
+                Optional.of(result),
+                races,
+                result.evidence().stream().toList(),
+                remembered,
+                result.failure().map(SwarmResult.Failure::run));
     }
 
     public SearchResult withRemembered(Optional<Finding> more) {
-        return new SearchResult(seed, counts, swarm, races, evidence,
-                Stream.concat(remembered.stream(), more.stream()).distinct().toList(), failure);
+        return new SearchResult(
+                seed,
+                counts,
+                swarm,
+                races,
+                evidence,
+                Stream.concat(remembered.stream(), more.stream()).distinct().toList(),
+                failure);
     }
 
     /** Leaves out that a remembered failure is fixed, which would mislead beside another failure. */
     public SearchResult withoutFixes() {
-        return new SearchResult(seed, counts, swarm, races, evidence,
-                remembered.stream().filter(each -> !each.is(Code.REMEMBERED_FAILURE_FIXED)).toList(), failure);
+        return new SearchResult(
+                seed,
+                counts,
+                swarm,
+                races,
+                evidence,
+                remembered.stream().filter(each -> !each.is(Code.REMEMBERED_FAILURE_FIXED)).toList(),
+                failure);
     }
 
     public SearchResult withFailure(RecordedRun run) {
@@ -70,14 +94,26 @@ public record SearchResult(long seed, RunCounts counts, Optional<SwarmResult> sw
 
     public SearchResult withRaces(RaceResult found, List<Finding> more, Optional<RecordedRun> failingRun) {
         SearchResult rest = more.stream().anyMatch(SearchResult::isError) ? withoutFailure() : this;
-        return new SearchResult(seed, counts, swarm, Optional.of(found), Stream.concat(rest.evidence.stream(),
-                more.stream()).toList(), remembered, failingRun.or(rest::failure));
+        return new SearchResult(
+                seed,
+                counts,
+                swarm,
+                Optional.of(found),
+                Stream.concat(rest.evidence.stream(), more.stream()).toList(),
+                remembered,
+                failingRun.or(rest::failure));
     }
 
     /** Leaves out a failure that has been shown, or that another one outranks. */
     public SearchResult withoutFailure() {
-        return new SearchResult(seed, counts, swarm, races,
-                evidence.stream().filter(each -> !isError(each)).toList(), remembered, Optional.empty());
+        return new SearchResult(
+                seed,
+                counts,
+                swarm,
+                races,
+                evidence.stream().filter(each -> !isError(each)).toList(),
+                remembered,
+                Optional.empty());
     }
 
     private static boolean isError(Finding finding) {
@@ -100,6 +136,7 @@ public record SearchResult(long seed, RunCounts counts, Optional<SwarmResult> sw
     /** Errors and warnings. */
     public List<Finding> problems() {
         return Stream.concat(evidence.stream(), remembered.stream())
-                .filter(finding -> finding.severity() != Severity.NOTE).toList();
+                .filter(finding -> finding.severity() != Severity.NOTE)
+                .toList();
     }
 }

@@ -14,40 +14,38 @@ import bench.verify.plan.TestPlan;
 /** How far a test has come, as a {@link TestListener} gets it. */
 public sealed interface TestEvent {
 
-    record Built(TestPlan plan) implements TestEvent { }
+    record Built(TestPlan plan) implements TestEvent {}
 
     /** An official run begins, or a quiet run that is shown. */
-    record RunBegan(Engine engine, Engine.Request request) implements TestEvent { }
+    record RunBegan(Engine engine, Engine.Request request) implements TestEvent {}
 
     /** @param getsShrunk whether a {@link Shrunk} will follow, with the explanation */
-    record RunEnded(Engine engine, RunReport report, boolean getsShrunk) implements TestEvent { }
+    record RunEnded(Engine engine, RunReport report, boolean getsShrunk) implements TestEvent {}
 
     /** An event of an official run's journal, if the test has a flag that logs them. */
-    record Recorded(long nanos, Event event) implements TestEvent { }
+    record Recorded(long nanos, Event event) implements TestEvent {}
 
-    record UpstreamOutput(byte[] bytes, boolean isError) implements TestEvent { }
+    record UpstreamOutput(byte[] bytes, boolean isError) implements TestEvent {}
 
     /** The quiet run with which a level begins has found nothing. */
-    record ModelMatched(long requests) implements TestEvent {
-    }
+    record ModelMatched(long requests) implements TestEvent {}
 
     /** The warnings of a quiet run that does not fail the test. */
-    record Warned(Explanations warnings) implements TestEvent {
-    }
+    record Warned(Explanations warnings) implements TestEvent {}
 
-    record Searched(SearchResult result) implements TestEvent { }
+    record Searched(SearchResult result) implements TestEvent {}
 
     /** A failing run will be shrunk. If the test remembers failures, it has remembered this one. */
-    record ShrinkingBegan(RunResult original) implements TestEvent { }
+    record ShrinkingBegan(RunResult original) implements TestEvent {}
 
     /** The smallest run so far that shows the failure. */
-    record FoundSmaller(ShrinkResult soFar, RunResult run) implements TestEvent { }
+    record FoundSmaller(ShrinkResult soFar, RunResult run) implements TestEvent {}
 
     /** @param race present if it fails only with stalls */
-    record Shrunk(Counterexample counterexample, RunReport replay, Optional<Race> race) implements TestEvent { }
+    record Shrunk(Counterexample counterexample, RunReport replay, Optional<Race> race) implements TestEvent {}
 
     /** A finding that belongs to no single run. */
-    record Noticed(Finding finding) implements TestEvent { }
+    record Noticed(Finding finding) implements TestEvent {}
 
     /** Why there is another run. */
     enum Restart implements TestEvent {
@@ -66,25 +64,25 @@ public sealed interface TestEvent {
     }
 
     /** A step is under way. */
-    sealed interface Progress extends TestEvent { }
+    sealed interface Progress extends TestEvent {}
 
-    record Running(String phase) implements Progress { }
+    record Running(String phase) implements Progress {}
 
     /** The run has its verdict. A long one takes a while until its {@link RunEnded}. */
-    record Explaining(RunResult run) implements Progress { }
+    record Explaining(RunResult run) implements Progress {}
 
     /** The official run has passed, and its cost is counted before the search goes on. */
-    record Profiling() implements Progress { }
+    record Profiling() implements Progress {}
 
     /** @param runs how many randomized runs have got a verdict */
-    record Searching(long runs) implements Progress { }
+    record Searching(long runs) implements Progress {}
 
     /**
      * @param operations those of the smallest run so far that fails
      * @param runs       how many candidates have been tried, with the one that is running
      */
-    record Shrinking(RunResult original, long operations, int runs) implements Progress { }
+    record Shrinking(RunResult original, long operations, int runs) implements Progress {}
 
     /** The step that was under way has ended. */
-    record Idle() implements Progress { }
+    record Idle() implements Progress {}
 }

@@ -4,7 +4,7 @@ package bench.verify;
 public interface TestListener {
 
     /** For a caller that wants only the result. */
-    TestListener NONE = _ -> { };
+    TestListener NONE = _ -> {};
 
     void on(TestEvent event);
 }

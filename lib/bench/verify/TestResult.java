@@ -34,27 +34,59 @@ import tools.jackson.databind.json.JsonMapper;
  * @param cases    how often each anomaly occurred, if the engine can tell
  * @param wholeRun the result of the official or the quiet run, if that has failed and a shrunk run is shown instead
  */
-public record TestResult(String test, String program, String engine, Status ending, Explanations findings,
-                         Duration time, Optional<Path> store, @JsonIgnore EdnMap results, Figures figures,
-                         Optional<Search> search, Map<String, Integer> cases, @JsonIgnore RetainedRuns runs,
-                         Optional<TestResult> wholeRun) {
+public record TestResult(
+        String test,
+        String program,
+        String engine,
+        Status ending,
+        Explanations findings,
+        Duration time,
+        Optional<Path> store,
+        @JsonIgnore EdnMap results,
+        Figures figures,
+        Optional<Search> search,
+        Map<String, Integer> cases,
+        @JsonIgnore RetainedRuns runs,
+        Optional<TestResult> wholeRun) {
 
     /** @param runs how many randomized runs have ended */
-    public record Search(long seed, int runs) {
-    }
+    public record Search(long seed, int runs) {}
 
     /** That of a test without a run. */
     public TestResult(String test, String program, String engine, Status ending, Explanations findings, Duration time) {
-        this(test, program, engine, ending, findings, time, Optional.empty(), EdnMap.NONE, Figures.NONE,
-                Optional.empty(), Map.of(), RetainedRuns.NONE, Optional.empty());
+        this(
+                test,
+                program,
+                engine,
+                ending,
+                findings,
+                time,
+                Optional.empty(),
+                EdnMap.NONE,
+                Figures.NONE,
+                Optional.empty(),
+                Map.of(),
+                RetainedRuns.NONE,
+                Optional.empty());
     }
 
     public static TestResult of(TestSpec spec, Engine engine, RunReport report) {
         RunResult run = report.run();
         EdnMap results = report.results();
-        return new TestResult(spec.name(), spec.bin(), engine.name(), run.ending(), report.findings(), Duration.ZERO,
-                run.store().map(Store::folder), results, Figures.of(results), Optional.empty(), run.cases(),
-                RetainedRuns.of(Optional.of(report), Optional.empty()), Optional.empty());
+        return new TestResult(
+                spec.name(),
+                spec.bin(),
+                engine.name(),
+                run.ending(),
+                report.findings(),
+                Duration.ZERO,
+                run.store().map(Store::folder),
+                results,
+                Figures.of(results),
+                Optional.empty(),
+                run.cases(),
+                RetainedRuns.of(Optional.of(report), Optional.empty()),
+                Optional.empty());
     }
 
     /** Adds findings from outside its run. An error comes first, and fails the test. */
@@ -77,8 +109,20 @@ public record TestResult(String test, String program, String engine, Status endi
     }
 
     public TestResult withFiguresOf(TestResult official) {
-        return new TestResult(test, program, engine, ending, findings, time, store, results, official.figures, search,
-                official.cases.isEmpty() ? cases : official.cases, runs, wholeRun);
+        return new TestResult(
+                test,
+                program,
+                engine,
+                ending,
+                findings,
+                time,
+                store,
+                results,
+                official.figures,
+                search,
+                official.cases.isEmpty() ? cases : official.cases,
+                runs,
+                wholeRun);
     }
 
     /** This result of a shrunk run, as what is shown after a whole run has failed. */
@@ -95,19 +139,25 @@ public record TestResult(String test, String program, String engine, Status endi
     }
 
     private TestResult with(Status status, Explanations all, RetainedRuns behind, Optional<TestResult> whole) {
-        return new TestResult(test, program, engine, status, all, time, store, results, figures, search, cases,
-                behind, whole);
+        return new TestResult(
+                test, program, engine, status, all, time, store, results, figures, search, cases, behind, whole);
     }
 
     public TestResult finished(Duration whole, Optional<Search> searched) {
-        return new TestResult(test, program, engine, ending, findings, whole, store, results, figures, searched, cases,
-                runs, wholeRun);
+        return new TestResult(
+                test, program, engine, ending, findings, whole, store, results, figures, searched, cases, runs,
+                wholeRun);
     }
 
     /** The result of a test that has no run to show, and ended for this reason. */
     public static TestResult unfinished(String test, String program, Status ending, String why, Duration time) {
-        return new TestResult(test, program, "", ending,
-                Explanations.of(List.of(Finding.of(Code.NOT_RUN).with("reason", why))), time);
+        return new TestResult(
+                test,
+                program,
+                "",
+                ending,
+                Explanations.of(List.of(Finding.of(Code.NOT_RUN).with("reason", why))),
+                time);
     }
 
     /** What went wrong, in lines, the first of which says it in a sentence. For a valid test, a line of warnings. */
@@ -115,8 +165,15 @@ public record TestResult(String test, String program, String engine, Status endi
         if (isValid()) {
             return findings.warning().lines().toList();
         }
-        List<String> lines = findings.errors().stream().flatMap(each -> Stream.of(each.text(), each.hint(),
-                each.source().stream().map(SourceExcerpt::text).toList())).flatMap(List::stream).toList();
+        List<String> lines =
+                findings.errors().stream()
+                        .flatMap(each ->
+                                Stream.of(
+                                        each.text(),
+                                        each.hint(),
+                                        each.source().stream().map(SourceExcerpt::text).toList()))
+                        .flatMap(List::stream)
+                        .toList();
         return lines.isEmpty() ? List.of("The test ended as " + ending + ".") : lines;
     }
 
@@ -128,14 +185,38 @@ public record TestResult(String test, String program, String engine, Status endi
 
     /** This result as that of another test, which need not run because it would end in the same way. */
     public TestResult as(String other) {
-        return new TestResult(other, program, engine, ending, findings, Duration.ZERO, store, results, figures, search,
-                cases, RetainedRuns.NONE, wholeRun);
+        return new TestResult(
+                other,
+                program,
+                engine,
+                ending,
+                findings,
+                Duration.ZERO,
+                store,
+                results,
+                figures,
+                search,
+                cases,
+                RetainedRuns.NONE,
+                wholeRun);
     }
 
     /** This result with the names that a table gives to its test and its program. */
     public TestResult named(String otherTest, String otherProgram) {
-        return new TestResult(otherTest, otherProgram, engine, ending, findings, time, store, results, figures, search,
-                cases, RetainedRuns.NONE, wholeRun);
+        return new TestResult(
+                otherTest,
+                otherProgram,
+                engine,
+                ending,
+                findings,
+                time,
+                store,
+                results,
+                figures,
+                search,
+                cases,
+                RetainedRuns.NONE,
+                wholeRun);
     }
 
     /** For another process of the same bench. The results of the checkers stay in the store. */
@@ -150,8 +231,20 @@ public record TestResult(String test, String program, String engine, Status endi
 
     private TestResult withStoredResults() {
         EdnMap stored = store.map(folder -> new StoredRun(folder).readableResults()).orElse(EdnMap.NONE);
-        return new TestResult(test, program, engine, ending, findings, time, store, stored, figures, search, cases,
-                RetainedRuns.NONE, wholeRun.map(TestResult::withStoredResults));
+        return new TestResult(
+                test,
+                program,
+                engine,
+                ending,
+                findings,
+                time,
+                store,
+                stored,
+                figures,
+                search,
+                cases,
+                RetainedRuns.NONE,
+                wholeRun.map(TestResult::withStoredResults));
     }
 
     /** The run that decided the verdict, as long as it is in memory. */
@@ -176,11 +269,28 @@ public record TestResult(String test, String program, String engine, Status endi
      */
     public Map<Keyword, Object> toMap(Function<TestResult, Map<Keyword, Object>> details) {
         TestResult whole = wholeRun.orElse(this);
-        Map<Keyword, Object> map = Keyword.map("test", test, "program", program, "engine", engine.isEmpty() ? null
-                : engine,
-                "verdict", ending, "exit-status", ending.status(), "seconds", time.toMillis() / 1e3,
-                "msgs-per-op", figures.msgsPerOp(), "median-ms", figures.medianMillis(),
-                "max-ms", figures.maxMillis(), "ok-fraction", figures.okFraction());
+        Map<Keyword, Object> map =
+                Keyword.map(
+                        "test",
+                        test,
+                        "program",
+                        program,
+                        "engine",
+                        engine.isEmpty() ? null : engine,
+                        "verdict",
+                        ending,
+                        "exit-status",
+                        ending.status(),
+                        "seconds",
+                        time.toMillis() / 1e3,
+                        "msgs-per-op",
+                        figures.msgsPerOp(),
+                        "median-ms",
+                        figures.medianMillis(),
+                        "max-ms",
+                        figures.maxMillis(),
+                        "ok-fraction",
+                        figures.okFraction());
         search.ifPresent(ran -> map.putAll(Keyword.map("search-seed", ran.seed(), "randomized-runs", ran.runs())));
         whole.describeRun(details).forEach(map::putIfAbsent);
         if (!whole.store.equals(store)) {
@@ -190,8 +300,14 @@ public record TestResult(String test, String program, String engine, Status endi
     }
 
     private Map<Keyword, Object> describeRun(Function<TestResult, Map<Keyword, Object>> details) {
-        Map<Keyword, Object> map = Keyword.map("story", story(), "store", store.map(Path::toString).orElse(null),
-                "findings", ExplanationFile.toMaps(findings.ranked()));
+        Map<Keyword, Object> map =
+                Keyword.map(
+                        "story",
+                        story(),
+                        "store",
+                        store.map(Path::toString).orElse(null),
+                        "findings",
+                        ExplanationFile.toMaps(findings.ranked()));
         details.apply(this).forEach(map::putIfAbsent);
         return map;
     }
@@ -212,7 +328,9 @@ public record TestResult(String test, String program, String engine, Status endi
 
     /** Whether a node has exited before it got any operation. */
     public boolean hasFailedToStart() {
-        return run().filter(each -> each.operations() == 0).flatMap(RunResult::failure).flatMap(NodeFailure::exit)
+        return run().filter(each -> each.operations() == 0)
+                .flatMap(RunResult::failure)
+                .flatMap(NodeFailure::exit)
                 .isPresent();
     }
 

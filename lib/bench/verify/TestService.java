@@ -26,7 +26,7 @@ import bench.verify.steps.TestRuns;
 public record TestService(Engines engines, int cores) {
 
     public TestService(Context context) {
-        this(context, BuildMemo.NONE, () -> { });
+        this(context, BuildMemo.NONE, () -> {});
     }
 
     /** @param beforeRealTime is called before a test falls back to real time, where other work would disturb it */
@@ -60,9 +60,10 @@ public record TestService(Engines engines, int cores) {
     public TestPlan planOfRun(TestPlan series, TestOptions run) {
         TestPlan plan = series.withOptions(run);
         Request inJvm = plan.request().withDifference(Optional.empty());
-        boolean failsByRace = series.spec().difference().isPresent()
-                && RaceDiagnosis.of(engines.sim(), inJvm).isPresent()
-                && engines.sim().player(inJvm).play(run, Journal.NOBODY).asVariant().ending().isFailure();
+        boolean failsByRace =
+                series.spec().difference().isPresent()
+                        && RaceDiagnosis.of(engines.sim(), inJvm).isPresent()
+                        && engines.sim().player(inJvm).play(run, Journal.NOBODY).asVariant().ending().isFailure();
         return failsByRace ? plan.with(inJvm) : plan;
     }
 

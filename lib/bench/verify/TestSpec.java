@@ -17,10 +17,22 @@ import bench.search.pool.NodeProgram;
  * @param asksForShrink whether the user has asked to shrink one run, with {@code --shrink} or {@code why}
  * @param shrinkTime    the user's limit for any shrinking, also for that which a test starts by itself
  */
-public record TestSpec(String bin, TestOptions options, List<String> args, String name, Optional<String> level,
-                       Optional<EngineKind> engine, int testCount, OptionalInt randomizedRuns,
-                       boolean asksForShrink, Optional<Duration> shrinkTime, Set<RunFlag> flags, Policy policy,
-                       boolean isGraded, boolean avoidsUpstream, Optional<ProcessDifference> difference) {
+public record TestSpec(
+        String bin,
+        TestOptions options,
+        List<String> args,
+        String name,
+        Optional<String> level,
+        Optional<EngineKind> engine,
+        int testCount,
+        OptionalInt randomizedRuns,
+        boolean asksForShrink,
+        Optional<Duration> shrinkTime,
+        Set<RunFlag> flags,
+        Policy policy,
+        boolean isGraded,
+        boolean avoidsUpstream,
+        Optional<ProcessDifference> difference) {
 
     /** How long {@code --shrink} and {@code why} shrink without a {@link #shrinkTime}. The user is waiting. */
     public static final int DEFAULT_SHRINK_SECONDS = 30;
@@ -55,8 +67,22 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
 
     /** One official run and a search, on the default engine. */
     public static TestSpec of(String bin, TestOptions options) {
-        return new TestSpec(bin, options, List.of(), options.workload(), Optional.empty(), Optional.empty(), 1,
-                OptionalInt.empty(), false, Optional.empty(), Set.of(), Policy.QUICK, false, false, Optional.empty());
+        return new TestSpec(
+                bin,
+                options,
+                List.of(),
+                options.workload(),
+                Optional.empty(),
+                Optional.empty(),
+                1,
+                OptionalInt.empty(),
+                false,
+                Optional.empty(),
+                Set.of(),
+                Policy.QUICK,
+                false,
+                false,
+                Optional.empty());
     }
 
     public NodeProgram program() {
@@ -142,9 +168,22 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
     private TestSpec changed(Consumer<Draft> change) {
         Draft draft = new Draft();
         change.accept(draft);
-        return new TestSpec(bin, draft.options, draft.args, draft.name, draft.level, draft.engine, draft.testCount,
-                draft.randomizedRuns, draft.asksForShrink, draft.shrinkTime, draft.flags, draft.policy, draft.isGraded,
-                draft.avoidsUpstream, draft.difference);
+        return new TestSpec(
+                bin,
+                draft.options,
+                draft.args,
+                draft.name,
+                draft.level,
+                draft.engine,
+                draft.testCount,
+                draft.randomizedRuns,
+                draft.asksForShrink,
+                draft.shrinkTime,
+                draft.flags,
+                draft.policy,
+                draft.isGraded,
+                draft.avoidsUpstream,
+                draft.difference);
     }
 
     /** A mutable copy of the settings. */
@@ -170,7 +209,8 @@ public record TestSpec(String bin, TestOptions options, List<String> args, Strin
         if (level.isEmpty() || !options.checksRaft() || policy == Policy.DEBUG || asksForShrink) {
             return false;
         }
-        return run.cause().shownBy(run.verdicts()).values().stream().flatMap(verdict -> verdict.violations().stream())
+        return run.cause().shownBy(run.verdicts()).values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
                 .flatMap(violation -> violation.operations().stream())
                 .anyMatch(op -> op.error() != null && op.error().isNotSupported());
     }

@@ -13,10 +13,13 @@ import tools.jackson.databind.node.ObjectNode;
  * @param replicas compares what the nodes have in the end
  * @param renewal  gives unused values to a failed request that is sent again, if clients never write a value twice
  */
-public record Audits(Function<History, List<Backlog>> backlogs, Supplier<List<Backlog>> commits,
-                     Optional<Function<History, ReplicaAudit>> replicas, BiConsumer<ObjectNode, LongSupplier> renewal) {
+public record Audits(
+        Function<History, List<Backlog>> backlogs,
+        Supplier<List<Backlog>> commits,
+        Optional<Function<History, ReplicaAudit>> replicas,
+        BiConsumer<ObjectNode, LongSupplier> renewal) {
 
-    static final Audits NONE = new Audits(_ -> List.of(), List::of, Optional.empty(), (_, _) -> { });
+    static final Audits NONE = new Audits(_ -> List.of(), List::of, Optional.empty(), (_, _) -> {});
 
     /** The renewal for requests that write the value in this field. */
     static BiConsumer<ObjectNode, LongSupplier> renewing(String field) {

@@ -17,9 +17,14 @@ import bench.history.History;
  * @param mayAlwaysFail  names the operations that need never succeed
  * @param beyondFlyIo    empty if fly.io has no such challenge, or if its test requires as much as our levels do
  */
-public record Checkers(Checker official, SafetyChecker safety, Function<History, Optional<Violation>> oddReply,
-                       Function<History, Optional<Finding>> upstreamCaveat, Exemptions mayAlwaysFail,
-                       Set<Expectation> expects, Optional<AddedChecks> beyondFlyIo) {
+public record Checkers(
+        Checker official,
+        SafetyChecker safety,
+        Function<History, Optional<Violation>> oddReply,
+        Function<History, Optional<Finding>> upstreamCaveat,
+        Exemptions mayAlwaysFail,
+        Set<Expectation> expects,
+        Optional<AddedChecks> beyondFlyIo) {
 
     /** What else a correct node can be expected to stand. */
     public enum Expectation {
@@ -32,20 +37,24 @@ public record Checkers(Checker official, SafetyChecker safety, Function<History,
     }
 
     /** @param inScenario further ones for a scenario, which may be too short to give each operation a chance */
-    public record Exemptions(Set<String> inAnyRun, Function<History, Set<String>> inScenario) {
-    }
+    public record Exemptions(Set<String> inAnyRun, Function<History, Set<String>> inScenario) {}
 
     /**
      * What the workload's sentence under {@code beyond-fly-io} in {@code findings.txt} covers, besides liveness.
      *
      * @param quietRequests the requests whose replies the quiet run checks for more than fly.io's test does
      */
-    public record AddedChecks(Set<String> anomalies, Set<String> quietRequests) {
-    }
+    public record AddedChecks(Set<String> anomalies, Set<String> quietRequests) {}
 
     static Checkers of(Checker official, SafetyChecker safety, Expectation... expects) {
-        return new Checkers(official, safety, _ -> Optional.empty(), _ -> Optional.empty(),
-                new Exemptions(Set.of(), _ -> Set.of()), Set.of(expects), Optional.empty());
+        return new Checkers(
+                official,
+                safety,
+                _ -> Optional.empty(),
+                _ -> Optional.empty(),
+                new Exemptions(Set.of(), _ -> Set.of()),
+                Set.of(expects),
+                Optional.empty());
     }
 
     Checkers withOddReply(Function<History, Optional<Violation>> oddReply) {

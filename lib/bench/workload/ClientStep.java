@@ -10,12 +10,10 @@ import tools.jackson.databind.node.ObjectNode;
 public sealed interface ClientStep {
 
     /** The operation succeeded, with this value. */
-    record Done(Object value) implements ClientStep {
-    }
+    record Done(Object value) implements ClientStep {}
 
     /** The client crashes on purpose. Its next process gets a new client. */
-    record Crash() implements ClientStep {
-    }
+    record Crash() implements ClientStep {}
 
     /**
      * Sends a request, and goes on with the reply, which has only this field besides those of the protocol, or none.
@@ -25,6 +23,7 @@ public sealed interface ClientStep {
 
         /** Stands for any fields of a reply. */
         private static final String ANY = "*";
+
         private static final Set<String> OF_PROTOCOL = Set.of("type", "msg_id", "in_reply_to");
 
         /** Asks for no more than a confirmation. */

@@ -14,6 +14,7 @@ final class CommitBacklog implements Backlog {
     private final String node;
     private final SortedSet<String> keys;
     private final int keysAtOnce;
+
     /** Whether the latest round of requests has got its listings. An earlier one may only have lagged. */
     private boolean isAnswered;
 
@@ -44,11 +45,13 @@ final class CommitBacklog implements Backlog {
     /** Asks for the first of these keys, and goes on with the others. */
     private ClientStep.Ask list(List<String> rest) {
         List<String> asked = rest.subList(0, Math.min(keysAtOnce, rest.size()));
-        return Kafka.listCommits(asked, () -> {
-            asked.stream().filter(key -> !checker.missingOn(node).containsKey(key)).forEach(keys::remove);
-            isAnswered = asked.size() == rest.size();
-            return isAnswered ? new ClientStep.Done(null) : list(rest.subList(asked.size(), rest.size()));
-        });
+        return Kafka.listCommits(
+                asked,
+                () -> {
+                    asked.stream().filter(key -> !checker.missingOn(node).containsKey(key)).forEach(keys::remove);
+                    isAnswered = asked.size() == rest.size();
+                    return isAnswered ? new ClientStep.Done(null) : list(rest.subList(asked.size(), rest.size()));
+                });
     }
 
     @Override
@@ -57,9 +60,17 @@ final class CommitBacklog implements Backlog {
             return Optional.empty();
         }
         MissingCommit first = checker.missingOn(node).get(keys.first());
-        List<String> proof = List.of(first.sentence(),
-                "The audit kept asking for %s, and the node did not catch up.".formatted(Times.seconds(waitedNanos)));
-        return Optional.of(new Violation(CommittedOffsetsChecker.LOST_COMMIT, first.messages(), first.operations(),
-                _ -> proof, Violation.Others.after(List.copyOf(keys), "key")));
+        List<String> proof =
+                List.of(
+                        first.sentence(),
+                        "The audit kept asking for %s, and the node did not catch up."
+                                .formatted(Times.seconds(waitedNanos)));
+        return Optional.of(
+                new Violation(
+                        CommittedOffsetsChecker.LOST_COMMIT,
+                        first.messages(),
+                        first.operations(),
+                        _ -> proof,
+                        Violation.Others.after(List.copyOf(keys), "key")));
     }
 }

@@ -33,7 +33,8 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
 
     @Override
     public List<OperationType> operations() {
-        return List.of(new OperationType("add", "7", KeyAccess::ofWrite, FailsOn.NO_ERROR),
+        return List.of(
+                new OperationType("add", "7", KeyAccess::ofWrite, FailsOn.NO_ERROR),
                 new OperationType("read", "nil", KeyAccess::ofRead, FailsOn.NO_ERROR));
     }
 
@@ -41,14 +42,19 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     public Requests requests() {
         return Requests.of(this::generator)
                 .withFinalPhase(FinalPhase.ofReads(settings, Invocation.FINAL_READ, UnaryOperator.identity()))
-                .withLargerRuns(Ranges.of("sum", "addition").withBacklog(), (_, random) ->
-                        new NumberOperations(settings, "add", () -> random.nextLong(onlyGrows ? 1 : -5, 5)));
+                .withLargerRuns(
+                        Ranges.of("sum", "addition").withBacklog(),
+                        (_, random) ->
+                                new NumberOperations(settings, "add", () -> random.nextLong(onlyGrows ? 1 : -5, 5)));
     }
 
     private Generator generator(RandomGenerator random) {
-        Generator all = Generator.mix(random, List.of(
-                () -> new Invocation("add", random.nextInt(10) - 5L),
-                () -> new Invocation("read", null)));
+        Generator all =
+                Generator.mix(
+                        random,
+                        List.of(
+                                () -> new Invocation("add", random.nextInt(10) - 5L),
+                                () -> new Invocation("read", null)));
         return (thread, nowNanos) -> {
             Invocation invocation = all.next(thread, nowNanos);
             while (onlyGrows && invocation.value() instanceof Long delta && delta < 0) {
@@ -75,8 +81,10 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
 
     @Override
     public Checkers checkers() {
-        SafetyChecker safety = SafetyChecker.of(history ->
-                DurabilityChecker.leftOver(history, this::accesses).or(() -> ReadChecker.impossibleTotal(history)));
+        SafetyChecker safety =
+                SafetyChecker.of(history ->
+                        DurabilityChecker.leftOver(history, this::accesses)
+                                .or(() -> ReadChecker.impossibleTotal(history)));
         Checkers checkers = Checkers.of(Counter::check, safety, Expectation.SURVIVES_KILLS, Expectation.ROUNDS);
         return onlyGrows ? checkers.withChecksBeyondFlyIo(Set.of("impossible-total", "left-over"), Set.of()) : checkers;
     }
@@ -84,8 +92,9 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
     /** Maelstrom's checker looks at every node, so only a node that may be slow has a backlog. */
     @Override
     public Audits audits() {
-        return !settings.rules().contains(Rule.TOLERATE_LAG) ? Audits.NONE
-                : new Audits(history -> SumBacklog.in(history, settings), List::of, Optional.empty(), (_, _) -> { });
+        return !settings.rules().contains(Rule.TOLERATE_LAG)
+                ? Audits.NONE
+                : new Audits(history -> SumBacklog.in(history, settings), List::of, Optional.empty(), (_, _) -> {});
     }
 
     /** The whole numbers from low to high, both included. */
@@ -113,8 +122,9 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
             long sum = adds.stream().filter(Op::isOk).mapToLong(Counter::number).sum();
             List<Op> undecided = adds.stream().filter(Op::isInfo).toList();
             List<Range> acceptable = List.of(new Range(sum, sum));
-            Map<Long, Long> counts = undecided.stream().collect(
-                    Collectors.groupingBy(Counter::number, TreeMap::new, Collectors.counting()));
+            Map<Long, Long> counts =
+                    undecided.stream()
+                            .collect(Collectors.groupingBy(Counter::number, TreeMap::new, Collectors.counting()));
             for (var entry : counts.entrySet()) {
                 acceptable = withUpTo(entry.getValue(), entry.getKey(), acceptable);
             }
@@ -123,21 +133,35 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
 
         /** How far a value is from the nearest acceptable sum, up to the largest int. */
         int distance(long value) {
-            return (int) acceptable.stream()
-                    .mapToDouble(range -> Math.abs((double) value - Math.clamp(value, range.low, range.high)))
-                    .min().orElseThrow();
+            return (int)
+                    acceptable.stream()
+                            .mapToDouble(range -> Math.abs((double) value - Math.clamp(value, range.low, range.high)))
+                            .min()
+                            .orElseThrow();
         }
 
         Violation violatedBy(Op read) {
-            return new Violation("wrong-total", List.of(number(read), sum), List.of(read), clients -> {
-                String known = "%s read %d, but the acknowledged additions add up to %d.".formatted(
-                        clients.at(read), number(read), sum);
-                return undecided.isEmpty() ? List.of(known) : List.of(known,
-                        "Given %s whose outcome is unknown, such as %d of %s, it can only be %s."
-                                .formatted(Nouns.count(undecided.size(), "addition"), number(undecided.getFirst()),
-                                        clients.at(undecided.getFirst()), acceptable.stream().map(Range::words)
-                                                .collect(Collectors.joining(" or "))));
-            });
+            return new Violation(
+                    "wrong-total",
+                    List.of(number(read), sum),
+                    List.of(read),
+                    clients -> {
+                        String known =
+                                "%s read %d, but the acknowledged additions add up to %d."
+                                        .formatted(clients.at(read), number(read), sum);
+                        return undecided.isEmpty()
+                                ? List.of(known)
+                                : List.of(
+                                        known,
+                                        "Given %s whose outcome is unknown, such as %d of %s, it can only be %s."
+                                                .formatted(
+                                                        Nouns.count(undecided.size(), "addition"),
+                                                        number(undecided.getFirst()),
+                                                        clients.at(undecided.getFirst()),
+                                                        acceptable.stream()
+                                                                .map(Range::words)
+                                                                .collect(Collectors.joining(" or "))));
+                    });
         }
     }
 
@@ -169,11 +193,18 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
         Total total = Total.of(ops);
         List<Range> ranges = total.acceptable;
         List<Op> reads = ops.stream().skip(begin).filter(op -> op.isFinal() && op.isOk()).toList();
-        List<Op> wrong = reads.stream()
-                .filter(read -> ranges.stream().noneMatch(range -> range.contains(number(read)))).toList();
-        return Verdict.of(Keyword.map("errors", wrong.isEmpty() ? null : wrong,
-                        "final-reads", reads.stream().map(Op::value).toList(),
-                        "acceptable", ranges.stream().map(range -> List.of(range.low(), range.high())).toList()),
+        List<Op> wrong =
+                reads.stream()
+                        .filter(read -> ranges.stream().noneMatch(range -> range.contains(number(read))))
+                        .toList();
+        return Verdict.of(
+                Keyword.map(
+                        "errors",
+                        wrong.isEmpty() ? null : wrong,
+                        "final-reads",
+                        reads.stream().map(Op::value).toList(),
+                        "acceptable",
+                        ranges.stream().map(range -> List.of(range.low(), range.high())).toList()),
                 wrong.isEmpty() ? List.of() : List.of(total.violatedBy(wrong.getFirst())));
     }
 

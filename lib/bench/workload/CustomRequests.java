@@ -24,7 +24,8 @@ public record CustomRequests(Optional<Workload> named, boolean isQuiet) implemen
     @Override
     public List<OperationType> operations() {
         List<OperationType> all = new ArrayList<>();
-        named.map(Workload::operations).orElse(List.of()) // here, each of them fails on a definite error
+        named.map(Workload::operations)
+                .orElse(List.of()) // here, each of them fails on a definite error
                 .forEach(type -> all.add(new OperationType(type.name(), type.example(), type.accesses())));
         all.add(new OperationType(RequestExpectation.REQUEST, "nil", KeyAccess.Reader.NONE));
         return all;
@@ -45,10 +46,12 @@ public record CustomRequests(Optional<Workload> named, boolean isQuiet) implemen
                 return others.orElseThrow().invoke(invocation);
             }
             ObjectNode request = JsonMapper.shared().valueToTree(RequestExpectation.of(invocation.value()).body());
-            return ClientStep.Ask.freely(request, body -> {
-                body.remove(List.of("msg_id", "in_reply_to"));
-                return new ClientStep.Done(Json.read(body));
-            });
+            return ClientStep.Ask.freely(
+                    request,
+                    body -> {
+                        body.remove(List.of("msg_id", "in_reply_to"));
+                        return new ClientStep.Done(Json.read(body));
+                    });
         };
     }
 

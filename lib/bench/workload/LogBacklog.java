@@ -17,12 +17,16 @@ import bench.workload.backlog.Backlog;
 final class LogBacklog implements Backlog {
 
     private final String node;
+
     /** For each key that lacks any, the sends by their offsets. */
     private final SortedMap<String, NavigableMap<Long, Op>> missing = new TreeMap<>();
+
     /** Whether the latest reply had none of them. Polls may be short, so only such a reply proves anything. */
     private boolean isStalled;
+
     /** Its last poll that is flagged as final, as in a larger run. */
     private Optional<Op> finalPoll = Optional.empty();
+
     /** Whether its final polls began with a seek, as on upstream Maelstrom. */
     private final boolean hasSought;
 
@@ -38,12 +42,14 @@ final class LogBacklog implements Backlog {
         for (Op op : history.clientOps().filter(end -> end.isOk() || end.isFinal() && !end.isInvoke()).toList()) {
             String node = settings.nodeOf(op.process());
             if (op.f().equals("send")) {
-                OpRecords.of(op).maxOffsets().forEach((key, offset) ->
-                        sends.computeIfAbsent(key, _ -> new TreeMap<>()).put(offset, op));
+                OpRecords.of(op)
+                        .maxOffsets()
+                        .forEach((key, offset) -> sends.computeIfAbsent(key, _ -> new TreeMap<>()).put(offset, op));
                 byNode.clear();
             } else if (op.seeksToBeginning() && !byNode.containsKey(node) || op.isFinal() && op.f().equals("assign")) {
                 LogBacklog backlog = new LogBacklog(node, op.seeksToBeginning());
-                OpRecords.assignedKeys(op.value()).stream().filter(sends::containsKey)
+                OpRecords.assignedKeys(op.value()).stream()
+                        .filter(sends::containsKey)
                         .forEach(key -> backlog.missing.put(key, new TreeMap<>(sends.get(key))));
                 byNode.put(node, backlog);
             } else if (byNode.containsKey(node)) {
@@ -53,15 +59,21 @@ final class LogBacklog implements Backlog {
                 }
             }
         }
-        return byNode.values().stream().filter(backlog -> backlog.hasSought || backlog.finalPoll.isPresent())
-                .filter(backlog -> backlog.size() > 0).map(Backlog.class::cast).toList();
+        return byNode.values().stream()
+                .filter(backlog -> backlog.hasSought || backlog.finalPoll.isPresent())
+                .filter(backlog -> backlog.size() > 0)
+                .map(Backlog.class::cast)
+                .toList();
     }
 
     private void remove(Map<String, List<Message>> polled) {
-        polled.forEach((key, messages) -> missing.computeIfPresent(key, (_, sends) -> {
-            messages.forEach(message -> sends.remove(message.offset()));
-            return sends.isEmpty() ? null : sends;
-        }));
+        polled.forEach((key, messages) ->
+                missing.computeIfPresent(
+                        key,
+                        (_, sends) -> {
+                            messages.forEach(message -> sends.remove(message.offset()));
+                            return sends.isEmpty() ? null : sends;
+                        }));
     }
 
     @Override
@@ -78,12 +90,14 @@ final class LogBacklog implements Backlog {
     public ClientStep.Ask request() {
         Map<String, Long> offsets = new TreeMap<>();
         missing.forEach((key, sends) -> offsets.put(key, sends.firstKey()));
-        return Kafka.poll(offsets, polled -> {
-            int before = size();
-            remove(polled);
-            isStalled = size() == before;
-            return new ClientStep.Done(null);
-        });
+        return Kafka.poll(
+                offsets,
+                polled -> {
+                    int before = size();
+                    remove(polled);
+                    isStalled = size() == before;
+                    return new ClientStep.Done(null);
+                });
     }
 
     @Override
@@ -96,12 +110,26 @@ final class LogBacklog implements Backlog {
         Op send = missing.get(key).get(offset);
         Object value = OpRecords.of(send).messages().get(key).getFirst().value();
         List<Op> proof = Stream.concat(Stream.of(send), finalPoll.stream()).toList();
-        List<String> remark = hasSought ? List.of("Upstream Maelstrom asks only that some node returns it.")
-                : List.of();
-        return Optional.of(new Violation("unseen", List.of(key, value), proof, clients -> Stream.concat(Stream.of(
-                "Key %s, unseen on %s: its final polls miss message %s, and so do its polls for %s more."
-                        .formatted(Json.write(key), node, Json.write(value), Times.seconds(waitedNanos)),
-                "%s was told that it has offset %d.".formatted(clients.at(send), offset)), remark.stream()).toList(),
-                new Violation.Others(size() - 1, "message", List.of())));
+        List<String> remark =
+                hasSought ? List.of("Upstream Maelstrom asks only that some node returns it.") : List.of();
+        return Optional.of(
+                new Violation(
+                        "unseen",
+                        List.of(key, value),
+                        proof,
+                        clients ->
+                                Stream.concat(
+                                                Stream.of(
+                                                        "Key %s, unseen on %s: its final polls miss message %s, and so do its polls for %s more."
+                                                                .formatted(
+                                                                        Json.write(key),
+                                                                        node,
+                                                                        Json.write(value),
+                                                                        Times.seconds(waitedNanos)),
+                                                        "%s was told that it has offset %d."
+                                                                .formatted(clients.at(send), offset)),
+                                                remark.stream())
+                                        .toList(),
+                        new Violation.Others(size() - 1, "message", List.of())));
     }
 }

@@ -38,16 +38,16 @@ public abstract sealed class SetWorkload implements Workload permits Broadcast, 
     public Requests requests() {
         return Requests.of(this::generator)
                 .withFinalPhase(FinalPhase.ofReads(settings, finalRead, StrictFinalReads::new))
-                .withLargerRuns(Ranges.of("set", "value").withBacklog(),
+                .withLargerRuns(
+                        Ranges.of("set", "value").withBacklog(),
                         (_, _) -> new NumberOperations(settings, add, new AtomicLong()::getAndIncrement))
                 .renamedBy((names, operation) -> operation.withValue(names.value(operation.value())));
     }
 
     private Generator generator(RandomGenerator random) {
         AtomicLong next = new AtomicLong();
-        return Generator.mix(random, List.of(
-                () -> new Invocation(add, next.getAndIncrement()),
-                () -> new Invocation("read", null)));
+        return Generator.mix(
+                random, List.of(() -> new Invocation(add, next.getAndIncrement()), () -> new Invocation("read", null)));
     }
 
     @Override
@@ -68,7 +68,10 @@ public abstract sealed class SetWorkload implements Workload permits Broadcast, 
 
     @Override
     public Audits audits() {
-        return new Audits(history -> SetBacklog.in(history, settings, readField), List::of, Optional.empty(),
+        return new Audits(
+                history -> SetBacklog.in(history, settings, readField),
+                List::of,
+                Optional.empty(),
                 Audits.renewing(elementField));
     }
 }

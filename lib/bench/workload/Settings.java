@@ -19,9 +19,17 @@ import bench.rules.Rule;
  * @param addedClients      how many of the processes come on top of the test's own, on the last threads
  * @param rules             those of the run
  */
-public record Settings(List<String> nodes, int concurrency, Latency latency, String topology, Integer keyCount,
-                       int maxTxnLength, int maxWritesPerKey, List<String> consistencyModels, int addedClients,
-                       Set<Rule> rules) {
+public record Settings(
+        List<String> nodes,
+        int concurrency,
+        Latency latency,
+        String topology,
+        Integer keyCount,
+        int maxTxnLength,
+        int maxWritesPerKey,
+        List<String> consistencyModels,
+        int addedClients,
+        Set<Rule> rules) {
 
     /** How many clients {@code --concurrency} asks for. */
     public int ownClients() {

@@ -27,9 +27,12 @@ final class SumBacklog implements Backlog {
         List<Op> ops = history.clientOps().toList();
         Counter.Total total = Counter.Total.of(ops);
         Map<String, Backlog> byNode = new TreeMap<>();
-        ops.reversed().stream().takeWhile(Op::isFinal).filter(op -> op.isOk() && op.f().equals("read"))
+        ops.reversed().stream()
+                .takeWhile(Op::isFinal)
+                .filter(op -> op.isOk() && op.f().equals("read"))
                 .map(read -> new SumBacklog(settings.nodeOf(read.process()), read, total))
-                .filter(backlog -> backlog.size() > 0).forEach(backlog -> byNode.put(backlog.node, backlog));
+                .filter(backlog -> backlog.size() > 0)
+                .forEach(backlog -> byNode.put(backlog.node, backlog));
         return List.copyOf(byNode.values());
     }
 
@@ -45,10 +48,13 @@ final class SumBacklog implements Backlog {
 
     @Override
     public ClientStep.Ask request() {
-        return new ClientStep.Ask(ClientStep.request("read"), "value", reply -> {
-            value = reply.integer();
-            return new ClientStep.Done(null);
-        });
+        return new ClientStep.Ask(
+                ClientStep.request("read"),
+                "value",
+                reply -> {
+                    value = reply.integer();
+                    return new ClientStep.Done(null);
+                });
     }
 
     @Override
@@ -58,7 +64,11 @@ final class SumBacklog implements Backlog {
         }
         Violation wrong = total.violatedBy(read);
         String later = "%s later, %s read %d, and made no progress.".formatted(Times.seconds(waitedNanos), node, value);
-        return Optional.of(new Violation(wrong.anomaly(), wrong.values(), wrong.operations(),
-                clients -> Stream.concat(wrong.proof().lines(clients).stream(), Stream.of(later)).toList()));
+        return Optional.of(
+                new Violation(
+                        wrong.anomaly(),
+                        wrong.values(),
+                        wrong.operations(),
+                        clients -> Stream.concat(wrong.proof().lines(clients).stream(), Stream.of(later)).toList()));
     }
 }

@@ -9,13 +9,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 class UserShellTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            C:\\a\\b.java | C:\\a\\b.java   | C:\\a\\b.java
-            a,b & c       | "a,b & c"       | 'a,b & c'
-            it's $HOME    | "it's $HOME"    | 'it''s $HOME'
-            %OS%          | ""^%"OS"^%""    | '%OS%'
-            my folder\\   | "my folder\\\\" | 'my folder\\'
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    C:\\a\\b.java | C:\\a\\b.java   | C:\\a\\b.java
+                    a,b & c       | "a,b & c"       | 'a,b & c'
+                    it's $HOME    | "it's $HOME"    | 'it''s $HOME'
+                    %OS%          | ""^%"OS"^%""    | '%OS%'
+                    my folder\\   | "my folder\\\\" | 'my folder\\'
+                    """)
     void isQuoted(String argument, String forCmd, String forPowerShell) {
         assertEquals(forCmd, UserShell.CMD.quote(argument));
         assertEquals(forPowerShell, UserShell.POWERSHELL.quote(argument));

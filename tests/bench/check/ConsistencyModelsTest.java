@@ -26,25 +26,70 @@ class ConsistencyModelsTest {
 
     @Test
     void helpTextsOfferAllModelsButNotAdyasNames() {
-        assertEquals(List.of("1SR", "PRAM", "causal", "causal-cerone", "conflict-serializable", "consistent-view",
-                "cursor-stability", "forward-consistent-view", "linearizable", "monotonic-atomic-view",
-                "monotonic-reads", "monotonic-snapshot-read", "monotonic-view", "monotonic-writes",
-                "parallel-snapshot-isolation", "prefix", "read-atomic", "read-committed", "read-uncommitted",
-                "read-your-writes", "repeatable-read", "sequential", "serializable", "session-serializable",
-                "snapshot-isolation", "strict-serializable", "strong-read-committed", "strong-read-uncommitted",
-                "strong-serializable", "strong-session-read-committed", "strong-session-read-uncommitted",
-                "strong-session-serializable", "strong-session-snapshot-isolation", "strong-snapshot-isolation",
-                "update-atomic", "update-serializable", "view-serializable", "writes-follow-reads"),
+        assertEquals(
+                List.of(
+                        "1SR",
+                        "PRAM",
+                        "causal",
+                        "causal-cerone",
+                        "conflict-serializable",
+                        "consistent-view",
+                        "cursor-stability",
+                        "forward-consistent-view",
+                        "linearizable",
+                        "monotonic-atomic-view",
+                        "monotonic-reads",
+                        "monotonic-snapshot-read",
+                        "monotonic-view",
+                        "monotonic-writes",
+                        "parallel-snapshot-isolation",
+                        "prefix",
+                        "read-atomic",
+                        "read-committed",
+                        "read-uncommitted",
+                        "read-your-writes",
+                        "repeatable-read",
+                        "sequential",
+                        "serializable",
+                        "session-serializable",
+                        "snapshot-isolation",
+                        "strict-serializable",
+                        "strong-read-committed",
+                        "strong-read-uncommitted",
+                        "strong-serializable",
+                        "strong-session-read-committed",
+                        "strong-session-read-uncommitted",
+                        "strong-session-serializable",
+                        "strong-session-snapshot-isolation",
+                        "strong-snapshot-isolation",
+                        "update-atomic",
+                        "update-serializable",
+                        "view-serializable",
+                        "writes-follow-reads"),
                 ConsistencyModels.names());
     }
 
     @ParameterizedTest
-    @CsvSource({"PL-1, read-uncommitted", "PL-2, read-committed", "PL-CS, cursor-stability", "PL-2L, monotonic-view",
-        "PL-MSR, monotonic-snapshot-read", "PL-2+, consistent-view", "PL-FCV, forward-consistent-view",
-        "PL-2.99, repeatable-read", "PL-3U, update-serializable", "PL-SI, snapshot-isolation", "PL-3, serializable",
-        "PL-SS, strong-serializable", "conflict-serializable, serializable", "strict-serializable, strong-serializable",
-        "strong-session-PL-1, strong-session-read-uncommitted", "strong-session-PL-2, strong-session-read-committed",
-        "strong-PL-1, strong-read-uncommitted", "strong-PL-2, strong-read-committed"})
+    @CsvSource({
+        "PL-1, read-uncommitted",
+        "PL-2, read-committed",
+        "PL-CS, cursor-stability",
+        "PL-2L, monotonic-view",
+        "PL-MSR, monotonic-snapshot-read",
+        "PL-2+, consistent-view",
+        "PL-FCV, forward-consistent-view",
+        "PL-2.99, repeatable-read",
+        "PL-3U, update-serializable",
+        "PL-SI, snapshot-isolation",
+        "PL-3, serializable",
+        "PL-SS, strong-serializable",
+        "conflict-serializable, serializable",
+        "strict-serializable, strong-serializable",
+        "strong-session-PL-1, strong-session-read-uncommitted",
+        "strong-session-PL-2, strong-session-read-committed",
+        "strong-PL-1, strong-read-uncommitted",
+        "strong-PL-2, strong-read-committed"
+    })
     void aModelMayHaveTwoNames(String alias, String model) {
         for (String broken : List.of(ABORTED_READ, LOST_UPDATE, READ_SKEW, WRITE_SKEW, STALE_READ)) {
             assertEquals(judge(broken, model), judge(broken, alias));
@@ -59,13 +104,28 @@ class ConsistencyModelsTest {
 
     @Test
     void aModelIsHeldToWhatTheWeakerOnesForbid() {
-        assertEquals(List.of(), ConsistencyModels.names().stream()
-                .filter(model -> judge(SERIAL, model) != Status.VALID).toList());
-        assertEquals(List.of("1SR", "PRAM", "causal", "linearizable", "monotonic-reads", "monotonic-writes",
-                "read-uncommitted", "read-your-writes", "sequential", "session-serializable",
-                "strong-read-uncommitted", "strong-session-read-uncommitted", "view-serializable",
-                "writes-follow-reads"), ConsistencyModels.names().stream()
-                        .filter(model -> judge(ABORTED_READ, model) == Status.VALID).toList());
+        assertEquals(
+                List.of(),
+                ConsistencyModels.names().stream().filter(model -> judge(SERIAL, model) != Status.VALID).toList());
+        assertEquals(
+                List.of(
+                        "1SR",
+                        "PRAM",
+                        "causal",
+                        "linearizable",
+                        "monotonic-reads",
+                        "monotonic-writes",
+                        "read-uncommitted",
+                        "read-your-writes",
+                        "sequential",
+                        "session-serializable",
+                        "strong-read-uncommitted",
+                        "strong-session-read-uncommitted",
+                        "view-serializable",
+                        "writes-follow-reads"),
+                ConsistencyModels.names().stream()
+                        .filter(model -> judge(ABORTED_READ, model) == Status.VALID)
+                        .toList());
     }
 
     @Test

@@ -27,15 +27,20 @@ class FinalWritesTest {
 
         /** Its last write to this key; null if it has none. */
         Long left(Object key) {
-            return writes.reversed().stream().filter(write -> write.getKey().equals(key)).map(Map.Entry::getValue)
-                    .findFirst().orElse(null);
+            return writes.reversed().stream()
+                    .filter(write -> write.getKey().equals(key))
+                    .map(Map.Entry::getValue)
+                    .findFirst()
+                    .orElse(null);
         }
 
         @Override
         public String toString() {
-            return Stream.concat(reads.entrySet().stream().map(read -> "r " + read),
+            return Stream.concat(
+                            reads.entrySet().stream().map(read -> "r " + read),
                             writes.stream().map(write -> "w " + write))
-                    .collect(Collectors.joining(", ", outcome + " ", "")).replace('=', ' ');
+                    .collect(Collectors.joining(", ", outcome + " ", ""))
+                    .replace('=', ' ');
         }
     }
 
@@ -48,8 +53,10 @@ class FinalWritesTest {
             List<Txn> txns = randomTransactions(isAmbiguous);
             Map<Object, Object> finals = new HashMap<>();
             KEYS.forEach(key -> randomValue(txns, key).ifPresent(value -> finals.put(key, value)));
-            String history = IntStream.range(0, txns.size()).mapToObj(process -> process + " " + txns.get(process))
-                    .collect(Collectors.joining(" | "));
+            String history =
+                    IntStream.range(0, txns.size())
+                            .mapToObj(process -> process + " " + txns.get(process))
+                            .collect(Collectors.joining(" | "));
             String input = history + ", ending with " + finals;
 
             List<Violation> cycles = FinalWrites.cycles(Histories.of(history), finals, List.of(model));
@@ -57,13 +64,15 @@ class FinalWritesTest {
                 assertTrue(new Search(txns, finals, cycle.anomaly().equals("G1c")).findsNoOrder(), input);
             }
             if (!isAmbiguous || !cycles.isEmpty()) {
-                assertEquals(new Search(txns, finals, model.equals("read-committed")).findsNoOrder(),
-                        !cycles.isEmpty(), input);
+                assertEquals(
+                        new Search(txns, finals, model.equals("read-committed")).findsNoOrder(),
+                        !cycles.isEmpty(),
+                        input);
             }
             withCycles += cycles.isEmpty() ? 0 : 1;
         }
-        assertTrue(withCycles >= HISTORIES * 0.01 && withCycles <= HISTORIES * 0.9,
-                withCycles + " histories have cycles");
+        assertTrue(
+                withCycles >= HISTORIES * 0.01 && withCycles <= HISTORIES * 0.9, withCycles + " histories have cycles");
     }
 
     private List<Txn> randomTransactions(boolean isAmbiguous) {
@@ -86,8 +95,12 @@ class FinalWritesTest {
 
     /** Any value that was written to this key, even an aborted or intermediate one. Sometimes there is none. */
     private Optional<Long> randomValue(List<Txn> txns, long key) {
-        List<Long> values = txns.stream().flatMap(txn -> txn.writes().stream()).filter(write -> write.getKey() == key)
-                .map(Map.Entry::getValue).toList();
+        List<Long> values =
+                txns.stream()
+                        .flatMap(txn -> txn.writes().stream())
+                        .filter(write -> write.getKey() == key)
+                        .map(Map.Entry::getValue)
+                        .toList();
         return values.isEmpty() || random.nextInt(10) == 0 ? Optional.empty() : Optional.of(anyOf(values));
     }
 
@@ -116,14 +129,22 @@ class FinalWritesTest {
         }
 
         private boolean endsRight(List<Txn> order, Object key) {
-            Long last = order.reversed().stream().map(txn -> txn.left(key)).filter(Objects::nonNull).findFirst()
-                    .orElse(null);
+            Long last =
+                    order.reversed().stream()
+                            .map(txn -> txn.left(key))
+                            .filter(Objects::nonNull)
+                            .findFirst()
+                            .orElse(null);
             return finals.get(key).equals(last) || !leaves(txns, key, finals.get(key));
         }
 
         private boolean canRead(Txn reader, List<Txn> soFar) {
-            return !countsReads || !reader.isOk() || reader.reads().entrySet().stream().allMatch(read ->
-                    leaves(soFar, read.getKey(), read.getValue()) || !leaves(txns, read.getKey(), read.getValue()));
+            return !countsReads
+                    || !reader.isOk()
+                    || reader.reads().entrySet().stream()
+                            .allMatch(read ->
+                                    leaves(soFar, read.getKey(), read.getValue())
+                                            || !leaves(txns, read.getKey(), read.getValue()));
         }
 
         /** A value that no transaction leaves is G1a or G1b, and no part of a cycle. */

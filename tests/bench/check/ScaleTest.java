@@ -36,9 +36,11 @@ class ScaleTest {
      * process reads from a store that is {@code lag} transactions behind.
      */
     private static History transactions(boolean ofLists, int lag) {
-        Workload workload = new Transactions(
-                new Settings(List.of("n0"), PROCESSES, Latency.NONE, "grid", null, 4, 16, List.of(), 0, Set.of()),
-                ofLists);
+        Workload workload =
+                new Transactions(
+                        new Settings(
+                                List.of("n0"), PROCESSES, Latency.NONE, "grid", null, 4, 16, List.of(), 0, Set.of()),
+                        ofLists);
         Generator generator = workload.requests().official().create(new SplittableRandom(1));
         HistoryBuilder history = new HistoryBuilder();
         Map<Object, Object> store = new HashMap<>();
@@ -69,8 +71,11 @@ class ScaleTest {
             switch (f) {
                 case "r" -> value = view.get(key);
                 case "w" -> store.put(key, value);
-                default -> store.put(key, Stream.concat(
-                        ((List<?>) store.getOrDefault(key, List.of())).stream(), Stream.of(value)).toList());
+                default ->
+                        store.put(
+                                key,
+                                Stream.concat(((List<?>) store.getOrDefault(key, List.of())).stream(), Stream.of(value))
+                                        .toList());
             }
             done.add(Histories.step(f, key, value));
         }
@@ -92,10 +97,20 @@ class ScaleTest {
      * own, too. Returns how many form the one that is shown.
      */
     private static int shownOfCircle(int size) {
-        List<String> steps = IntStream.range(0, size).mapToObj(i -> "r %d nil, w %d 1%s".formatted(i, (i + 1) % size,
-                i == size - 3 ? ", r -1 nil" : i == size - 1 ? ", w -1 1" : "")).toList();
-        String circle = Stream.of("begin", "ok").flatMap(end -> IntStream.range(0, size)
-                .mapToObj(i -> "%d %s %s".formatted(i, end, steps.get(i)))).collect(Collectors.joining("\n"));
+        List<String> steps =
+                IntStream.range(0, size)
+                        .mapToObj(i ->
+                                "r %d nil, w %d 1%s"
+                                        .formatted(
+                                                i,
+                                                (i + 1) % size,
+                                                i == size - 3 ? ", r -1 nil" : i == size - 1 ? ", w -1 1" : ""))
+                        .toList();
+        String circle =
+                Stream.of("begin", "ok")
+                        .flatMap(end ->
+                                IntStream.range(0, size).mapToObj(i -> "%d %s %s".formatted(i, end, steps.get(i))))
+                        .collect(Collectors.joining("\n"));
         Verdict verdict = new RwRegister(List.of("serializable")).check(Histories.of(circle));
         return verdict.violations().getFirst().operations().size();
     }
@@ -119,9 +134,14 @@ class ScaleTest {
 
     @Test
     void aHundredThousandAdditionsHalfOfThemUndecided() {
-        assertJudged(Status.VALID, Counter::check, Histories.of("""
-                (1..50000) {} ok add -3 | (50001..75000) {} info add 4 | (75001..100000) {} info add -5
-                0 ok read -150000 :final?"""));
+        assertJudged(
+                Status.VALID,
+                Counter::check,
+                Histories.of(
+                        """
+                        (1..50000) {} ok add -3 | (50001..75000) {} info add 4 | (75001..100000) {} info add -5
+                        0 ok read -150000 :final?\
+                        """));
     }
 
     @Test
@@ -132,9 +152,16 @@ class ScaleTest {
         }
         for (int i = 0; i < 20_000; i++) {
             Object value = List.of("x", i % 5);
-            history.invoke(0, "read", Arrays.asList("x", null)).invoke(1, "write", value)
-                    .invoke(2, "write", value).invoke(3, "write", List.of("x", 7)).invoke(4, "write", value)
-                    .ok(3).ok(4).ok(2).ok(1).ok(0, value);
+            history.invoke(0, "read", Arrays.asList("x", null))
+                    .invoke(1, "write", value)
+                    .invoke(2, "write", value)
+                    .invoke(3, "write", List.of("x", 7))
+                    .invoke(4, "write", value)
+                    .ok(3)
+                    .ok(4)
+                    .ok(2)
+                    .ok(1)
+                    .ok(0, value);
         }
         assertJudged(Status.VALID, new Linearizable(), history.history());
     }

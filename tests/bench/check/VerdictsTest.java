@@ -55,8 +55,8 @@ class VerdictsTest {
         for (String line : text.split("(?<=\n)")) {
             Matcher question = QUESTION.matcher(line.strip());
             if (question.matches()) {
-                answered.append(line, 0, line.indexOf(" ->")).append(answer(question, Histories.of(
-                        events.toArray(String[]::new))));
+                answered.append(line, 0, line.indexOf(" ->"))
+                        .append(answer(question, Histories.of(events.toArray(String[]::new))));
             } else if (!line.startsWith("  ")) {
                 answered.append(line);
             }
@@ -74,8 +74,9 @@ class VerdictsTest {
         if (!anomalies.isEmpty() && !anomalies.equals(List.of("unknown"))) {
             answer.append(": ").append(String.join(", ", anomalies));
         }
-        Stream.of(question.group(4).split(" :")).skip(1).forEach(detail ->
-                answer.append("; ").append(brief(verdict.fields().get(detail), history)));
+        Stream.of(question.group(4).split(" :"))
+                .skip(1)
+                .forEach(detail -> answer.append("; ").append(brief(verdict.fields().get(detail), history)));
         if (question.group(1) != null) {
             verdict.complaints().forEach(complaint -> answer.append("\n  ").append(complaint.replace("\n", "\n  ")));
         }
@@ -93,10 +94,14 @@ class VerdictsTest {
     private static Verdict checkMemory(History history) {
         KeyAccess.Reader accesses = Histories.accesses(history);
         boolean hasTransactions = history.invocations().allMatch(op -> op.f().equals("txn"));
-        return Verdict.of(Map.of(), Stream.of(DurabilityChecker.leftOver(history, accesses),
-                DurabilityChecker.forgotten(history, false),
-                DurabilityChecker.nothingRead(history, accesses).filter(_ -> hasTransactions))
-                .flatMap(Optional::stream).toList());
+        return Verdict.of(
+                Map.of(),
+                Stream.of(
+                                DurabilityChecker.leftOver(history, accesses),
+                                DurabilityChecker.forgotten(history, false),
+                                DurabilityChecker.nothingRead(history, accesses).filter(_ -> hasTransactions))
+                        .flatMap(Optional::stream)
+                        .toList());
     }
 
     private static Checker checker(String name, String argument) {
@@ -104,8 +109,10 @@ class VerdictsTest {
         return switch (name) {
             case "registers" -> new RwRegister(words);
             case "lists" -> new ListAppend(words);
-            case "causality" -> words.isEmpty() ? new CausalConsistency()
-                    : CausalConsistency.demandedBy(words).orElse(_ -> Verdict.of(Map.of(), List.of()));
+            case "causality" ->
+                    words.isEmpty()
+                            ? new CausalConsistency()
+                            : CausalConsistency.demandedBy(words).orElse(_ -> Verdict.of(Map.of(), List.of()));
             case "logs" -> new KafkaChecker();
             case "set" -> new SetFull("add");
             case "linear" -> words.isEmpty() ? new Linearizable() : new Linearizable(Long.parseLong(argument));

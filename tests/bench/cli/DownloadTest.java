@@ -24,12 +24,12 @@ class DownloadTest {
 
     /** The local repository of whoever runs the tests, which the mirror serves. */
     private static Path upstream;
+
     private static Path jbangJar;
     private static Path keys;
     private static boolean hasMavensPlugins;
 
-    @TempDir
-    Path home;
+    @TempDir Path home;
     Path repository;
     Path maelstrom;
     BareMachine machine;
@@ -39,11 +39,22 @@ class DownloadTest {
     @BeforeAll
     static void findWhatToServe(@TempDir Path folder) {
         Shell user = new BareMachine(folder).shell();
-        String picocli = output(user.run("", BareMachine.BIN.resolve("jbang"), "--fresh", "info", "classpath",
-                "--deps-only", "info.picocli:picocli:4.7.7"));
+        String picocli =
+                output(
+                        user.run(
+                                "",
+                                BareMachine.BIN.resolve("jbang"),
+                                "--fresh",
+                                "info",
+                                "classpath",
+                                "--deps-only",
+                                "info.picocli:picocli:4.7.7"));
         upstream = Path.of(picocli.substring(0, picocli.indexOf(PICOCLI)));
-        jbangJar = Path.of(output(BareMachine.withCommon(user, "find_cache; ls \"$cache\"/jbang-" + VERSION
-                + "-*/*.jar")));
+        jbangJar =
+                Path.of(
+                        output(
+                                BareMachine.withCommon(
+                                        user, "find_cache; ls \"$cache\"/jbang-" + VERSION + "-*/*.jar")));
         keys = LoopbackMirror.makeKeys(folder);
     }
 
@@ -54,14 +65,40 @@ class DownloadTest {
         repository = Files.createDirectory(home.resolve(".m2")).resolve("repository");
         mirror = new LoopbackMirror(upstream, keys, home);
         machine.program("bin/df", "exit 1"); // as in some containers
-        install("awk", "cat", "cksum", "cp", "cut", "dirname", "env", "find", "grep", "ln", "ls", "mkdir", "mv", "ps",
-                "readlink", "rm", "sed", "sleep", "sort", "tail", "tr", "uname",
+        install(
+                "awk",
+                "cat",
+                "cksum",
+                "cp",
+                "cut",
+                "dirname",
+                "env",
+                "find",
+                "grep",
+                "ln",
+                "ls",
+                "mkdir",
+                "mv",
+                "ps",
+                "readlink",
+                "rm",
+                "sed",
+                "sleep",
+                "sort",
+                "tail",
+                "tr",
+                "uname",
                 System.getProperty("os.name").startsWith("Mac") ? "shasum" : "sha256sum");
         machine.program("bin/sh", "exec /bin/sh \"$@\"");
-        shell = Shell.in(home).with("HOME", home).with("PATH", home.resolve("bin"))
-                .with("JAVA_HOME", System.getProperty("java.home")).with("XDG_CACHE_HOME", home.resolve("cache"))
-                .with("JBANG_DIR", home.resolve(".jbang")).with("JBANG_REPO", repository)
-                .with("MAVEN_OPTS", "-Duser.home=" + home + " " + mirror.javaOptions());
+        shell =
+                Shell.in(home)
+                        .with("HOME", home)
+                        .with("PATH", home.resolve("bin"))
+                        .with("JAVA_HOME", System.getProperty("java.home"))
+                        .with("XDG_CACHE_HOME", home.resolve("cache"))
+                        .with("JBANG_DIR", home.resolve(".jbang"))
+                        .with("JBANG_REPO", repository)
+                        .with("MAVEN_OPTS", "-Duser.home=" + home + " " + mirror.javaOptions());
         for (String name : List.of("http_proxy", "https_proxy", "all_proxy", "no_proxy")) {
             shell = shell.with(name, "").with(name.toUpperCase(Locale.ROOT), "");
         }
@@ -76,15 +113,25 @@ class DownloadTest {
 
     @Test
     void thePinnedLibrariesAreThoseThatTheBenchDeclares() throws Exception {
-        Shell.Result resolved = Shell.in(Shell.home())
-                .run("", BareMachine.BIN.resolve("jbang"), "info", "classpath", "--deps-only", "lib/bench/Bench.java");
+        Shell.Result resolved =
+                Shell.in(Shell.home())
+                        .run(
+                                "",
+                                BareMachine.BIN.resolve("jbang"),
+                                "info",
+                                "classpath",
+                                "--deps-only",
+                                "lib/bench/Bench.java");
         assertEquals(0, resolved.status(), resolved.err());
-        List<Path> pinned = Files.readAllLines(Shell.home().resolve("lib/bench/libraries.sha256")).stream()
-                .map(line -> Path.of(line.split(" +")[1])).toList();
+        List<Path> pinned =
+                Files.readAllLines(Shell.home().resolve("lib/bench/libraries.sha256")).stream()
+                        .map(line -> Path.of(line.split(" +")[1]))
+                        .toList();
         assertEquals(artifacts(Stream.of(resolved.out().strip().split(":")).map(Path::of)), artifacts(pinned.stream()));
         Pattern.compile("//DEPS .+:(.+):([^@\\s]+)")
                 .matcher(Files.readString(Shell.home().resolve("lib/bench/Bench.java")))
-                .results().map(library -> library.group(1) + "-" + library.group(2) + ".jar")
+                .results()
+                .map(library -> library.group(1) + "-" + library.group(2) + ".jar")
                 .forEach(jar -> assertTrue(pinned.stream().anyMatch(pin -> pin.endsWith(jar)), jar + " is not pinned"));
     }
 
@@ -145,8 +192,10 @@ class DownloadTest {
     void mavenAndJBangUseTheProxyPasswordOfTheManual() throws IOException {
         installMaven();
         String manual = Files.readString(Shell.home().resolve("lib/docs/install.md"));
-        settings(manual.replaceFirst("(?s).*(<proxies>.*</proxies>).*", "$1").replace("proxy.example", "127.0.0.1")
-                .replace("3128", String.valueOf(mirror.proxyPort())));
+        settings(
+                manual.replaceFirst("(?s).*(<proxies>.*</proxies>).*", "$1")
+                        .replace("proxy.example", "127.0.0.1")
+                        .replace("3128", String.valueOf(mirror.proxyPort())));
         mirror.proxyLogin = "me:secret";
         assertBuildsFromMirror(true);
     }
@@ -218,9 +267,19 @@ class DownloadTest {
     private void installMaven() throws IOException {
         install("mvn");
         if (!hasMavensPlugins) {
-            output(Shell.in(home).with("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 " + System.getenv().getOrDefault(
-                    "MAVEN_OPTS", "")).run("", "mvn", "--quiet", "--file", BareMachine.BIN.resolve("jbang-pom.xml"),
-                    "-Djbang.version=" + VERSION, "-Dmaven.repo.local=" + upstream));
+            output(
+                    Shell.in(home)
+                            .with(
+                                    "MAVEN_OPTS",
+                                    "-XX:TieredStopAtLevel=1 " + System.getenv().getOrDefault("MAVEN_OPTS", ""))
+                            .run(
+                                    "",
+                                    "mvn",
+                                    "--quiet",
+                                    "--file",
+                                    BareMachine.BIN.resolve("jbang-pom.xml"),
+                                    "-Djbang.version=" + VERSION,
+                                    "-Dmaven.repo.local=" + upstream));
             hasMavensPlugins = true;
         }
     }
@@ -239,10 +298,14 @@ class DownloadTest {
     }
 
     private void settings(String proxies) throws IOException {
-        Files.writeString(home.resolve(".m2/settings.xml"), """
+        Files.writeString(
+                home.resolve(".m2/settings.xml"),
+                """
                 <settings>
                   <mirrors><mirror><id>company</id><mirrorOf>central</mirrorOf><url>%s</url></mirror></mirrors>%s
-                </settings>""".formatted(mirror.url(), proxies));
+                </settings>\
+                """
+                        .formatted(mirror.url(), proxies));
     }
 
     private void assertBuilds() {

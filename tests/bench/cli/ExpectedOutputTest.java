@@ -49,17 +49,21 @@ class ExpectedOutputTest {
     /** One that needs no process of its own, and where its output goes. */
     private static final Pattern MAELSTROM = Pattern.compile("(maelstrom [^|>;]*)( [|>].*)?");
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
-    private final Shell shell = Shell.in(folder).with("MAELSTROM_HOME", folder.resolve("jepsen"))
-            .with("PATH", folder.resolve("bin") + ":" + Shell.path())
-            .with("BROWSER", folder.resolve("bin/browser"));
+    private final Shell shell =
+            Shell.in(folder)
+                    .with("MAELSTROM_HOME", folder.resolve("jepsen"))
+                    .with("PATH", folder.resolve("bin") + ":" + Shell.path())
+                    .with("BROWSER", folder.resolve("bin/browser"));
 
     private static List<String> files(boolean isSlow) {
-        return FileTree.children(EXPECTED).map(file -> file.getFileName().toString()).sorted()
-                .filter(name -> CHOSEN.matcher(name).find() && SAMPLE.contains(name) != isSlow).toList();
+        return FileTree.children(EXPECTED)
+                .map(file -> file.getFileName().toString())
+                .sorted()
+                .filter(name -> CHOSEN.matcher(name).find() && SAMPLE.contains(name) != isSlow)
+                .toList();
     }
 
     static List<String> shortFiles() {
@@ -125,29 +129,37 @@ class ExpectedOutputTest {
 
     private String run(String command) {
         Matcher ours = MAELSTROM.matcher(command.replace(WITH_PROCESSES, ""));
-        Shell.Result result = ours.matches() ? runHere(ours.group(1), command.endsWith(WITH_PROCESSES))
-                : shell.run("", "sh", "-c", "maelstrom() { ./.maelstrom \"$@\"; }\n" + command);
+        Shell.Result result =
+                ours.matches()
+                        ? runHere(ours.group(1), command.endsWith(WITH_PROCESSES))
+                        : shell.run("", "sh", "-c", "maelstrom() { ./.maelstrom \"$@\"; }\n" + command);
         String printed = result.out().replaceAll(Shell.Result.PROGRESS_LINE, ""); // a filter may count lines
-        String out = ours.matches() && ours.group(2) != null
-                ? shell.run(printed, "sh", "-c", "cat" + ours.group(2)).out() : printed;
+        String out =
+                ours.matches() && ours.group(2) != null
+                        ? shell.run(printed, "sh", "-c", "cat" + ours.group(2)).out()
+                        : printed;
         String err = everywhereAlike(result.err());
         String status = result.status() == 0 ? "" : "[" + result.status() + "]";
-        return !status.isEmpty() && out.isEmpty() && err.lines().count() == 1 ? status + " " + err
+        return !status.isEmpty() && out.isEmpty() && err.lines().count() == 1
+                ? status + " " + err
                 : everywhereAlike(out) + err.replaceAll("(?m)^(?=.)", "2> ") + status + (status.isEmpty() ? "" : "\n");
     }
 
     private Shell.Result runHere(String command, boolean withProcesses) {
         String[] arguments = Arguments.pasted(command).toArray(String[]::new);
-        return withProcesses ? MaelstromCommand.runWithProcesses(shell, arguments)
+        return withProcesses
+                ? MaelstromCommand.runWithProcesses(shell, arguments)
                 : MaelstromCommand.run(shell, arguments);
     }
 
     /** Without what depends on the day and on the machine. */
     private String everywhereAlike(String output) {
-        return output.replaceAll("\\d{8}T\\d{6}\\.\\d{3}", "TIME").replaceAll("\\d{4}-\\d\\d-\\d\\d", "DATE")
+        return output.replaceAll("\\d{8}T\\d{6}\\.\\d{3}", "TIME")
+                .replaceAll("\\d{4}-\\d\\d-\\d\\d", "DATE")
                 .replaceAll("(runs? in )[\\d.]+ s, .*", "$1…")
                 .replaceAll(Shell.Result.PROGRESS_LINE, "")
                 .replaceAll(MaelstromCommand.INCIDENTAL + "+", "")
-                .replace(folder + "/", "").replace(folder.relativize(Shell.home()).toString(), "CLONE");
+                .replace(folder + "/", "")
+                .replace(folder.relativize(Shell.home()).toString(), "CLONE");
     }
 }

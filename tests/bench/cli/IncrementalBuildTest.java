@@ -17,8 +17,7 @@ class IncrementalBuildTest {
     private static final String FULL = "building the bench";
     private static final String FIRST_OUTPUT = "1 object old true\n";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
     private Path maelstrom;
     private Path bench;
     private Shell shell;
@@ -29,7 +28,9 @@ class IncrementalBuildTest {
         maelstrom = machine.smallBenchWithCompiledLauncher();
         bench = maelstrom.getParent().resolveSibling("bench");
         shell = machine.shell().with("XDG_CACHE_HOME", folder.resolve("cache")).with("MAELSTROM_FULL_BUILD", "");
-        Files.writeString(bench.resolve("Bench.java"), """
+        Files.writeString(
+                bench.resolve("Bench.java"),
+                """
                 import bench.part.Part;
 
                 void main() throws IOException {
@@ -39,7 +40,9 @@ class IncrementalBuildTest {
                 }
                 """);
         Path part = Files.createDirectory(bench.resolve("part"));
-        Files.writeString(part.resolve("Part.java"), """
+        Files.writeString(
+                part.resolve("Part.java"),
+                """
                 package bench.part;
 
                 public class Part {
@@ -81,13 +84,16 @@ class IncrementalBuildTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            Part.java | SIZE = 1     | SIZE = 2                                            | 2 object old true
-            Part.java | Object any   | String any                                          | 1 object old true
-            Part.java | static class | public static int name(String s) { return 7; } class | 1 7 old true
-            Part.java | static class | private static class                                | 1 object old true
-            text.txt  | old          | new                                                 | 1 object new true
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    Part.java | SIZE = 1     | SIZE = 2                                            | 2 object old true
+                    Part.java | Object any   | String any                                          | 1 object old true
+                    Part.java | static class | public static int name(String s) { return 7; } class | 1 7 old true
+                    Part.java | static class | private static class                                | 1 object old true
+                    text.txt  | old          | new                                                 | 1 object new true
+                    """)
     void anyOtherEditBuildsEverything(String file, String before, String after, String output) throws IOException {
         edit(file, before, after);
         assertRun(output + "\n", true, shell.run("", maelstrom));

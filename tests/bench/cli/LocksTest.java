@@ -11,8 +11,7 @@ class LocksTest {
     /** A Mac's, which writes dates as its user does. */
     private static final String MAC_PS = "echo \"$LC_ALL $TZ 1 Jan 2030\"";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private Shell with(String ps) throws IOException {
         Shell.program(folder.resolve("bin/ps"), ps);
@@ -29,8 +28,8 @@ class LocksTest {
     void aHolderLooksTheSameToEveryLanguageAndTimeZone() throws IOException {
         String command = ". " + commonWithoutProc() + "; started 1";
         Shell shell = with(MAC_PS);
-        String german = shell.with("LC_ALL", "de_DE.UTF-8").with("TZ", "Europe/Berlin").run("", "sh", "-c", command)
-                .out();
+        String german =
+                shell.with("LC_ALL", "de_DE.UTF-8").with("TZ", "Europe/Berlin").run("", "sh", "-c", command).out();
         assertEquals(german, shell.with("LC_ALL", "C.UTF-8").with("TZ", "UTC").run("", "sh", "-c", command).out());
         assertTrue(german.contains("2030"), german);
     }

@@ -12,8 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The shell commands take machines as people have them: runners, company networks, small disks. */
 class MachinesTest {
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
     BareMachine machine;
     Shell shell;
 
@@ -25,22 +24,31 @@ class MachinesTest {
     }
 
     @ParameterizedTest
-    @CsvSource(nullValues = "-", delimiter = '|', textBlock = """
-            https_proxy | http://proxy.example:3128/       | proxy.example | 3128
-            HTTPS_PROXY | http://me:secret@10.0.0.1:8080   | 10.0.0.1      | 8080
-            ALL_PROXY   | proxy.example                    | proxy.example | 1080
-            all_proxy   | socks5://proxy.example:1080      | -             | -
-            """)
+    @CsvSource(
+            nullValues = "-",
+            delimiter = '|',
+            textBlock =
+                    """
+                    https_proxy | http://proxy.example:3128/       | proxy.example | 3128
+                    HTTPS_PROXY | http://me:secret@10.0.0.1:8080   | 10.0.0.1      | 8080
+                    ALL_PROXY   | proxy.example                    | proxy.example | 1080
+                    all_proxy   | socks5://proxy.example:1080      | -             | -
+                    """)
     void javaAsksTheProxyOfTheNetwork(String variable, String address, String host, String port) throws IOException {
         machine.program("bin/jbang", "echo \"$JBANG_JAVA_OPTIONS\"");
         Shell alone = shell;
         for (String other : new String[] {"https_proxy", "HTTPS_PROXY", "all_proxy", "ALL_PROXY"}) {
             alone = alone.with(other, "");
         }
-        String options = alone.with(variable, address).with("no_proxy", ".corp.example, 10.1.1.1")
-                .run("", BareMachine.BIN.resolve("jbang"), "version").out();
+        String options =
+                alone.with(variable, address)
+                        .with("no_proxy", ".corp.example, 10.1.1.1")
+                        .run("", BareMachine.BIN.resolve("jbang"), "version")
+                        .out();
         assertFalse(options.contains("secret"), options);
-        assertEquals(host != null, options.contains("-Dhttps.proxyHost=" + host + " -Dhttps.proxyPort=" + port + " "),
+        assertEquals(
+                host != null,
+                options.contains("-Dhttps.proxyHost=" + host + " -Dhttps.proxyPort=" + port + " "),
                 options);
         assertEquals(host != null, options.contains("|*.corp.example|10.1.1.1|"), options);
     }
@@ -51,9 +59,12 @@ class MachinesTest {
         machine.program("bin/mvn", "eval exec \"bin/maven-jvm $MAVEN_OPTS\"");
         machine.program("bin/maven-jvm", "echo \"$JAVA_TOOL_OPTIONS $*\" >options; exit 1");
         machine.program("bin/curl", "exit 1");
-        shell.with("https_proxy", "proxy.example:3128").with("no_proxy", "mirror.example")
-                .with("MAVEN_OPTS", "-Down=1").with("JBANG_REPO", folder.resolve("repository"))
-                .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", BareMachine.BIN.resolve("jbang"), "version");
+        shell.with("https_proxy", "proxy.example:3128")
+                .with("no_proxy", "mirror.example")
+                .with("MAVEN_OPTS", "-Down=1")
+                .with("JBANG_REPO", folder.resolve("repository"))
+                .with("XDG_CACHE_HOME", folder.resolve("cache"))
+                .run("", BareMachine.BIN.resolve("jbang"), "version");
         String options = Files.readString(folder.resolve("options"));
         assertTrue(options.contains("=localhost|127.*|mirror.example|") && options.contains(" -Down=1"), options);
     }
@@ -64,10 +75,14 @@ class MachinesTest {
         machine.program("bin/uname", "echo " + system);
         Path jdk = machine.jdk("jdk", 25);
         machine.program("jdk/bin/java", "kill -9 $$");
-        Shell.Result result = shell.with("JAVA_HOME", jdk).with("XDG_CACHE_HOME", folder.resolve("cache"))
-                .run("", launcher(), "version");
+        Shell.Result result =
+                shell.with("JAVA_HOME", jdk)
+                        .with("XDG_CACHE_HOME", folder.resolve("cache"))
+                        .run("", launcher(), "version");
         assertEquals(status, result.status(), result.err());
-        assertEquals(system.equals("Darwin"), result.err().contains("xattr -dr com.apple.quarantine \"" + jdk + "\""),
+        assertEquals(
+                system.equals("Darwin"),
+                result.err().contains("xattr -dr com.apple.quarantine \"" + jdk + "\""),
                 result.err());
     }
 
@@ -87,8 +102,13 @@ class MachinesTest {
         Path jdk = machine.jdk("jdk", 26);
         machine.program("jdk/bin/java", "echo \"$JAVA_HOME\"");
         machine.program("bin/java", "exit 1"); // hides a new JDK on this machine's PATH
-        assertEquals(old + "\n", shell.with("JAVA_HOME", old).with("JAVA_HOME_26_X64", jdk)
-                .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", launcher(), "version").out());
+        assertEquals(
+                old + "\n",
+                shell.with("JAVA_HOME", old)
+                        .with("JAVA_HOME_26_X64", jdk)
+                        .with("XDG_CACHE_HOME", folder.resolve("cache"))
+                        .run("", launcher(), "version")
+                        .out());
     }
 
     @Test
@@ -96,9 +116,14 @@ class MachinesTest {
         Path old = machine.jdk("old", 21);
         Path jdk = machine.jdk("jdk", 26);
         machine.program("jdk/bin/java", "echo \"$JAVA_HOME [${MAELSTROM_USER_JAVA_HOME-unset}]\"");
-        assertEquals(jdk + " []\n", shell.with("JAVA_HOME", "").with("JAVA_HOME_26_X64", jdk)
-                .with("PATH", old.resolve("bin") + ":" + Shell.path())
-                .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", launcher(), "version").out());
+        assertEquals(
+                jdk + " []\n",
+                shell.with("JAVA_HOME", "")
+                        .with("JAVA_HOME_26_X64", jdk)
+                        .with("PATH", old.resolve("bin") + ":" + Shell.path())
+                        .with("XDG_CACHE_HOME", folder.resolve("cache"))
+                        .run("", launcher(), "version")
+                        .out());
     }
 
     @ParameterizedTest
@@ -106,20 +131,29 @@ class MachinesTest {
     void theJavaOfAMacCountsOnlyIfItFindsAJdk(int statusOfJavaHome, String forBuildTools) throws IOException {
         Path launcher = launcher();
         Path common = launcher.resolveSibling("common.sh");
-        Files.writeString(common, Files.readString(common)
-                .replace("/usr/bin/java", "'" + machine.program("bin/java", "exit 1") + "'")
-                .replace("/usr/libexec/java_home", "./java_home"));
+        Files.writeString(
+                common,
+                Files.readString(common)
+                        .replace("/usr/bin/java", "'" + machine.program("bin/java", "exit 1") + "'")
+                        .replace("/usr/libexec/java_home", "./java_home"));
         machine.program("java_home", "exit " + statusOfJavaHome);
         Path jdk = machine.jdk("jdk", 26);
         machine.program("jdk/bin/java", "echo \"[${MAELSTROM_USER_JAVA_HOME-unset}]\"");
-        assertEquals(forBuildTools + "\n", shell.with("JAVA_HOME", "").with("JAVA_HOME_26_X64", jdk)
-                .with("XDG_CACHE_HOME", folder.resolve("cache")).run("", launcher, "version").out());
+        assertEquals(
+                forBuildTools + "\n",
+                shell.with("JAVA_HOME", "")
+                        .with("JAVA_HOME_26_X64", jdk)
+                        .with("XDG_CACHE_HOME", folder.resolve("cache"))
+                        .run("", launcher, "version")
+                        .out());
     }
 
     /** Runs lib/bin/jbang where there is no JDK 25 until somebody moves the folder {@code remote} to {@code jdk}. */
     private Shell.Result jbangWithoutJdk() throws IOException {
         Path bin = launcher().getParent();
-        Files.writeString(bin.resolve("common.sh"), "find_jdk() { jre=; JAVA_HOME=jdk; is_jdk jdk; }\n",
+        Files.writeString(
+                bin.resolve("common.sh"),
+                "find_jdk() { jre=; JAVA_HOME=jdk; is_jdk jdk; }\n",
                 StandardOpenOption.APPEND);
         machine.jdk("remote", 25);
         machine.program("remote/bin/java", "echo the new JDK");
@@ -131,15 +165,18 @@ class MachinesTest {
     @Test
     void anOlderJdkLetsJBangInstallANewOne() throws IOException {
         machine.program("bin/curl", "exit 1");
-        machine.program("bin/java",
+        machine.program(
+                "bin/java",
                 "case $* in --list-modules) echo jdk.compiler@17.0.9 ;; *'jdk install 25') mv remote jdk ;; esac");
         Shell.Result result = jbangWithoutJdk();
         assertEquals("the new JDK\n", result.out(), result.err());
     }
 
     @ParameterizedTest
-    @CsvSource({"93baab61cd5805f4fc9496527b2842af9ae45a5281e67b50d185ca76ec4fe85c, 0, the new JDK",
-            "0123, 1, checksum"})
+    @CsvSource({
+        "93baab61cd5805f4fc9496527b2842af9ae45a5281e67b50d185ca76ec4fe85c, 0, the new JDK",
+        "0123, 1, checksum"
+    })
     void withoutJavaAnIntactReleaseOfJBangInstallsIt(String sha256, int status, String printed) throws IOException {
         machine.program("bin/java", "exit 1");
         machine.program("bin/curl", "touch jbang.zip");

@@ -17,21 +17,41 @@ class ShutdownErrorTest {
         public static void main(String... args) {
             Context context = Context.ofProcess();
             CommandLauncher launcher = ProcessBuilder::start;
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-                Thread command = Thread.ofPlatform().daemon().start(() -> Cli.run(context, launcher,
-                        "test", "-w", "echo", "--bin", "./missing"));
-                while (command.isAlive() && !Arrays.toString(command.getStackTrace()).contains("haltIfEnding")) {
-                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
-                }
-            }));
+            Runtime.getRuntime()
+                    .addShutdownHook(
+                            new Thread(() -> {
+                                Thread command =
+                                        Thread.ofPlatform()
+                                                .daemon()
+                                                .start(() ->
+                                                        Cli.run(
+                                                                context,
+                                                                launcher,
+                                                                "test",
+                                                                "-w",
+                                                                "echo",
+                                                                "--bin",
+                                                                "./missing"));
+                                while (command.isAlive()
+                                        && !Arrays.toString(command.getStackTrace()).contains("haltIfEnding")) {
+                                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(20));
+                                }
+                            }));
         }
     }
 
     @Test
     void anErrorDuringShutdownIsNotPrinted() throws IOException {
-        Process jvm = new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "-XX:TieredStopAtLevel=1",
-                "-Dbench.home=" + Shell.home(), "-cp", System.getProperty("java.class.path"),
-                FailingDuringShutdown.class.getName()).redirectErrorStream(true).start();
+        Process jvm =
+                new ProcessBuilder(
+                                System.getProperty("java.home") + "/bin/java",
+                                "-XX:TieredStopAtLevel=1",
+                                "-Dbench.home=" + Shell.home(),
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                FailingDuringShutdown.class.getName())
+                        .redirectErrorStream(true)
+                        .start();
         assertEquals(List.of(), jvm.inputReader().lines().filter(line -> !line.startsWith("Picked up ")).toList());
     }
 }

@@ -16,12 +16,12 @@ class UserJavaOptionsTest {
 
     private static final Path MAELSTROM = BareMachine.BIN.resolve("maelstrom");
     private static final Path ECHO = Shell.home().resolve("echo.java");
-    private static final String INIT = """
+    private static final String INIT =
+            """
             {"src":"c1","dest":"n0","body":{"type":"init","node_id":"n0","node_ids":["n0"],"msg_id":1}}
             """;
 
-    @TempDir
-    static Path folder;
+    @TempDir static Path folder;
 
     @BeforeAll
     static void aNodeThatWasBuiltWithoutOptions() throws IOException {
@@ -31,13 +31,15 @@ class UserJavaOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            JAVA_TOOL_OPTIONS, -XX:+UseG1GC
-            JDK_JAVA_OPTIONS,  -XX:+UseParallelGC -Xms64m
-            JDK_JAVA_OPTIONS,  @options
-            _JAVA_OPTIONS,     -XX:+UseZGC
-            _JAVA_OPTIONS,     -Xmx40g
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    JAVA_TOOL_OPTIONS, -XX:+UseG1GC
+                    JDK_JAVA_OPTIONS,  -XX:+UseParallelGC -Xms64m
+                    JDK_JAVA_OPTIONS,  @options
+                    _JAVA_OPTIONS,     -XX:+UseZGC
+                    _JAVA_OPTIONS,     -Xmx40g
+                    """)
     void theCommandsAndABuiltNodeStart(String variable, String options) {
         Shell user = Shell.in(folder).with(variable, options);
         assertPrints("Usage: maelstrom", user.run("", MAELSTROM, "--help"));
@@ -48,19 +50,34 @@ class UserJavaOptionsTest {
 
     @Test
     void nodesStartAsProcesses() {
-        Shell.Result result = Shell.in(folder).with("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC")
-                .run("", MAELSTROM, "test", "--bin", ECHO, "--engine", "live", "--node-count", 1, "--time-limit", 1);
+        Shell.Result result =
+                Shell.in(folder)
+                        .with("JAVA_TOOL_OPTIONS", "-XX:+UseG1GC")
+                        .run(
+                                "",
+                                MAELSTROM,
+                                "test",
+                                "--bin",
+                                ECHO,
+                                "--engine",
+                                "live",
+                                "--node-count",
+                                1,
+                                "--time-limit",
+                                1);
         assertEquals(0, result.status(), result.toString());
         assertFalse(result.err().contains("cannot prepare"), result.err());
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            JDK_JAVA_OPTIONS,       -XX:+UseG1GC -XX:+UseZGC,        Multiple garbage collectors
-            _JAVA_OPTIONS,          -Xms64m -Xmx32m,                 heap size
-            JAVA_TOOL_OPTIONS,      -javaagent:missing.jar,          missing.jar
-            MAELSTROM_JAVA_OPTIONS, -XX:+NoSuchOption,               NoSuchOption
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    JDK_JAVA_OPTIONS,       -XX:+UseG1GC -XX:+UseZGC,        Multiple garbage collectors
+                    _JAVA_OPTIONS,          -Xms64m -Xmx32m,                 heap size
+                    JAVA_TOOL_OPTIONS,      -javaagent:missing.jar,          missing.jar
+                    MAELSTROM_JAVA_OPTIONS, -XX:+NoSuchOption,               NoSuchOption
+                    """)
     void aJvmThatRefusesToStartIsNoInvalidNode(String variable, String options, String reason) {
         Shell.Result result = Shell.in(folder).with(variable, options).run("", MAELSTROM, "--help");
         assertEquals(255, result.status(), result.err());

@@ -27,8 +27,7 @@ class WindowsTest {
     private static final String SEPARATOR = "\0";
     private static final String REFUSAL = "[^\n]*Windows[^\n]*WSL";
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
 
     /** The main class of a JVM that believes it is on a Windows for Western Europe. */
     static final class OnWindows {
@@ -47,8 +46,10 @@ class WindowsTest {
 
         /** Prints the status and the output. An underscore stands for a space within an argument. */
         private static void runCommand(String command) {
-            Shell.Result result = MaelstromCommand.run(Shell.in(Path.of(System.getProperty("user.home"), "work")),
-                    Stream.of(command.split(" ")).map(word -> word.replace('_', ' ')).toArray(String[]::new));
+            Shell.Result result =
+                    MaelstromCommand.run(
+                            Shell.in(Path.of(System.getProperty("user.home"), "work")),
+                            Stream.of(command.split(" ")).map(word -> word.replace('_', ' ')).toArray(String[]::new));
             System.out.print(result.status() + ": " + result.out() + result.err() + SEPARATOR);
         }
 
@@ -75,8 +76,16 @@ class WindowsTest {
     }
 
     private List<String> java(String... options) {
-        return Shell.java(OnWindows.class.getName(), Stream.concat(Stream.of(WINDOWS, "-Duser.home=" + folder,
-                "-Dstdout.encoding=UTF-8", "-Dstderr.encoding=UTF-8"), Stream.of(options)).toArray(String[]::new));
+        return Shell.java(
+                OnWindows.class.getName(),
+                Stream.concat(
+                                Stream.of(
+                                        WINDOWS,
+                                        "-Duser.home=" + folder,
+                                        "-Dstdout.encoding=UTF-8",
+                                        "-Dstderr.encoding=UTF-8"),
+                                Stream.of(options))
+                        .toArray(String[]::new));
     }
 
     private Shell shell() {
@@ -101,13 +110,24 @@ class WindowsTest {
 
     @Test
     void theBenchRecommendsNothingThatItRefuses() throws IOException {
-        List<String> printed = commands(java(), "version", "docs", "demo", "--help", "help install", "install",
-                "init glomers --language py", "new echo.py", "help init");
-        assertMatches("0: .*! Other languages +testing them " + REFUSAL + ".*! Upstream Maelstrom +it " + REFUSAL
-                + ".*", printed.getFirst());
+        List<String> printed =
+                commands(
+                        java(),
+                        "version",
+                        "docs",
+                        "demo",
+                        "--help",
+                        "help install",
+                        "install",
+                        "init glomers --language py",
+                        "new echo.py",
+                        "help init");
+        assertMatches(
+                "0: .*! Other languages +testing them " + REFUSAL + ".*! Upstream Maelstrom +it " + REFUSAL + ".*",
+                printed.getFirst());
         for (String text : printed.subList(0, 3)) {
-            assertFalse(Pattern.compile("maelstrom (install|scorecard)|\\b(Go|apt|brew)\\b").matcher(text).find(),
-                    text);
+            assertFalse(
+                    Pattern.compile("maelstrom (install|scorecard)|\\b(Go|apt|brew)\\b").matcher(text).find(), text);
         }
         String help = printed.get(3);
         assertMatches(".*\n  prefetch .*\nNot on this system .*: scorecard, install, build, compare\n", help);
@@ -143,8 +163,8 @@ class WindowsTest {
     @Test
     void aListThatPowerShellHasSplitGetsAdvice() throws IOException {
         Path powerShell = Files.copy(Path.of("/bin/sh"), folder.resolve("pwsh.exe"));
-        List<String> java = Stream.concat(Stream.of(powerShell.toString(), "-c", "\"$@\"; exit", "sh"),
-                java().stream()).toList();
+        List<String> java =
+                Stream.concat(Stream.of(powerShell.toString(), "-c", "\"$@\"; exit", "sh"), java().stream()).toList();
         String test = "test -w echo --bin " + Files.createFile(folder.resolve("echo.java"));
         for (String text : commands(java, test + " --nemesis kill_partition", test + " --nemesis kill partition")) {
             assertMatches("254: .* --nemesis 'kill,partition'\n", text);
@@ -153,16 +173,25 @@ class WindowsTest {
 
     @Test
     void aCloneWithoutJBangIsToldToInstallIt() {
-        Shell.Result result = run(shell().with("PATH", BareMachine.BIN), Shell.SHORT_LIVED_JAVA, WINDOWS,
-                "lib/bench/BenchJar.java", "lib", folder.resolve("build"), folder.resolve("repository"));
+        Shell.Result result =
+                run(
+                        shell().with("PATH", BareMachine.BIN),
+                        Shell.SHORT_LIVED_JAVA,
+                        WINDOWS,
+                        "lib/bench/BenchJar.java",
+                        "lib",
+                        folder.resolve("build"),
+                        folder.resolve("repository"));
         assertMatches("maelstrom: [^\n]*Install JBang[^\n]* package [^\n]*\n", result.err());
     }
 
     @ParameterizedTest
     @CsvSource({"\\351", "\\303\\251"})
     void jbangMayAnswerInTheCodePageOrInUtf8(String bytes) throws IOException {
-        Path jbang = Shell.program(folder.resolve("jbang"),
-                "printf 'Jos%1$s'; printf 'no Jos%1$s' >&2; [ \"$1\" = info ]".formatted(bytes));
+        Path jbang =
+                Shell.program(
+                        folder.resolve("jbang"),
+                        "printf 'Jos%1$s'; printf 'no Jos%1$s' >&2; [ \"$1\" = info ]".formatted(bytes));
         assertEquals(new Shell.Result(0, "José\nno José\n", ""), run(shell(), java(), "jbang", jbang));
     }
 
@@ -186,7 +215,8 @@ class WindowsTest {
         Path bin = Shell.home().resolve("lib/bin");
         Path classes = folder.resolve("classes");
         Path jar = folder.resolve("app.jar");
-        Files.copy(bin.resolve("common.sh"),
+        Files.copy(
+                bin.resolve("common.sh"),
                 Shell.program(classes.resolve("home/lib/bin/maelstrom"), "echo started").resolveSibling("common.sh"));
         runTool("javac", "-d", classes.toString(), bin.resolve("app.java").toString());
         runTool("jar", "--create", "--file", jar.toString(), "-C", classes.toString(), ".");
@@ -207,10 +237,17 @@ class WindowsTest {
     @Test
     void soakFindsTheSolutionsOnAnotherDrive() throws IOException {
         try (FileSystem drive = FileSystems.newFileSystem(folder.resolve("drive.zip"), Map.of("create", "true"))) {
-            LevelSoak soak = new LevelSoak(Catalogue.require("1"), Optional.empty(), Optional.empty(),
-                    Optional.empty(), 2, false, false);
-            assertEquals(Shell.home().resolve("echo.java").toString(),
-                    soak.spec(Contexts.in(drive.getPath("/"))).bin());
+            LevelSoak soak =
+                    new LevelSoak(
+                            Catalogue.require("1"),
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            2,
+                            false,
+                            false);
+            assertEquals(
+                    Shell.home().resolve("echo.java").toString(), soak.spec(Contexts.in(drive.getPath("/"))).bin());
         }
     }
 }

@@ -17,28 +17,29 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CourseTest {
 
     /** What the screen shows when the earlier solution fails a level. Levels 3d and 5c ask no more of it. */
-    private static final Map<String, String> LESSONS = Map.of(
-            "3b", "never sent each other a message",
-            "3c", "dropped by the partition",
-            "3e", "of them have the type",
-            "5b", "never sent each other a message",
-            "6b", "never sent each other a message",
-            "6c", "G1b",
-            "7b", "n1 gave a wrong reply",
-            "7c", "partition: ",
-            "7d", "restarts",
-            "8", "restarts");
+    private static final Map<String, String> LESSONS =
+            Map.of(
+                    "3b", "never sent each other a message",
+                    "3c", "dropped by the partition",
+                    "3e", "of them have the type",
+                    "5b", "never sent each other a message",
+                    "6b", "never sent each other a message",
+                    "6c", "G1b",
+                    "7b", "n1 gave a wrong reply",
+                    "7c", "partition: ",
+                    "7d", "restarts",
+                    "8", "restarts");
 
     /**
      * The nodes that follow a level's last hint literally, where its solution does more. At every other level, the hint
      * describes the solution. Change a hint and its node together; Acquittals gives each of them a whole search.
      */
-    private static final Map<String, String> NODES_OF_HINTS = Map.of(
-            "4", "tests/good/counter_refreshed_by_a_write.java",
-            "9", "tests/good/lists_on_a_shared_log.java");
+    private static final Map<String, String> NODES_OF_HINTS =
+            Map.of(
+                    "4", "tests/good/counter_refreshed_by_a_write.java",
+                    "9", "tests/good/lists_on_a_shared_log.java");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     static Stream<String> levels() {
         return Catalogue.levels().stream().map(Catalogue.Challenge::level);
@@ -46,8 +47,16 @@ class CourseTest {
 
     private String assertStatus(int status, String level, Object script) {
         // A failure may come late in the search. A whole one for each solution would take minutes.
-        Shell.Result result = MaelstromCommand.run(folder, "challenge", level, script.toString(), "--search-seed", "1",
-                "--other-runs", status == 0 ? "5" : "400");
+        Shell.Result result =
+                MaelstromCommand.run(
+                        folder,
+                        "challenge",
+                        level,
+                        script.toString(),
+                        "--search-seed",
+                        "1",
+                        "--other-runs",
+                        status == 0 ? "5" : "400");
         assertEquals(status, result.status(), result.out() + result.err());
         return result.out();
     }
@@ -77,14 +86,25 @@ class CourseTest {
 
     @Test
     void theFullSolutionComesAfterTheLastLevelOfItsChallenge() {
-        assertEquals(List.of("3e broadcast.java", "5c kafka.java", "6c txn.java"), levels()
-                .flatMap(level -> Solution.of(level).full().stream()).map(full -> full.level() + " " + full.script())
-                .toList());
+        assertEquals(
+                List.of("3e broadcast.java", "5c kafka.java", "6c txn.java"),
+                levels().flatMap(level -> Solution.of(level).full().stream())
+                        .map(full -> full.level() + " " + full.script())
+                        .toList());
     }
 
     @ParameterizedTest
-    @CsvSource({"2,100 % of the requests", "3d,fewer than 30 messages", "3e,below 2000 ms", "5c,may have gaps",
-        "5b,or the level fails", "6b,Read uncommitted", "6c,G1c", "7c,a majority", "9,Strict serializability"})
+    @CsvSource({
+        "2,100 % of the requests",
+        "3d,fewer than 30 messages",
+        "3e,below 2000 ms",
+        "5c,may have gaps",
+        "5b,or the level fails",
+        "6b,Read uncommitted",
+        "6c,G1c",
+        "7c,a majority",
+        "9,Strict serializability"
+    })
     void aStatementListsTheRulesOfItsTest(String level, String rule) {
         String checked = Lesson.of(level).statement().split("Checked:")[1].replaceAll("\\s+", " ");
         assertTrue(checked.contains(rule), checked);

@@ -19,14 +19,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LessonTest {
 
     private static final int COLUMNS = 80;
+
     /** A terminal of 24 rows, without the two fixed lines of watch. */
     private static final int ROWS = 22;
 
     /** A path or a file's name, but no address on the web. */
     private static final String FILE = "(?<![\\w./-])[\\w-]+(/\\S+|\\.(md|txt|java)\\b)";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private static List<String> matches(String pattern, String text) {
         return Pattern.compile(pattern).matcher(text).results().map(MatchResult::group).toList();
@@ -42,8 +42,11 @@ class LessonTest {
         for (String label : List.of("In Java:", "Services:", "Faults:", "Checked:")) {
             assertTrue(rows.stream().limit(ROWS).anyMatch(row -> row.startsWith(label)), text);
         }
-        String earlier = CourseTest.levels().takeWhile(each -> !each.equals(level))
-                .map(each -> Lesson.of(each).statement()).collect(Collectors.joining());
+        String earlier =
+                CourseTest.levels()
+                        .takeWhile(each -> !each.equals(level))
+                        .map(each -> Lesson.of(each).statement())
+                        .collect(Collectors.joining());
         assertEquals(List.of(), rows.stream().skip(ROWS).filter(row -> !earlier.contains(row.strip())).toList());
     }
 
@@ -68,8 +71,12 @@ class LessonTest {
     @ValueSource(strings = {"7c-raft", "7d-raft"})
     void statementAndHintsAvoidTheTermsOfTheBench(String level) {
         String text = (Lesson.of(level).statement() + Lesson.of(level).hints()).replaceAll("\\s+", " ");
-        assertEquals(List.of(), matches("(?i)\\b(bench|upstream|(quiet|official|randomized) run|the model|engine"
-                + "|virtual time|shrunk|verdict|checker|server message|stable latency)", text));
+        assertEquals(
+                List.of(),
+                matches(
+                        "(?i)\\b(bench|upstream|(quiet|official|randomized) run|the model|engine"
+                                + "|virtual time|shrunk|verdict|checker|server message|stable latency)",
+                        text));
     }
 
     @ParameterizedTest

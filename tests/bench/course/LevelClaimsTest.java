@@ -37,8 +37,8 @@ class LevelClaimsTest {
 
         static Example parse(String line) {
             String[] columns = line.split(" +");
-            return new Example(columns[0], columns[1], Shell.home().resolve("tests/broken/" + columns[2] + ".java"),
-                    columns[3]);
+            return new Example(
+                    columns[0], columns[1], Shell.home().resolve("tests/broken/" + columns[2] + ".java"), columns[3]);
         }
 
         String node() {
@@ -69,10 +69,11 @@ class LevelClaimsTest {
 
     @Test
     void eachSentenceThatAStatementListsAsCheckedIsAClaim() {
-        assertClaimed(Catalogue.levels().stream()
-                .map(level -> between(Lesson.of(level.level()).statement(), "Checked:", "Requests (>)"))
-                .flatMap(checked -> Stream.of(oneLine(checked).split("(?<=\\.) ")))
-                .filter(sentence -> !sentence.matches(PERMISSION)));
+        assertClaimed(
+                Catalogue.levels().stream()
+                        .map(level -> between(Lesson.of(level.level()).statement(), "Checked:", "Requests (>)"))
+                        .flatMap(checked -> Stream.of(oneLine(checked).split("(?<=\\.) ")))
+                        .filter(sentence -> !sentence.matches(PERMISSION)));
     }
 
     @Test
@@ -85,18 +86,25 @@ class LevelClaimsTest {
     Stream<DynamicTest> eachNodeFailsItsLevel(@TempDir Path classes) throws IOException {
         List<Example> examples = claims.stream().flatMap(LevelClaimsTest::examples).toList();
         Scripts scripts = Scripts.compile(examples.stream().map(Example::file).distinct().toList(), classes);
-        return examples.stream().map(example -> dynamicTest(example.node() + " at " + example.level, () -> {
-            RunResult run = run(example, scripts.player(example.node()));
-            assertEquals(Status.INVALID, run.ending(), example.node());
-            assertTrue(anomalies(run).contains(example.anomaly), example.node() + " has " + anomalies(run));
-        }));
+        return examples.stream()
+                .map(example ->
+                        dynamicTest(
+                                example.node() + " at " + example.level,
+                                () -> {
+                                    RunResult run = run(example, scripts.player(example.node()));
+                                    assertEquals(Status.INVALID, run.ending(), example.node());
+                                    assertTrue(
+                                            anomalies(run).contains(example.anomaly),
+                                            example.node() + " has " + anomalies(run));
+                                }));
     }
 
     private static RunResult run(Example example, Player player) throws InterruptedException {
         TestOptions official = Catalogue.require(example.level).test().withLatestSimVersion().withSeed(1);
         return switch (example.step) {
-            case "quiet" -> player.play(official.withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true),
-                    Journal.NOBODY);
+            case "quiet" ->
+                    player.play(
+                            official.withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true), Journal.NOBODY);
             case "official" -> player.play(official, Journal.NOBODY);
             case "search" -> firstFailure(official, player);
             default -> throw new IllegalArgumentException("A level has no step " + example.step);
@@ -106,20 +114,27 @@ class LevelClaimsTest {
     private static RunResult firstFailure(TestOptions official, Player player) throws InterruptedException {
         try (SimulationPool pool = new SimulationPool(1, () -> player)) {
             return SwarmSearch.of(official, player, CostModel.IN_JVM)
-                    .play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> { }).failure()
-                    .orElseThrow(() -> new AssertionError("The node passes the search")).run().result();
+                    .play(OptionalInt.empty(), SwarmSearch.Until.FAILURE, pool, (_, _) -> {})
+                    .failure()
+                    .orElseThrow(() -> new AssertionError("The node passes the search"))
+                    .run()
+                    .result();
         }
     }
 
     /** All limits share one anomaly, so each goes by its own name here. */
     private static List<Object> anomalies(RunResult run) {
-        return run.verdicts().values().stream().flatMap(verdict -> verdict.violations().stream())
-                .map(each -> each.anomaly().equals(Judge.LIMITS) ? each.values().getFirst() : each.anomaly()).toList();
+        return run.verdicts().values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
+                .map(each -> each.anomaly().equals(Judge.LIMITS) ? each.values().getFirst() : each.anomaly())
+                .toList();
     }
 
     private static void assertClaimed(Stream<String> sentences) {
         List<String> quotes = claims.stream().flatMap(claim -> claim.headings().stream()).toList();
-        assertEquals(List.of(), sentences.distinct().filter(each -> quotes.stream().noneMatch(each::contains)).toList(),
+        assertEquals(
+                List.of(),
+                sentences.distinct().filter(each -> quotes.stream().noneMatch(each::contains)).toList(),
                 "claims.txt has no node for these");
     }
 

@@ -19,8 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A line such as {@code // test 7c: --invariants raft -- 5} gives a level one option, and arguments for the nodes. */
 class LevelHeaderTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     /** @param lines separated by semicolons */
     private LevelHeader read(String lines) throws IOException {
@@ -28,23 +27,27 @@ class LevelHeaderTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            // test 7c: --invariants raft                          | true  |
-            "# test 7c: --invariants=raft -- a b"                  | true  | a b
-            // test 7c: -- a;// test 7c: --invariants raft         | true  | a
-            // test 7c: --invariants raft;// test 7c: -- a         | true  | a
-            // test 7c: --rate fast \\;// --invariants raft -- a   | true  | a
-            // test 7c: -- --invariants raft                       | false | --invariants raft
-            // test 7d: --invariants raft                          | false |
-            // test 7c: --rate 5 -- a                              | false |
-            // test 7c: --rate 'five -- --invariants raft          | false |
-            // test 7c: --rate 5 # --invariants raft               | false |
-            // test 7c: --rate 5 \\;// test 7c: -- a               | false | a
-            // test 7c: fails with --invariants raft               | false |
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            textBlock =
+                    """
+                    // test 7c: --invariants raft                          | true  |
+                    "# test 7c: --invariants=raft -- a b"                  | true  | a b
+                    // test 7c: -- a;// test 7c: --invariants raft         | true  | a
+                    // test 7c: --invariants raft;// test 7c: -- a         | true  | a
+                    // test 7c: --rate fast \\;// --invariants raft -- a   | true  | a
+                    // test 7c: -- --invariants raft                       | false | --invariants raft
+                    // test 7d: --invariants raft                          | false |
+                    // test 7c: --rate 5 -- a                              | false |
+                    // test 7c: --rate 'five -- --invariants raft          | false |
+                    // test 7c: --rate 5 # --invariants raft               | false |
+                    // test 7c: --rate 5 \\;// test 7c: -- a               | false | a
+                    // test 7c: fails with --invariants raft               | false |
+                    """)
     void onlyThatOptionAndTheArgumentsCount(String lines, boolean checksRaft, String args) throws IOException {
-        assertEquals(new LevelHeader(checksRaft, false, args == null ? List.of() : List.of(args.split(" "))),
-                read(lines));
+        assertEquals(
+                new LevelHeader(checksRaft, false, args == null ? List.of() : List.of(args.split(" "))), read(lines));
     }
 
     @Test
@@ -56,8 +59,14 @@ class LevelHeaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--invariants paxos", "--invariants", "--invariants=", "--invariants -- raft",
-        "--invariants 'raft"})
+    @ValueSource(
+            strings = {
+                "--invariants paxos",
+                "--invariants",
+                "--invariants=",
+                "--invariants -- raft",
+                "--invariants 'raft"
+            })
     void aBadValueIsRefusedWithItsPlace(String options) {
         String message = assertThrows(BuildException.class, () -> read(";// test 7c: " + options)).getMessage();
         assertTrue(message.startsWith("node.py, line 2") && !message.contains("\n"), message);
@@ -66,15 +75,21 @@ class LevelHeaderTest {
     @Test
     void powerLossWithoutKillsIsRefusedWithItsPlace() throws IOException {
         LevelHeader header = read(";# test 7c: --power-loss");
-        BuildException refusal = assertThrows(BuildException.class,
-                () -> header.addTo(Catalogue.require("7c").spec("node.py")));
+        BuildException refusal =
+                assertThrows(BuildException.class, () -> header.addTo(Catalogue.require("7c").spec("node.py")));
         assertTrue(refusal.getMessage().startsWith("node.py, line 2: --power-loss"), refusal::getMessage);
         assertTrue(header.addTo(Catalogue.require("7d").spec("node.py")).options().losesPower());
     }
 
     private static LevelSoak soak(Optional<String> faults, boolean checksRaft) {
-        return new LevelSoak(Catalogue.require("7c"), Optional.of("node.py"), faults, Optional.empty(),
-                SimVersion.LATEST, checksRaft, false);
+        return new LevelSoak(
+                Catalogue.require("7c"),
+                Optional.of("node.py"),
+                faults,
+                Optional.empty(),
+                SimVersion.LATEST,
+                checksRaft,
+                false);
     }
 
     @Test

@@ -13,8 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Progress survives what happens to its files. Each step uses a new object, as a new command does. */
 class ProgressFilesTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private final List<String> notes = new CopyOnWriteArrayList<>();
 
@@ -28,9 +27,13 @@ class ProgressFilesTest {
 
     @Test
     void anEarlierFileIsTakenOverWholeAndSurvivesADeletedStore() throws IOException {
-        Path file = Files.writeString(Files.createDirectory(folder.resolve("store")).resolve("progress.json"), """
-                {"passed": {"1": {"file": "echo.java", "at": "2026-01-02T03:04", "engine": "sim", "msgsPerOp": 0.5}},
-                 "hints": {"2": 3}, "last": "2", "version": 1}""");
+        Path file =
+                Files.writeString(
+                        Files.createDirectory(folder.resolve("store")).resolve("progress.json"),
+                        """
+                        {"passed": {"1": {"file": "echo.java", "at": "2026-01-02T03:04", "engine": "sim", "msgsPerOp": 0.5}},
+                         "hints": {"2": 3}, "last": "2", "version": 1}\
+                        """);
         Progress expected = files().read().withHint("4", 1).withHint("5a", 1);
         hint("4");
         FileTree.delete(file.getParent());
@@ -65,8 +68,10 @@ class ProgressFilesTest {
         List<String> levels = List.of("1", "2", "4");
         List<Process> commands = new ArrayList<>();
         for (String level : levels) {
-            commands.add(new ProcessBuilder(Shell.home().resolve("lib/bin/maelstrom").toString(), "hint", level)
-                    .directory(folder.toFile()).start());
+            commands.add(
+                    new ProcessBuilder(Shell.home().resolve("lib/bin/maelstrom").toString(), "hint", level)
+                            .directory(folder.toFile())
+                            .start());
         }
         Map<String, Integer> expected = new HashMap<>();
         levels.forEach(level -> expected.put(level, 1));

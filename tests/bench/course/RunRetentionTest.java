@@ -12,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which runs {@code maelstrom watch} keeps. Each step uses a new object, as after a restart. */
 class RunRetentionTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @Test
     void theLastRunsTheBestOfEachLevelAndForeignRunsStay() throws IOException {

@@ -29,7 +29,8 @@ class EngineTableTest {
      * The command with which each kind meets each workload. A row has a number of nodes, and the level of that size if
      * a command needs one. Large levels go to the kinds that are fast. A scorecard has only fly.io's levels, 1 to 6c.
      */
-    private static final String TABLE = """
+    private static final String TABLE =
+            """
             workload        nodes level HELPER    GUAVA     SCRIPT    JAR       SHELL     GO        PYTHON
             echo            1     1     seeds     scorecard soak      scorecard scorecard watch     scorecard
             unique-ids      2     -     cluster   cluster   cluster   cluster   cluster   cluster   cluster
@@ -50,7 +51,8 @@ class EngineTableTest {
             txn-list-append 3     9     challenge json      soak      seeds     json      test      json
             """;
 
-    private static final String CLUSTER_TEST = """
+    private static final String CLUSTER_TEST =
+            """
             import bench.testkit.Cluster;
             import org.junit.jupiter.api.*;
 
@@ -68,15 +70,26 @@ class EngineTableTest {
             """;
 
     private static final Path LAUNCHER = Shell.home().resolve("lib/bin/maelstrom");
+
     /** Goes first on the PATH, because another {@code java} may be too old for the jar. */
     private static final Path JDK_TOOLS = Path.of(System.getProperty("java.home"), "bin");
+
     /** Cells share these files where they can, so that the bench builds each only once. */
     private static final Map<ProgramKind, Path> PROGRAMS = new EnumMap<>(ProgramKind.class);
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
-    enum Use { TEST, CHALLENGE, JSON, SEEDS, SOAK, WHY, WATCH, SCORECARD, CLUSTER }
+    enum Use {
+        TEST,
+        CHALLENGE,
+        JSON,
+        SEEDS,
+        SOAK,
+        WHY,
+        WATCH,
+        SCORECARD,
+        CLUSTER
+    }
 
     record Cell(ProgramKind kind, Use use, String workload, int nodes, String level) {
 
@@ -113,8 +126,13 @@ class EngineTableTest {
             for (ProgramKind kind : ProgramKind.values()) {
                 String use = row.get(rows.getFirst().indexOf(kind.name()));
                 if (!use.equals("-")) {
-                    cells.add(new Cell(kind, Use.valueOf(use.toUpperCase()), row.get(0), Integer.parseInt(row.get(1)),
-                            row.get(2)));
+                    cells.add(
+                            new Cell(
+                                    kind,
+                                    Use.valueOf(use.toUpperCase()),
+                                    row.get(0),
+                                    Integer.parseInt(row.get(1)),
+                                    row.get(2)));
                 }
             }
         }
@@ -128,7 +146,8 @@ class EngineTableTest {
             assertEquals(Set.of(Use.values()), column(kind, Cell::use), kind.name());
             assertEquals(Set.of(true, false), column(kind, Cell::passes), kind.name());
         }
-        cells().stream().filter(cell -> !cell.level.equals("-"))
+        cells().stream()
+                .filter(cell -> !cell.level.equals("-"))
                 .forEach(cell -> assertEquals(cell.workload, Catalogue.require(cell.level).workload()));
     }
 
@@ -159,7 +178,9 @@ class EngineTableTest {
         JsonNode result = JsonMapper.shared().readTree(folder.resolve("result.json"));
         assertEquals("sim", result.get("engine").asString());
         assertEquals(cell.status(), result.get("exit-status").asInt());
-        assertEquals(!cell.passes() && cell.kind != ProgramKind.SHELL, result.at("/findings/0/source/0").has("line"),
+        assertEquals(
+                !cell.passes() && cell.kind != ProgramKind.SHELL,
+                result.at("/findings/0/source/0").has("line"),
                 result::toString);
     }
 
@@ -194,8 +215,9 @@ class EngineTableTest {
 
     /** Returns the screen after the first test. */
     private static String startWatching(Cell cell, Terminal terminal, String command, String end) {
-        terminal.type("MAELSTROM_OTHER_RUNS=1 PATH=\"%s:$PATH\" '%s' %s; echo \"ended with $?.\""
-                .formatted(JDK_TOOLS, LAUNCHER, command));
+        terminal.type(
+                "MAELSTROM_OTHER_RUNS=1 PATH=\"%s:$PATH\" '%s' %s; echo \"ended with $?.\""
+                        .formatted(JDK_TOOLS, LAUNCHER, command));
         String screen = terminal.await(end);
         assertFallbacks(cell, screen);
         return screen;
@@ -212,8 +234,8 @@ class EngineTableTest {
     }
 
     private void cluster(Cell cell) throws IOException {
-        Files.writeString(folder.resolve("IdsTest.java"),
-                CLUSTER_TEST.formatted(cell.program(), cell.nodes, SimVersion.LATEST));
+        Files.writeString(
+                folder.resolve("IdsTest.java"), CLUSTER_TEST.formatted(cell.program(), cell.nodes, SimVersion.LATEST));
         String output = run(cell, "junit IdsTest.java");
         assertTrue(output.contains("expected: not equal but was: <1>"), output);
         assertTrace(cell, output);
@@ -221,14 +243,17 @@ class EngineTableTest {
 
     /** Runs a command, checks its exit status and its fallbacks, and returns all that it printed. */
     private String run(Cell cell, String command) {
-        Shell shell = Shell.in(folder).with("MAELSTROM_OTHER_RUNS", 1)
-                .with("PATH", JDK_TOOLS + File.pathSeparator + Shell.path());
+        Shell shell =
+                Shell.in(folder)
+                        .with("MAELSTROM_OTHER_RUNS", 1)
+                        .with("PATH", JDK_TOOLS + File.pathSeparator + Shell.path());
         String[] arguments = command.split(" ");
         // The bench trusts the libraries on its own class path, and that of the tests may have Guava. A Cluster takes
         // the folder and the streams of its process. All other commands save the start of a JVM.
-        Shell.Result result = cell.kind == ProgramKind.GUAVA || cell.use == Use.CLUSTER
-                ? shell.run("", Stream.concat(Stream.of(LAUNCHER), Stream.of(arguments)).toArray())
-                : MaelstromCommand.run(shell, arguments);
+        Shell.Result result =
+                cell.kind == ProgramKind.GUAVA || cell.use == Use.CLUSTER
+                        ? shell.run("", Stream.concat(Stream.of(LAUNCHER), Stream.of(arguments)).toArray())
+                        : MaelstromCommand.run(shell, arguments);
         String output = result.out() + result.err();
         assertEquals(cell.status(), result.status(), command + "\n" + output);
         assertFallbacks(cell, output);
@@ -247,7 +272,9 @@ class EngineTableTest {
             assertTrue(output.contains("Engine: sim") && output.contains("✓ Valid, also in"), output);
             assertShowsIf(cell.kind.sharesJvm(), "in this JVM", output);
             assertShowsIf(cell.kind.hasSimulatedThreads(), "a missing volatile", output);
-            assertShowsIf(cell.kind == ProgramKind.SHELL, Pattern.quote(CodeText.of(Code.THREADS)),
+            assertShowsIf(
+                    cell.kind == ProgramKind.SHELL,
+                    Pattern.quote(CodeText.of(Code.THREADS)),
                     output.replaceAll("\\s+", " "));
         } else {
             assertTrace(cell, output);

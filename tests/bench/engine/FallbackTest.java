@@ -23,14 +23,14 @@ class FallbackTest {
     private static final String NO_SEEDS = CodeText.of(Code.REAL_TIME);
     private static final String NO_LIBRARY = "only on Linux";
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     /** Has the stand-ins for go. */
     private static final Path TOOLS = WORKPLACE.folder().resolveSibling(WORKPLACE.folder().getFileName() + "-tools");
 
     private final Path folder = WORKPLACE.folder();
     private final Shell shell = Shell.in(folder).with("PATH", TOOLS + File.pathSeparator + Shell.path());
+
     /** A machine for which there is no preloaded library, as on macOS. */
     private final Shell withoutLibrary = shell.with("JAVA_TOOL_OPTIONS", "-Dos.arch=riscv64");
 
@@ -79,11 +79,13 @@ class FallbackTest {
     @Tag("slow")
     @Tag("go")
     @ParameterizedTest
-    @ValueSource(strings = {
-        "test --bin node.go --once --test-count 2" + BRIEF,
-        "test --bin node.go --seeds 1..2v5" + BRIEF,
-        "why --bin node.go --seed 1v5" + BRIEF,
-        "soak 3a 3b --bin node.go --runs 1"})
+    @ValueSource(
+            strings = {
+                "test --bin node.go --once --test-count 2" + BRIEF,
+                "test --bin node.go --seeds 1..2v5" + BRIEF,
+                "why --bin node.go --seed 1v5" + BRIEF,
+                "soak 3a 3b --bin node.go --runs 1"
+            })
     void anUnsupportedGoGetsTheLibraryOnEachCommand(String command) throws IOException {
         assumeLibrary();
         useOldGo("");
@@ -114,8 +116,8 @@ class FallbackTest {
     void aShardKeepsTheNoteOutOfItsJson() throws IOException {
         assumeLibrary();
         useOldGo("");
-        Shell.Result result = MaelstromCommand.run(shell, ("test --bin node.go --seeds 1..2v5 --shard 1/2" + BRIEF)
-                .split(" "));
+        Shell.Result result =
+                MaelstromCommand.run(shell, ("test --bin node.go --seeds 1..2v5 --shard 1/2" + BRIEF).split(" "));
         assertTrue(result.out().lines().allMatch(line -> line.startsWith("{")), result::out);
         assertOnce(result.err(), OLD_GO, NO_RACES);
     }
@@ -157,18 +159,24 @@ class FallbackTest {
     void aCompilerThatFailsForCgoIsQuoted() throws IOException {
         assumeLibrary();
         useOldGo("export CC=no-such-compiler");
-        assertOnce(run(shell, 0, "test --bin node.go" + BRIEF), "Engine: live", OLD_GO,
-                "C compiler \"no-such-compiler\"", NO_SEEDS);
+        assertOnce(
+                run(shell, 0, "test --bin node.go" + BRIEF),
+                "Engine: live",
+                OLD_GO,
+                "C compiler \"no-such-compiler\"",
+                NO_SEEDS);
     }
 
     @Tag("slow")
     @Tag("go")
     @Test
     void aRuntimeThatDoesNotCompileIsNotBlamedOnTheProgram() throws IOException {
-        standInForGo("""
+        standInForGo(
+                """
                 export GOEXPERIMENT=none # so that the failure is recorded for a toolchain that no other test uses
                 case "$*" in build*faketime*) echo 'runtime/rand.go:7:2: undefined: m0' >&2; exit 1 ;; esac
-                [ "$1" = env ] || unset GOEXPERIMENT""");
+                [ "$1" = env ] || unset GOEXPERIMENT\
+                """);
         String[] reason = {"compile with go1.", "rand.go:7:2: undefined: m0"};
         assertOnce(run(shell, 0, "test --bin node.go --once" + BRIEF), reason);
         assertOnce(run(shell, 0, "version"), reason);
@@ -195,7 +203,9 @@ class FallbackTest {
     }
 
     private void writeScript(String directive, String statement) throws IOException {
-        Files.writeString(folder.resolve("own.java"), """
+        Files.writeString(
+                folder.resolve("own.java"),
+                """
                 //JAVA 25+
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 //SOURCES %s
@@ -206,15 +216,20 @@ class FallbackTest {
                     %s
                     Maelstrom.serve(node -> node.on(Echo.class, request -> new EchoOk(request.echo())));
                 }
-                """.formatted(Shell.home().resolve("lib/Maelstrom.java"), directive, statement));
+                """
+                        .formatted(Shell.home().resolve("lib/Maelstrom.java"), directive, statement));
     }
 
     @Tag("slow")
     @Test
     void aScriptThatStaysInTheJvmIsToldWhy() throws IOException {
         writeScript("//JAVA_OPTIONS --add-modules java.sql", "");
-        assertOnce(run(withoutLibrary, 0, "test --bin own.java -w echo --node-count 1 --time-limit 2 --seeds 1..1v5"),
-                CodeText.of(Code.SHARED_JVM), NO_LIBRARY, "--add-modules", "may not repeat");
+        assertOnce(
+                run(withoutLibrary, 0, "test --bin own.java -w echo --node-count 1 --time-limit 2 --seeds 1..1v5"),
+                CodeText.of(Code.SHARED_JVM),
+                NO_LIBRARY,
+                "--add-modules",
+                "may not repeat");
     }
 
     /** Only an older version needs processes for a script that parks its thread. */
@@ -234,7 +249,12 @@ class FallbackTest {
     void versionSaysWhatWorks() {
         assumeLibrary();
         Shell.assumeThereIs("go");
-        assertOnce(run(shell, 0, "version"), "✓ Java", "✓ Go", "with the patched runtime", "✓ Other languages",
+        assertOnce(
+                run(shell, 0, "version"),
+                "✓ Java",
+                "✓ Go",
+                "with the patched runtime",
+                "✓ Other languages",
                 "the preloaded library that /");
     }
 

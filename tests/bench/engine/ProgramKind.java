@@ -45,7 +45,7 @@ enum ProgramKind {
             }
             case GO -> Shell.assumeThereIs("go");
             case PYTHON -> Python.assumeSimulated();
-            case HELPER, GUAVA, SCRIPT, JAR -> { }
+            case HELPER, GUAVA, SCRIPT, JAR -> {}
         }
     }
 
@@ -54,8 +54,12 @@ enum ProgramKind {
         Path file = Files.createDirectories(folder).resolve("node" + extension);
         return switch (this) {
             case HELPER -> Files.writeString(file, script("on_helper.java"));
-            case GUAVA -> Files.writeString(file, "//DEPS com.google.guava:guava:33.4.0-jre\n"
-                    + script("on_helper.java").replace("List.of(", "com.google.common.collect.ImmutableList.copyOf("));
+            case GUAVA ->
+                    Files.writeString(
+                            file,
+                            "//DEPS com.google.guava:guava:33.4.0-jre\n"
+                                    + script("on_helper.java")
+                                            .replace("List.of(", "com.google.common.collect.ImmutableList.copyOf("));
             case SCRIPT -> Files.writeString(file, script("ordinary.java"));
             case JAR -> {
                 Path sources = Files.createDirectory(folder.resolve("src"));
@@ -65,8 +69,11 @@ enum ProgramKind {
                 runTool("jar", "--create", "--file", file, "--main-class", "ordinary", "-C", compile(folder), ".");
                 yield file;
             }
-            case SHELL -> Shell.program(file, "exec %s -cp '%s' ordinary \"$@\""
-                    .formatted(String.join(" ", Shell.SHORT_LIVED_JAVA), compile(folder)));
+            case SHELL ->
+                    Shell.program(
+                            file,
+                            "exec %s -cp '%s' ordinary \"$@\""
+                                    .formatted(String.join(" ", Shell.SHORT_LIVED_JAVA), compile(folder)));
             case GO, PYTHON -> Files.copy(SOURCES.resolve("memory" + extension), file);
         };
     }
@@ -83,7 +90,11 @@ enum ProgramKind {
     }
 
     private static void runTool(String name, Object... arguments) {
-        assertEquals(0, ToolProvider.findFirst(name).orElseThrow().run(System.out, System.err,
-                Stream.of(arguments).map(Object::toString).toArray(String[]::new)), name);
+        assertEquals(
+                0,
+                ToolProvider.findFirst(name)
+                        .orElseThrow()
+                        .run(System.out, System.err, Stream.of(arguments).map(Object::toString).toArray(String[]::new)),
+                name);
     }
 }

@@ -10,9 +10,12 @@ class NodeErrorTest {
 
     @Test
     void eachTypeHasOneSentence() {
-        assertEquals(Stream.of(NodeError.Type.values()).map(Finding::nameOf).toList(),
-                Paragraph.read("bench/finding/node_errors.txt").stream().flatMap(entry -> entry.lines().stream())
-                        .map(line -> line.split(":")[0]).toList());
+        assertEquals(
+                Stream.of(NodeError.Type.values()).map(Finding::nameOf).toList(),
+                Paragraph.read("bench/finding/node_errors.txt").stream()
+                        .flatMap(entry -> entry.lines().stream())
+                        .map(line -> line.split(":")[0])
+                        .toList());
     }
 
     @Test

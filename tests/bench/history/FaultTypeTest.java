@@ -29,23 +29,35 @@ class FaultTypeTest {
     @ParameterizedTest
     @FieldSource(FAULTS)
     void aScenarioReadsWhatItWrites(FaultType fault) {
-        FaultTarget target = TARGETS.stream().flatMap(text -> parse(fault, text).stream())
-                .filter(parsed -> Set.of("n0", "n1").containsAll(parsed.nodes())).findFirst().orElseThrow();
-        Plan plan = new Plan(List.of(), List.of(new Plan.FaultChange(1_000_000, fault, true, target),
-                new Plan.FaultChange(2_000_000, fault, false, FaultTarget.ALL)), List.of(), null);
+        FaultTarget target =
+                TARGETS.stream()
+                        .flatMap(text -> parse(fault, text).stream())
+                        .filter(parsed -> Set.of("n0", "n1").containsAll(parsed.nodes()))
+                        .findFirst()
+                        .orElseThrow();
+        Plan plan =
+                new Plan(
+                        List.of(),
+                        List.of(
+                                new Plan.FaultChange(1_000_000, fault, true, target),
+                                new Plan.FaultChange(2_000_000, fault, false, FaultTarget.ALL)),
+                        List.of(),
+                        null);
         assertEquals(plan, Scripts.scenario(new Scenario("", List.of("test"), plan, "").write()).plan());
     }
 
     @ParameterizedTest
     @FieldSource(FAULTS)
     void theHelpOfTheOptionNamesIt(FaultType fault) {
-        assertTrue(List.of(TestOption.NEMESIS.description.split("[ ,.;]+")).contains(fault.toString()),
+        assertTrue(
+                List.of(TestOption.NEMESIS.description.split("[ ,.;]+")).contains(fault.toString()),
                 "the description of TestOption.NEMESIS lacks " + fault);
     }
 
     @Test
     void aHeldLinkKeepsItsNameInAJournal() {
-        assertEquals(new Event.Fault(FaultType.HOLD, "hold-n0->n1", true, FaultTarget.ALL),
+        assertEquals(
+                new Event.Fault(FaultType.HOLD, "hold-n0->n1", true, FaultTarget.ALL),
                 Event.Fault.named("hold-n0->n1", true, FaultTarget.ALL).orElseThrow());
     }
 }

@@ -17,8 +17,13 @@ class PartitionTest {
         Random random = new Random(1);
         for (int i = 0; i < 300; i++) {
             Map<String, Set<String>> drops = new LinkedHashMap<>();
-            NODES.forEach(node -> drops.put(node, new LinkedHashSet<>(
-                    NODES.stream().filter(other -> !other.equals(node) && random.nextBoolean()).toList())));
+            NODES.forEach(node ->
+                    drops.put(
+                            node,
+                            new LinkedHashSet<>(
+                                    NODES.stream()
+                                            .filter(other -> !other.equals(node) && random.nextBoolean())
+                                            .toList())));
             Partition cut = new Partition("cut", drops);
             assertEquals(cut, Partition.parse(cut.write()), cut::write);
             assertEquals(cut, Partition.of(cut.value()));
@@ -27,9 +32,14 @@ class PartitionTest {
 
     /** Some of Jepsen's partitions part nobody, and scenarios have them. */
     @ParameterizedTest
-    @CsvSource({"n0 n1 n2 |, no nodes were separated", "| n0 n1 n2, no nodes were separated",
-        "n2 | n0 n1, n2 | n0 n1", "'n0,n1|n2', n2 | n0 n1",
-        "{}, no nodes were separated", "'{\"n0\" [\"n1\"]}', n0 does not hear n1"})
+    @CsvSource({
+        "n0 n1 n2 |, no nodes were separated",
+        "| n0 n1 n2, no nodes were separated",
+        "n2 | n0 n1, n2 | n0 n1",
+        "'n0,n1|n2', n2 | n0 n1",
+        "{}, no nodes were separated",
+        "'{\"n0\" [\"n1\"]}', n0 does not hear n1"
+    })
     void sidesAreReadAsPeopleWriteThem(String text, String description) {
         assertEquals(description, Partition.parse(text).describe(NODES));
     }

@@ -10,15 +10,18 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TimeoutMatcherTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            java.util.concurrent.TimeoutException              | true  | true
-            java.lang.IllegalStateException: batch is full     | false | false
-            context deadline exceeded                          | false | true
-            RpcError: key does not exist                       | false | true
-            java.lang.InterruptedException                     | true  | false
-            java.lang.NullPointerException: timeout is null    | false | false
-            java.lang.NullPointerException: the call timed out | true  | false
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    java.util.concurrent.TimeoutException              | true  | true
+                    java.lang.IllegalStateException: batch is full     | false | false
+                    context deadline exceeded                          | false | true
+                    RpcError: key does not exist                       | false | true
+                    java.lang.InterruptedException                     | true  | false
+                    java.lang.NullPointerException: timeout is null    | false | false
+                    java.lang.NullPointerException: the call timed out | true  | false
+                    """)
     void anExceptionIsATimeoutByItsText(String text, boolean isStrict, boolean isLenient) {
         Thrown thrown = new Thrown(Thrown.Fate.PRINTED, "", text, List.of());
         assertEquals(isStrict, TimeoutMatcher.STRICT.matches(thrown));

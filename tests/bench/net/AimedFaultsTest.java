@@ -32,8 +32,9 @@ class AimedFaultsTest {
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
-        player = Scripts.compile(List.of(Shell.home().resolve("lib/examples/write_ahead.java")), classes)
-                .player("write_ahead");
+        player =
+                Scripts.compile(List.of(Shell.home().resolve("lib/examples/write_ahead.java")), classes)
+                        .player("write_ahead");
     }
 
     private static TestOptions test(String options, long seed) {
@@ -49,8 +50,9 @@ class AimedFaultsTest {
         LongSummaryStatistics lengths = new LongSummaryStatistics();
         for (int seed = 1; seed <= 3 * SEEDS; seed++) {
             Steps steps = new Steps();
-            RunResult run = player.play(test("--time-limit 10 --rate 5 --nemesis partition --nemesis-interval 3000",
-                    seed), steps);
+            RunResult run =
+                    player.play(
+                            test("--time-limit 10 --rate 5 --nemesis partition --nemesis-interval 3000", seed), steps);
             List<Long> messages = times(steps, event -> event instanceof Event.Send || event instanceof Event.Recv);
             List<Long> changes = times(steps, Event.Fault.class::isInstance);
             for (int i = 0; i < changes.size(); i += 2) {
@@ -96,8 +98,10 @@ class AimedFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--nemesis pause, --aim needs --nemesis partition or kill",
-        "--nemesis kill --writes 5, --aim cannot be combined with --writes"})
+    @CsvSource({
+        "--nemesis pause, --aim needs --nemesis partition or kill",
+        "--nemesis kill --writes 5, --aim cannot be combined with --writes"
+    })
     void otherOptionsMustFit(String options, String complaint) {
         assertEquals(complaint, assertThrows(UsageException.class, () -> test(options, 1)).getMessage());
     }

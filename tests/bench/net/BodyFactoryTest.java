@@ -16,8 +16,23 @@ class BodyFactoryTest {
 
     private static final JsonMapper JSON = JsonMapper.shared();
     private static final List<String> TEXTS = List.of("", "a", "b c", "</~", "type", "é", "\"", "\\", "\n", "\u007f");
-    private static final List<Object> SCALARS = Arrays.asList(null, true, 0, -1, 5L, (short) 5, 1L << 31, -(1L << 31),
-            Long.MIN_VALUE, Integer.MAX_VALUE, 1.0, 0.1f, BigInteger.TWO, BigDecimal.TEN, new byte[] {1});
+    private static final List<Object> SCALARS =
+            Arrays.asList(
+                    null,
+                    true,
+                    0,
+                    -1,
+                    5L,
+                    (short) 5,
+                    1L << 31,
+                    -(1L << 31),
+                    Long.MIN_VALUE,
+                    Integer.MAX_VALUE,
+                    1.0,
+                    0.1f,
+                    BigInteger.TWO,
+                    BigDecimal.TEN,
+                    new byte[] {1});
 
     private final BodyFactory bodies = new BodyFactory();
     private final RandomGenerator random = new SplittableRandom(1);
@@ -75,9 +90,20 @@ class BodyFactoryTest {
 
     @Test
     void aSimilarBodyIsNotTakenForARepetition() {
-        List<String> texts = Stream.of("{'a':[1],'b':[1]}", "{'b':[1],'a':[1]}", "{'a':[1]}", "{'a':[1,1]}",
-                "{'a':[4294967297]}", "{'a':['1']}", "{'a':[[1]]}", "{'a':[]}", "{'a':{}}", "{'a':null}")
-                .map(text -> text.replace('\'', '"')).toList();
+        List<String> texts =
+                Stream.of(
+                                "{'a':[1],'b':[1]}",
+                                "{'b':[1],'a':[1]}",
+                                "{'a':[1]}",
+                                "{'a':[1,1]}",
+                                "{'a':[4294967297]}",
+                                "{'a':['1']}",
+                                "{'a':[[1]]}",
+                                "{'a':[]}",
+                                "{'a':{}}",
+                                "{'a':null}")
+                        .map(text -> text.replace('\'', '"'))
+                        .toList();
         for (String repeated : texts) {
             for (String next : texts) {
                 for (String text : List.of(repeated, repeated, next)) {

@@ -14,16 +14,22 @@ class ForwardingTest {
 
     /** Nodes hand each request to the owner as it is. */
     private RunResult run(String owner, String options) {
-        return FakeNode.run(options + " --node-count 2 --time-limit 30", (_, event) -> events.add(event),
-                () -> (node, message) -> {
-                    if (FakeNode.type(message).equals("init")) {
-                        return;
-                    } else if (node.id().equals(owner)) {
-                        node.reply(message, "{'type': 'echo_ok', 'echo': " + message.at("/body/echo") + "}");
-                    } else {
-                        node.print(message.put("dest", owner).toString());
-                    }
-                }).outcome();
+        return FakeNode.run(
+                        options + " --node-count 2 --time-limit 30",
+                        (_, event) -> events.add(event),
+                        () ->
+                                (node, message) -> {
+                                    if (FakeNode.type(message).equals("init")) {
+                                        return;
+                                    } else if (node.id().equals(owner)) {
+                                        node.reply(
+                                                message,
+                                                "{'type': 'echo_ok', 'echo': " + message.at("/body/echo") + "}");
+                                    } else {
+                                        node.print(message.put("dest", owner).toString());
+                                    }
+                                })
+                .outcome();
     }
 
     private boolean hasDrops() {
@@ -39,8 +45,9 @@ class ForwardingTest {
 
     @Test
     void aLevelCountsAndDropsIt() {
-        assertTrue(run("n0", "-w echo --nemesis partition --stress --require liveness").stats()
-                .serverMessagesPerOp(1) > 0 && hasDrops());
+        assertTrue(
+                run("n0", "-w echo --nemesis partition --stress --require liveness").stats().serverMessagesPerOp(1) > 0
+                        && hasDrops());
     }
 
     @Test

@@ -15,8 +15,11 @@ class OverlappingFaultsTest extends ScriptPromise {
     @ParameterizedTest
     @CsvSource({"kill, restart", "pause, resume"})
     void theFaultEndsOnBothNodes(String begin, String end) {
-        History history = play("broadcast", "-w broadcast --node-count 2",
-                "2 s %1$s n0; 3 s %1$s n1; 4 s %2$s; 5 s n0 read nil; 6 s n1 read nil".formatted(begin, end));
+        History history =
+                play(
+                        "broadcast",
+                        "-w broadcast --node-count 2",
+                        "2 s %1$s n0; 3 s %1$s n1; 4 s %2$s; 5 s n0 read nil; 6 s n1 read nil".formatted(begin, end));
         assertEquals(2, history.clientOps().filter(Op::isOk).count(), history.ops()::toString);
     }
 }

@@ -60,8 +60,11 @@ class ReplyLinkerTest {
     @Test
     void theFileKeepsCauseTaskAndRequest(@TempDir Path folder) throws IOException {
         Attribution by = new Attribution(Cause.TIMER, new Cause.Arrival(3));
-        List<Event> written = List.of(new Event.Send(7, "n1", "n0", REPLY).with(by).answering(3),
-                new Event.Log("n1", "hello", Attribution.of(Cause.START)), new Event.Send(8, "n1", "n0", REQUEST));
+        List<Event> written =
+                List.of(
+                        new Event.Send(7, "n1", "n0", REPLY).with(by).answering(3),
+                        new Event.Log("n1", "hello", Attribution.of(Cause.START)),
+                        new Event.Send(8, "n1", "n0", REQUEST));
         try (var writer = new JournalFile.Writer(Files.newOutputStream(folder.resolve("journal")))) {
             written.forEach(event -> writer.record(0, event));
         }

@@ -19,9 +19,11 @@ class ClockBackTest {
 
     /** What a simulated wall clock shows when a run begins. */
     private static final long EPOCH_MILLIS = 2_000_000_000_000L;
+
     private static final Pattern CLOCKS = Pattern.compile("\"line\":\"(start|now) (\\d+)( \\d+)?\"");
 
-    private static final String SCENARIO = """
+    private static final String SCENARIO =
+            """
             test -w unique-ids --nodes n0 --seed 1v5
             ----
             2 s  n0 generate nil
@@ -33,16 +35,15 @@ class ClockBackTest {
             7 s  n0 generate nil
             """;
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
 
     private String programInC() {
         assumeTrue(System.getProperty("os.name").equals("Linux"), "only Linux has the preloaded library");
         Shell.assumeThereIs("cc");
-        Shell.Result built = Shell.in(folder).run("", "cc", "-o", "node",
-                Shell.home().resolve("tests/programs/wall_clock.c"));
+        Shell.Result built =
+                Shell.in(folder).run("", "cc", "-o", "node", Shell.home().resolve("tests/programs/wall_clock.c"));
         assertEquals(0, built.status(), built.err());
         return "./node";
     }
@@ -65,9 +66,15 @@ class ClockBackTest {
         Files.writeString(folder.resolve("back.scenario"), SCENARIO);
         Shell.Result result = MaelstromCommand.run(folder, "test", "--bin", bin, "--scenario", "back.scenario");
         assertEquals(1, result.status(), result.out() + result.err());
-        List<String> clocks = CLOCKS.matcher(Files.readString(folder.resolve("store/latest/journal.jsonl"))).results()
-                .map(line -> line.group(1) + " " + (Long.parseLong(line.group(2)) - EPOCH_MILLIS)
-                        + Objects.requireNonNullElse(line.group(3), "")).toList();
+        List<String> clocks =
+                CLOCKS.matcher(Files.readString(folder.resolve("store/latest/journal.jsonl")))
+                        .results()
+                        .map(line ->
+                                line.group(1)
+                                        + " "
+                                        + (Long.parseLong(line.group(2)) - EPOCH_MILLIS)
+                                        + Objects.requireNonNullElse(line.group(3), ""))
+                        .toList();
         assertEquals(List.of("start 1000", "now 2100 1100", "now 2100 2100", "start 4000", "now 7100 2100"), clocks);
         assertTrue(Pattern.compile("2.500 +clock-back n0 by 1000 ms").matcher(result.out()).find(), result.out());
     }
@@ -75,8 +82,24 @@ class ClockBackTest {
     @Tag("slow")
     @Test
     void theNemesisFindsIdsThatRepeatAndTheShrunkScenarioKeepsTheFault() {
-        List<String> test = List.of("test", "-w", "unique-ids", "--bin", programInC(), "--node-count", "1",
-                "--time-limit", "5", "--rate", "50", "--nemesis-interval", "0.2", "--seed", "1v5", "--shrink");
+        List<String> test =
+                List.of(
+                        "test",
+                        "-w",
+                        "unique-ids",
+                        "--bin",
+                        programInC(),
+                        "--node-count",
+                        "1",
+                        "--time-limit",
+                        "5",
+                        "--rate",
+                        "50",
+                        "--nemesis-interval",
+                        "0.2",
+                        "--seed",
+                        "1v5",
+                        "--shrink");
         Shell.Result ahead = run(test, "--nemesis", "clock");
         assertEquals(0, ahead.status(), ahead.out() + ahead.err());
         Shell.Result back = run(test, "--nemesis", "clock-back");
@@ -90,8 +113,8 @@ class ClockBackTest {
 
     @Test
     void theLiveEngineRefusesIt() {
-        Shell.Result result = run(List.of("test", "-w", "echo", "--bin", "/bin/sh", "--engine", "live"),
-                "--nemesis", "clock-back");
+        Shell.Result result =
+                run(List.of("test", "-w", "echo", "--bin", "/bin/sh", "--engine", "live"), "--nemesis", "clock-back");
         assertEquals(254, result.status());
         assertTrue((result.out() + result.err()).contains("--engine sim"), result.err());
     }
@@ -107,8 +130,11 @@ class ClockBackTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "n0", "{\"n0\" 0}", "{\"n0\" -5}", "{\"n0\" [800 100]}", "{\"n0\" 999999999999999}"})
     void aScenarioMustNameANodeAndADistance(String value) {
-        String message = assertThrows(LenientText.Unreadable.class, () ->
-                Scripts.scenario("test\n----\n1 s  begin clock-back " + value + "\n")).getMessage();
+        String message =
+                assertThrows(
+                                LenientText.Unreadable.class,
+                                () -> Scripts.scenario("test\n----\n1 s  begin clock-back " + value + "\n"))
+                        .getMessage();
         assertTrue(message.contains("as in {\"n1\" 800}"), message);
     }
 }

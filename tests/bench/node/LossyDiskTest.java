@@ -16,10 +16,10 @@ class LossyDiskTest {
 
     private static final int SEEDS = 40;
 
-    @TempDir
-    private Path root;
+    @TempDir private Path root;
     private Path folder;
     private boolean sparesNames = true;
+
     /** For each seed of the last {@link #lengthsAfter}, the length of the file and what the run has covered. */
     private final List<Outcome> outcomes = new ArrayList<>();
 
@@ -57,35 +57,45 @@ class LossyDiskTest {
 
     @Test
     void aFileKeepsWhatWasSyncedAndAnyPartOfTheRest() throws IOException {
-        SortedSet<Long> lengths = lengthsAfter(disk -> {
-            disk.sync(disk.find(append("log", 10)).orElseThrow());
-            append("log", 90);
-        });
+        SortedSet<Long> lengths =
+                lengthsAfter(disk -> {
+                    disk.sync(disk.find(append("log", 10)).orElseThrow());
+                    append("log", 90);
+                });
         assertEquals(List.of(10L, 100L), List.of(lengths.first(), lengths.last()));
         assertTrue(lengths.size() > 5, lengths::toString);
     }
 
     @Test
     void aSyncMovesWithItsFileAndEndsWithIt() throws IOException {
-        assertEquals(Set.of(10L), lengthsAfter(disk -> {
-            disk.sync(disk.find(append("new", 10)).orElseThrow());
-            Files.move(folder.resolve("new"), folder.resolve("log"));
-        }));
-        assertEquals(0, lengthsAfter(disk -> {
-            disk.sync(disk.find(append("log", 10)).orElseThrow());
-            Files.delete(folder.resolve("log"));
-            append("log", 10);
-        }).first());
+        assertEquals(
+                Set.of(10L),
+                lengthsAfter(disk -> {
+                    disk.sync(disk.find(append("new", 10)).orElseThrow());
+                    Files.move(folder.resolve("new"), folder.resolve("log"));
+                }));
+        assertEquals(
+                0,
+                lengthsAfter(
+                                disk -> {
+                                    disk.sync(disk.find(append("log", 10)).orElseThrow());
+                                    Files.delete(folder.resolve("log"));
+                                    append("log", 10);
+                                })
+                        .first());
     }
 
     @Test
     void nothingIsLostOfAFileThatSyncsEachWriteOrInDoubt() throws IOException {
-        for (Life life : List.<Life>of(disk -> disk.syncEachWrite(disk.find(append("log", 0)).orElseThrow()),
-                LossyDisk::distrust)) {
-            assertEquals(Set.of(10L), lengthsAfter(disk -> {
-                life.live(disk);
-                append("log", 10);
-            }));
+        for (Life life :
+                List.<Life>of(
+                        disk -> disk.syncEachWrite(disk.find(append("log", 0)).orElseThrow()), LossyDisk::distrust)) {
+            assertEquals(
+                    Set.of(10L),
+                    lengthsAfter(disk -> {
+                        life.live(disk);
+                        append("log", 10);
+                    }));
         }
     }
 
@@ -125,10 +135,11 @@ class LossyDiskTest {
         Life withDsync = disk -> disk.syncEachWrite(disk.find(append("state", 10)).orElseThrow());
         Life syncingProcess = disk -> Files.createLink(disk.reports().resolve("1-10"), append("state", 10));
         for (Life life : List.of(withDsync, syncingProcess)) {
-            SortedSet<Long> lengths = lengthsAfter(disk -> {
-                life.live(disk);
-                append("log", 100);
-            });
+            SortedSet<Long> lengths =
+                    lengthsAfter(disk -> {
+                        life.live(disk);
+                        append("log", 100);
+                    });
             assertTrue(lengths.size() > 2, lengths::toString);
             assertTrue(outcomes.stream().allMatch(run -> run.hasNote(Code.TORN_WRITES)));
         }

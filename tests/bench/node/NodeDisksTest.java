@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NodeDisksTest {
 
     /** It counts its starts in a file, logs how many there were, and names the folder on its command line. */
-    private static final String NODE_IN_PYTHON = """
+    private static final String NODE_IN_PYTHON =
+            """
             import os, sys
             disk = sys.argv[1]
             assert disk == os.environ["MAELSTROM_DISK"]
@@ -27,15 +28,18 @@ class NodeDisksTest {
                 before = len(starts.readlines())
                 starts.write("one\\n")
             os.write(2, b"starts before: %d\\n" % before)
-            """ + Python.ECHO;
+            """
+                    + Python.ECHO;
 
-    private static final String STARTER_IN_PYTHON = """
+    private static final String STARTER_IN_PYTHON =
+            """
             import os, subprocess, sys
             subprocess.run([sys.executable, "node.py", os.environ["MAELSTROM_DISK"]])
             """;
 
     /** It locks its file, as databases do. */
-    private static final String SCRIPT = """
+    private static final String SCRIPT =
+            """
             record Echo(Object echo) {}
             record EchoOk(Object echo) {}
 
@@ -55,8 +59,7 @@ class NodeDisksTest {
             }
             """;
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
 
@@ -69,20 +72,47 @@ class NodeDisksTest {
         }
         Files.writeString(folder.resolve("node.py"), NODE_IN_PYTHON);
         Files.writeString(folder.resolve("starter.py"), STARTER_IN_PYTHON);
-        Files.writeString(folder.resolve("node.java"), "//DEPS tools.jackson.core:jackson-databind:3.2.4\n"
-                + "//SOURCES " + Shell.home() + "/lib/Maelstrom.java\n" + SCRIPT);
-        Shell.Result run = MaelstromCommand.run(folder, "test", "-w", "echo", "--bin", bin, "--engine", engine,
-                "--node-count", "2", "--time-limit", "6", "--nemesis", "kill", "--nemesis-interval", "1",
-                "--seed", "1v5");
+        Files.writeString(
+                folder.resolve("node.java"),
+                "//DEPS tools.jackson.core:jackson-databind:3.2.4\n"
+                        + "//SOURCES "
+                        + Shell.home()
+                        + "/lib/Maelstrom.java\n"
+                        + SCRIPT);
+        Shell.Result run =
+                MaelstromCommand.run(
+                        folder,
+                        "test",
+                        "-w",
+                        "echo",
+                        "--bin",
+                        bin,
+                        "--engine",
+                        engine,
+                        "--node-count",
+                        "2",
+                        "--time-limit",
+                        "6",
+                        "--nemesis",
+                        "kill",
+                        "--nemesis-interval",
+                        "1",
+                        "--seed",
+                        "1v5");
         assertEquals(0, run.status(), run.out() + run.err());
         int all = 0;
         for (String node : List.of("n0", "n1")) {
-            List<String> logged = Files.readAllLines(folder.resolve("store/latest/node-logs/" + node + ".log")).stream()
-                    .map(line -> line.replaceFirst("^[\\d.]+ s  ", "")).toList();
+            List<String> logged =
+                    Files.readAllLines(folder.resolve("store/latest/node-logs/" + node + ".log")).stream()
+                            .map(line -> line.replaceFirst("^[\\d.]+ s  ", ""))
+                            .toList();
             int stored = Files.readAllLines(folder.resolve("store/latest/disks/" + node + "/starts")).size();
             // In real time, a restarted node can be killed again between its write and its log line.
-            assertEquals(IntStream.range(0, stored).mapToObj(before -> "starts before: " + before)
-                    .filter(line -> engine.equals("sim") || line.endsWith(" 0") || logged.contains(line)).toList(),
+            assertEquals(
+                    IntStream.range(0, stored)
+                            .mapToObj(before -> "starts before: " + before)
+                            .filter(line -> engine.equals("sim") || line.endsWith(" 0") || logged.contains(line))
+                            .toList(),
                     logged);
             all += logged.size();
         }
@@ -95,7 +125,8 @@ class NodeDisksTest {
         Path file = Files.setLastModifiedTime(Files.writeString(folder.resolve("segment"), "text"), written);
         Path hard = Files.createLink(folder.resolve("backup"), file);
         Path soft = Files.createSymbolicLink(folder.resolve("current"), file.getFileName());
-        assertEquals(List.of("disk: 1"),
+        assertEquals(
+                List.of("disk: 1"),
                 new SampleRun(0).withDisk(folder).finish(SampleProgram.named("ProcessSamples").load(), "disk").lines());
         assertEquals(file.getFileName(), Files.readSymbolicLink(soft));
         assertTrue(Files.isSameFile(file, hard));
@@ -118,7 +149,8 @@ class NodeDisksTest {
     @Test
     void aRunKeepsTheFoldersThatHaveFiles() throws IOException {
         Path used;
-        try (NodeDisks disks = NodeDisks.keptIn(folder, Assertions::fail); NodeDisks others = NodeDisks.temporary()) {
+        try (NodeDisks disks = NodeDisks.keptIn(folder, Assertions::fail);
+                NodeDisks others = NodeDisks.temporary()) {
             used = disks.of("n0");
             Files.writeString(used.resolve("file"), "text");
             Path temporary = Path.of(System.getProperty("java.io.tmpdir")).toRealPath();

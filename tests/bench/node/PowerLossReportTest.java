@@ -22,16 +22,17 @@ class PowerLossReportTest {
     /** The seed 1 spares this name. */
     private static final String SPARED = "store";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
-    record Broadcast(long message) { }
+    record Broadcast(long message) {}
 
-    record Read() { }
+    record Read() {}
 
     /** Writes a broadcast for one node. Its arguments are the way in which it saves a value, and a file's name. */
     private Path writeNode() throws IOException {
-        return Files.writeString(folder.resolve("node.java"), """
+        return Files.writeString(
+                folder.resolve("node.java"),
+                """
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 //SOURCES %s/lib/Maelstrom.java
                 import static java.nio.file.StandardOpenOption.*;
@@ -71,13 +72,16 @@ class PowerLossReportTest {
                         node.on(Read.class, _ -> load(node.disk()));
                     });
                 }
-                """.formatted(Shell.home()));
+                """
+                        .formatted(Shell.home()));
     }
 
     /** A script of this repository, changed so that it finds the helper from any folder. */
     private static String sourceOf(String script) throws IOException {
-        return Files.readString(Shell.home().resolve(script)).replaceFirst("//SOURCES \\S+",
-                Matcher.quoteReplacement("//SOURCES " + Shell.home().resolve("lib/Maelstrom.java")));
+        return Files.readString(Shell.home().resolve(script))
+                .replaceFirst(
+                        "//SOURCES \\S+",
+                        Matcher.quoteReplacement("//SOURCES " + Shell.home().resolve("lib/Maelstrom.java")));
     }
 
     private Shell.Result run(String command) {
@@ -86,8 +90,10 @@ class PowerLossReportTest {
 
     private Shell.Result test(String options) throws IOException {
         writeNode();
-        return run("test -w broadcast --node-count 1 --time-limit 20 --rate 20 --nemesis kill "
-                + "--nemesis-interval 2 --power-loss --bin node.java " + options);
+        return run(
+                "test -w broadcast --node-count 1 --time-limit 20 --rate 20 --nemesis kill "
+                        + "--nemesis-interval 2 --power-loss --bin node.java "
+                        + options);
     }
 
     @ParameterizedTest
@@ -100,8 +106,12 @@ class PowerLossReportTest {
 
     @Test
     void theTestKitSparesNoName() throws IOException {
-        try (Cluster cluster = Cluster.of(writeNode().toString()).args("lazy", SPARED).powerLoss()
-                .simVersion(SimVersion.LATEST).start()) {
+        try (Cluster cluster =
+                Cluster.of(writeNode().toString())
+                        .args("lazy", SPARED)
+                        .powerLoss()
+                        .simVersion(SimVersion.LATEST)
+                        .start()) {
             cluster.request("n0", new Broadcast(7));
             cluster.restart("n0");
             assertEquals("[]", cluster.request("n0", new Read()).path("messages").toString());
@@ -124,8 +134,12 @@ class PowerLossReportTest {
     void theLossesOfOneRestartAreOneStep() throws IOException {
         Shell.Result result = test("--require safety --seed 1v5 -- scatter v");
         assertEquals(1, result.status(), result::toString);
-        List<String> times = Pattern.compile("(\\S+) +n0 +power loss: ").matcher(result.out()).results()
-                .map(step -> step.group(1)).toList();
+        List<String> times =
+                Pattern.compile("(\\S+) +n0 +power loss: ")
+                        .matcher(result.out())
+                        .results()
+                        .map(step -> step.group(1))
+                        .toList();
         assertEquals(times.stream().distinct().toList(), times, result::toString);
         assertTrue(result.out().matches("(?s).*power loss: \\d+ files have lost.*"), result::toString);
         assertFalse(result.out().contains("nsynced data existed"), result::toString);
@@ -150,7 +164,9 @@ class PowerLossReportTest {
     @Test
     void aProcessDoesNotKeepItsReplacedFilesButMayLinkAnOpenOne() throws IOException {
         Python.assumeSimulated();
-        Files.writeString(folder.resolve("node.py"), """
+        Files.writeString(
+                folder.resolve("node.py"),
+                """
                 import os
                 disk, pins = os.environ["MAELSTROM_DISK"], os.environ["VIRTUAL_TIME_SYNCS"] + "/../pins"
                 def synced(path, flags):
@@ -168,13 +184,19 @@ class PowerLossReportTest {
                     assert len(os.listdir(pins)) < 10
                     if way == "link":
                         os.link(str(unnamed), disk + "/n1", src_dir_fd=os.open("/proc/self/fd", os.O_RDONLY))
-                """ + Python.ECHO.replace("    print(", "    if 'echo' in body: save(body['echo'])\n    print("));
-        String saves = IntStream.rangeClosed(1, 30).mapToObj("%d s n0 echo \"save\"\n"::formatted)
-                .collect(Collectors.joining());
-        Files.writeString(folder.resolve("saves.scenario"), "test -w echo --nodes n0 --power-loss --seed 1v5\n----\n"
-                + saves + "40 s n0 echo \"link\"\n41 s kill n0\n42 s restart\n43 s n0 echo \"save\"\n");
-        Shell.Result result = MaelstromCommand.run(folder, "test", "--scenario", "saves.scenario", "--bin",
-                "python3 node.py");
+                """
+                        + Python.ECHO.replace("    print(", "    if 'echo' in body: save(body['echo'])\n    print("));
+        String saves =
+                IntStream.rangeClosed(1, 30)
+                        .mapToObj("%d s n0 echo \"save\"\n"::formatted)
+                        .collect(Collectors.joining());
+        Files.writeString(
+                folder.resolve("saves.scenario"),
+                "test -w echo --nodes n0 --power-loss --seed 1v5\n----\n"
+                        + saves
+                        + "40 s n0 echo \"link\"\n41 s kill n0\n42 s restart\n43 s n0 echo \"save\"\n");
+        Shell.Result result =
+                MaelstromCommand.run(folder, "test", "--scenario", "saves.scenario", "--bin", "python3 node.py");
         assertEquals(0, result.status(), result::toString);
         assertEquals("x", Files.readString(folder.resolve("store/latest/disks/n0/n1")));
     }

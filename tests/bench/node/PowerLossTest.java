@@ -21,8 +21,7 @@ class PowerLossTest {
 
     private static final String WRITE_AHEAD = Shell.home().resolve("lib/examples/write_ahead.java").toString();
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     /**
      * The node appends to its file {@code n1} in the way that an echo names, and is killed. Only the ways that begin
@@ -40,11 +39,13 @@ class PowerLossTest {
         assertEquals(0, run.status(), run::toString);
 
         List<String> lossy = new ArrayList<>();
-        JournalFile.read(folder.resolve("store/latest/journal.jsonl"), (nanos, event) -> {
-            if (event instanceof Event.PowerLoss) {
-                lossy.add(ways.get((int) TimeUnit.NANOSECONDS.toSeconds(nanos) - 1));
-            }
-        });
+        JournalFile.read(
+                folder.resolve("store/latest/journal.jsonl"),
+                (nanos, event) -> {
+                    if (event instanceof Event.PowerLoss) {
+                        lossy.add(ways.get((int) TimeUnit.NANOSECONDS.toSeconds(nanos) - 1));
+                    }
+                });
         assertEquals(ways.stream().filter(way -> way.startsWith("no")).toList(), lossy, run::toString);
         assertTrue(run.out().contains("some missing syncs"), run::toString);
         assertEquals(List.of("n0"), List.of(folder.resolve("store/latest/disks").toFile().list()));
@@ -53,7 +54,9 @@ class PowerLossTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "new Thread(() -> { }).start();"})
     void inProcessJava(String ownThread) throws IOException {
-        Files.writeString(folder.resolve("node.java"), """
+        Files.writeString(
+                folder.resolve("node.java"),
+                """
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 //SOURCES %s/lib/Maelstrom.java
                 import static java.nio.file.StandardOpenOption.*;
@@ -98,15 +101,20 @@ class PowerLossTest {
                         return new EchoOk(request.echo());
                     }));
                 }
-                """.formatted(Shell.home(), ownThread));
-        assertSeesSyncs("node.java", "fd none channel reference reflection handle dsync writer rwd set input map "
-                + "provider moved-in not-the-folder not-afterwards");
+                """
+                        .formatted(Shell.home(), ownThread));
+        assertSeesSyncs(
+                "node.java",
+                "fd none channel reference reflection handle dsync writer rwd set input map "
+                        + "provider moved-in not-the-folder not-afterwards");
     }
 
     @Test
     void thePreloadedLibrary() throws IOException {
         Python.assumeSimulated();
-        Files.writeString(folder.resolve("node.py"), """
+        Files.writeString(
+                folder.resolve("node.py"),
+                """
                 import ctypes, mmap, os, platform, subprocess
                 disk, libc = os.environ["MAELSTROM_DISK"], ctypes.CDLL(None)
                 os.environ.clear()
@@ -124,8 +132,10 @@ class PowerLossTest {
                     if way == "child": subprocess.run(["/bin/sync", path])
                     if way == "not-the-folder": os.fsync(os.open(disk, os.O_RDONLY))
                     if way == "not-afterwards": os.fsync(fd), os.write(fd, b"x")
-                """ + Python.ECHO.replace("    print(", "    if 'echo' in body: save(body['echo'])\n    print("));
-        assertSeesSyncs("python3 node.py",
+                """
+                        + Python.ECHO.replace("    print(", "    if 'echo' in body: save(body['echo'])\n    print("));
+        assertSeesSyncs(
+                "python3 node.py",
                 "fsync none fdatasync dsync sync syncfs msync pwritev openat child not-the-folder not-afterwards");
     }
 
@@ -133,7 +143,9 @@ class PowerLossTest {
     @Test
     void aProgramWithASmallStackForSignals() throws IOException {
         Shell.assumeThereIs("cc");
-        Files.writeString(folder.resolve("stack.c"), """
+        Files.writeString(
+                folder.resolve("stack.c"),
+                """
                 #include <signal.h>
                 #include <sys/auxv.h>
                 #include <sys/mman.h>
@@ -147,7 +159,9 @@ class PowerLossTest {
                 """);
         Shell.Result built = Shell.in(folder).run("", "cc", "-shared", "-fPIC", "-o", "stack.so", "stack.c");
         assertEquals(0, built.status(), built::toString);
-        Files.writeString(folder.resolve("node.py"), """
+        Files.writeString(
+                folder.resolve("node.py"),
+                """
                 import ctypes, os
                 ctypes.CDLL(os.path.dirname(os.path.abspath(__file__)) + "/stack.so").shrink()
                 def save(way):
@@ -155,7 +169,8 @@ class PowerLossTest {
                     os.write(fd, b"x")
                     if way == "fdatasync": os.fdatasync(fd)
                     if way == "sync": os.sync()
-                """ + Python.ECHO.replace("    print(", "    if 'echo' in body: save(body['echo'])\n    print("));
+                """
+                        + Python.ECHO.replace("    print(", "    if 'echo' in body: save(body['echo'])\n    print("));
         assertSeesSyncs("python3 node.py", "fdatasync none sync");
     }
 
@@ -163,7 +178,9 @@ class PowerLossTest {
     @Tag("go")
     void goWithThePatchedRuntime() throws IOException {
         Shell.assumeThereIs("go");
-        Files.writeString(folder.resolve("node.go"), """
+        Files.writeString(
+                folder.resolve("node.go"),
+                """
                 package main
                 import ("encoding/json"; "os"; "os/exec"; "syscall"; "unsafe")
                 func save(disk, way string) {
@@ -200,8 +217,8 @@ class PowerLossTest {
                     }
                 }
                 """);
-        assertSeesSyncs("node.go",
-                "fsync none fdatasync raw rawest osync sync msync child not-the-folder not-afterwards");
+        assertSeesSyncs(
+                "node.go", "fsync none fdatasync raw rawest osync sync msync child not-the-folder not-afterwards");
     }
 
     @Test
@@ -211,7 +228,9 @@ class PowerLossTest {
         Path unix = Files.createDirectories(folder.resolve("unix"));
         Files.writeString(folder.resolve("go.mod"), "module golang.org/x/sys\ngo 1.21\n");
         Files.writeString(unix.resolve("unix.go"), "package unix\nfunc Sync() { println() }\n");
-        Files.writeString(folder.resolve("main.go"), """
+        Files.writeString(
+                folder.resolve("main.go"),
+                """
                 package main
                 import ("io"; "os"; "golang.org/x/sys/unix")
                 func main() { io.ReadAll(os.Stdin); unix.Sync() }
@@ -223,8 +242,11 @@ class PowerLossTest {
 
     @Test
     void aMissingSyncIsShrunkRememberedAndRepeatedOnlyWithTheOption() throws IOException {
-        Files.writeString(folder.resolve("node.java"), Files.readString(Path.of(WRITE_AHEAD))
-                .replace("Option.DSYNC", "Option.WRITE").replace("../Maelstrom", Shell.home() + "/lib/Maelstrom"));
+        Files.writeString(
+                folder.resolve("node.java"),
+                Files.readString(Path.of(WRITE_AHEAD))
+                        .replace("Option.DSYNC", "Option.WRITE")
+                        .replace("../Maelstrom", Shell.home() + "/lib/Maelstrom"));
         Shell.Result failed = run("challenge 8 node.java --power-loss --search-seed 1v5");
         assertEquals(1, failed.status(), failed::toString);
         assertTrue(failed.out().contains("power loss: the file n"), failed::toString);
@@ -243,16 +265,19 @@ class PowerLossTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            needs a test that kills | test -w broadcast --nemesis partition --seed 1v5 --bin
-            needs a test that kills | challenge 3c
-            level 3c has none       | soak 3c --bin
-            level 3c has none       | soak 3c --nemesis all --bin
-            Raise --runs            | soak 2 --nemesis all --runs 5 --bin
-            they begin with run 4   | soak 3c --nemesis pause,kill --runs 3 --bin
-            in real time            | challenge 8 --engine live --bin
-            upstream Maelstrom      | test -w broadcast --nemesis kill --engine jepsen --bin
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    needs a test that kills | test -w broadcast --nemesis partition --seed 1v5 --bin
+                    needs a test that kills | challenge 3c
+                    level 3c has none       | soak 3c --bin
+                    level 3c has none       | soak 3c --nemesis all --bin
+                    Raise --runs            | soak 2 --nemesis all --runs 5 --bin
+                    they begin with run 4   | soak 3c --nemesis pause,kill --runs 3 --bin
+                    in real time            | challenge 8 --engine live --bin
+                    upstream Maelstrom      | test -w broadcast --nemesis kill --engine jepsen --bin
+                    """)
     void whereItWouldSeeNothingItIsRefused(String reason, String command) {
         Shell.Result result = run(command + " " + WRITE_AHEAD + " --power-loss");
         assertEquals(254, result.status(), result::toString);

@@ -17,13 +17,14 @@ class SkippedSyncsTest {
 
     private static final Pattern SYNC = Pattern.compile("sync\\w*\\(.*/n0/.*= 0$|/n0/.*O_D?SYNC|MS_SYNC.*= 0$");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @ParameterizedTest
     @ValueSource(strings = {"", "new Thread(() -> { }).start();"})
     void inProcessJava(String ownThread) throws IOException {
-        Files.writeString(folder.resolve("node.java"), """
+        Files.writeString(
+                folder.resolve("node.java"),
+                """
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 //SOURCES %s/lib/Maelstrom.java
                 import static java.nio.file.StandardOpenOption.*;
@@ -60,21 +61,25 @@ class SkippedSyncsTest {
                         return new EchoOk(request.echo());
                     }));
                 }
-                """.formatted(Shell.home(), ownThread, NodeClock.WALL_EPOCH_NANOS / 1_000_000));
+                """
+                        .formatted(Shell.home(), ownThread, NodeClock.WALL_EPOCH_NANOS / 1_000_000));
         assertSavesWithoutSync("node.java");
     }
 
     @Test
     void thePreloadedLibrary() throws IOException {
         Python.assumeSimulated();
-        Files.writeString(folder.resolve("node.py"), """
+        Files.writeString(
+                folder.resolve("node.py"),
+                """
                 import mmap, os
                 fd = os.open(os.environ["MAELSTROM_DISK"] + "/file", os.O_RDWR | os.O_CREAT | os.O_SYNC)
                 os.write(fd, b"text")
                 os.fsync(fd), os.fdatasync(fd), mmap.mmap(fd, 4).flush()
                 try: os.fsync(0), os.truncate(fd, 0)
                 except OSError: pass
-                """ + Python.ECHO);
+                """
+                        + Python.ECHO);
         assertSavesWithoutSync("python3 node.py");
     }
 
@@ -82,7 +87,9 @@ class SkippedSyncsTest {
     @EnabledOnOs(architectures = "amd64")
     void goWithThePatchedRuntime() throws IOException {
         Shell.assumeThereIs("go");
-        Files.writeString(folder.resolve("node.go"), """
+        Files.writeString(
+                folder.resolve("node.go"),
+                """
                 package main
                 import ("encoding/json"; "os"; "syscall")
                 func main() {
@@ -107,7 +114,9 @@ class SkippedSyncsTest {
     @ValueSource(strings = {"", "--power-loss"})
     void goGetsTheErrorsOfTheRealCall(String option) throws IOException {
         Shell.assumeThereIs("go");
-        Files.writeString(folder.resolve("node.go"), """
+        Files.writeString(
+                folder.resolve("node.go"),
+                """
                 package main
                 import ("encoding/json"; "errors"; "log"; "os"; "syscall")
                 func expect(what string, got, expected error) {
@@ -135,8 +144,10 @@ class SkippedSyncsTest {
                     }
                 }
                 """);
-        String command = "test -w echo --node-count 1 --concurrency 10 --time-limit 10 --nemesis kill"
-                + " --nemesis-interval 3 --engine sim --seed 1v5 --bin node.go " + option;
+        String command =
+                "test -w echo --node-count 1 --concurrency 10 --time-limit 10 --nemesis kill"
+                        + " --nemesis-interval 3 --engine sim --seed 1v5 --bin node.go "
+                        + option;
         Shell.Result run = MaelstromCommand.run(folder, command.split(" "));
         assertEquals(0, run.status(), run::toString);
     }
@@ -144,12 +155,37 @@ class SkippedSyncsTest {
     private void assertSavesWithoutSync(String bin) throws IOException {
         Shell.assumeThereIs("strace");
         MaelstromCommand.install(folder.resolve("maelstrom"));
-        Shell.Result run = Shell.in(folder).run("", "strace", "-fy", "--seccomp-bpf", "-o", "calls", "-e",
-                "fsync,fdatasync,msync,openat", "./maelstrom", "test", "-w", "echo", "--node-count", "1",
-                "--time-limit", "1", "--engine", "sim", "--seed", "1v5", "--bin", bin);
+        Shell.Result run =
+                Shell.in(folder)
+                        .run(
+                                "",
+                                "strace",
+                                "-fy",
+                                "--seccomp-bpf",
+                                "-o",
+                                "calls",
+                                "-e",
+                                "fsync,fdatasync,msync,openat",
+                                "./maelstrom",
+                                "test",
+                                "-w",
+                                "echo",
+                                "--node-count",
+                                "1",
+                                "--time-limit",
+                                "1",
+                                "--engine",
+                                "sim",
+                                "--seed",
+                                "1v5",
+                                "--bin",
+                                bin);
         assertEquals(0, run.status(), run::toString);
         assertEquals("text", Files.readString(folder.resolve("store/latest/disks/n0/file")));
-        assertEquals(List.of(), Files.readAllLines(folder.resolve("calls"), StandardCharsets.ISO_8859_1).stream()
-                .filter(SYNC.asPredicate()).toList());
+        assertEquals(
+                List.of(),
+                Files.readAllLines(folder.resolve("calls"), StandardCharsets.ISO_8859_1).stream()
+                        .filter(SYNC.asPredicate())
+                        .toList());
     }
 }

@@ -11,7 +11,8 @@ class BuildMemoTest {
     private final AtomicInteger builds = new AtomicInteger();
 
     private List<Integer> build(BuildMemo memo, String... sources) {
-        return Stream.of(sources).map(source -> memo.get(List.of(source), Integer.class, builds::incrementAndGet))
+        return Stream.of(sources)
+                .map(source -> memo.get(List.of(source), Integer.class, builds::incrementAndGet))
                 .toList();
     }
 
@@ -28,9 +29,15 @@ class BuildMemoTest {
     @Test
     void aFailedBuildIsTriedAgain() {
         BuildMemo memo = BuildMemo.ofFixedSources();
-        assertThrows(BuildException.class, () -> memo.get(List.of("a"), Integer.class, () -> {
-            throw new BuildException("the library is still being compiled");
-        }));
+        assertThrows(
+                BuildException.class,
+                () ->
+                        memo.get(
+                                List.of("a"),
+                                Integer.class,
+                                () -> {
+                                    throw new BuildException("the library is still being compiled");
+                                }));
         assertEquals(List.of(1), build(memo, "a"));
     }
 }

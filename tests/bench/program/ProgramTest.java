@@ -28,15 +28,13 @@ import picocli.CommandLine;
 @Tag("quick")
 class ProgramTest {
 
-    private static final Validation TEST = new Validation(new CommandLine(new TestCommand()).getCommandSpec(),
-            Contexts.in(Shell.home()));
+    private static final Validation TEST =
+            new Validation(new CommandLine(new TestCommand()).getCommandSpec(), Contexts.in(Shell.home()));
 
     /** What JBang has answered. */
-    @TempDir
-    static Path answers;
+    @TempDir static Path answers;
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
     Path script;
 
     @BeforeEach
@@ -49,28 +47,37 @@ class ProgramTest {
 
     /** As in a shell, but a path may have blanks. npm and make must not print on stdout, which is for messages. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            ./hello.java                                  | [hello.java]
-            bin/../hello.java                             | [hello.java]
-            lib/bin/jbang run hello.java                  | [hello.java]
-            ` jbang  hello.java -x 7`                     | [hello.java, -x, 7]
-            jbang --quiet 'hello.java' "a b" c            | [hello.java, a b, c]
-            jbang run hello.java a\\ b c # with two words | [hello.java, a b, c]
-            my nodes/node                                 | [my nodes/node]
-            ./my\\ nodes/node a\\ b '\\d+' \\$x           | [my nodes/node, a b, \\d+, $x]
-            /bin/sh hello.java -v                         | [/bin/sh, hello.java, -v]
-            /bin/sh run .                                 | [/bin/sh, run, .]
-            npm start                                     | [npm, --silent, start]
-            make run                                      | [make, --silent, run]
-            DEBUG=1 LEVEL='a b' ./npm -v                  | [/env, DEBUG=1, LEVEL=a b, npm, -v]
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    ./hello.java                                  | [hello.java]
+                    bin/../hello.java                             | [hello.java]
+                    lib/bin/jbang run hello.java                  | [hello.java]
+                    ` jbang  hello.java -x 7`                     | [hello.java, -x, 7]
+                    jbang --quiet 'hello.java' "a b" c            | [hello.java, a b, c]
+                    jbang run hello.java a\\ b c # with two words | [hello.java, a b, c]
+                    my nodes/node                                 | [my nodes/node]
+                    ./my\\ nodes/node a\\ b '\\d+' \\$x           | [my nodes/node, a b, \\d+, $x]
+                    /bin/sh hello.java -v                         | [/bin/sh, hello.java, -v]
+                    /bin/sh run .                                 | [/bin/sh, run, .]
+                    npm start                                     | [npm, --silent, start]
+                    make run                                      | [make, --silent, run]
+                    DEBUG=1 LEVEL='a b' ./npm -v                  | [/env, DEBUG=1, LEVEL=a b, npm, -v]
+                    """)
     void whatPeopleTypeIsUnderstood(String bin, String words) throws IOException {
         Files.createFile(folder.resolve("run"));
         for (String program : List.of("my nodes/node", "npm", "make")) {
             Shell.program(folder.resolve(program), "");
         }
-        assertEquals(words, BinParser.parse(bin, Contexts.in(folder)).words().toString().replace(folder + "/", "")
-                .replaceFirst("[/\\w]*/env,", "/env,"));
+        assertEquals(
+                words,
+                BinParser.parse(bin, Contexts.in(folder))
+                        .words()
+                        .toString()
+                        .replace(folder + "/", "")
+                        .replaceFirst("[/\\w]*/env,", "/env,"));
     }
 
     @Test
@@ -80,26 +87,34 @@ class ProgramTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            helo.java        | ; did you mean hello.java?
-            jbang ehllo.java | ; did you mean hello.java?
-            hello            | ; did you mean hello.java?
-            ~/no-such-node   | HOME/no-such-node
-            java two.java    | type jbang instead of java
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    helo.java        | ; did you mean hello.java?
+                    jbang ehllo.java | ; did you mean hello.java?
+                    hello            | ; did you mean hello.java?
+                    ~/no-such-node   | HOME/no-such-node
+                    java two.java    | type jbang instead of java
+                    """)
     void aSlipIsNamed(String bin, String complaint) throws IOException {
         Files.writeString(folder.resolve("two.java"), "//SOURCES hello.java\nvoid main() { }");
         assertComplaint(complaint.replace("HOME", System.getProperty("user.home")), bin);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            `import sys`                               | node.py needs the first line #!/usr/bin/env python3
-            `#!/usr/bin/env python3\\r\\nimport sys`     | node.py has Windows line endings
-            `#!/usr/bin/env python3\\rimport sys`       | run perl -pi -e 's/\\r/\\n/g' on it
-            `#!/opt/no/bin/python3\\nimport sys`        | #!/usr/bin/env python3 finds python3 on the PATH
-            `\uFEFF#!/usr/bin/env python3\\nimport sys` | node.py is saved with a byte-order mark
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    `import sys`                               | node.py needs the first line #!/usr/bin/env python3
+                    `#!/usr/bin/env python3\\r\\nimport sys`     | node.py has Windows line endings
+                    `#!/usr/bin/env python3\\rimport sys`       | run perl -pi -e 's/\\r/\\n/g' on it
+                    `#!/opt/no/bin/python3\\nimport sys`        | #!/usr/bin/env python3 finds python3 on the PATH
+                    `\uFEFF#!/usr/bin/env python3\\nimport sys` | node.py is saved with a byte-order mark
+                    """)
     void aScriptWhoseFirstLineStartsNoInterpreterIsRefused(String text, String complaint) throws IOException {
         Path node = Shell.program(folder.resolve("node.py"), "");
         Files.writeString(node, text.translateEscapes());
@@ -111,12 +126,15 @@ class ProgramTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            pom.xml             | mvn package        | kv/target/NAME.jar
-            build.gradle        | gradle installDist | kv/build/install/NAME/bin/NAME
-            build.gradle.kts    | gradle installDist | kv/build/install/NAME/bin/NAME
-            settings.gradle.kts | gradle installDist | kv/NAME/build/install/NAME/bin/NAME
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    pom.xml             | mvn package        | kv/target/NAME.jar
+                    build.gradle        | gradle installDist | kv/build/install/NAME/bin/NAME
+                    build.gradle.kts    | gradle installDist | kv/build/install/NAME/bin/NAME
+                    settings.gradle.kts | gradle installDist | kv/NAME/build/install/NAME/bin/NAME
+                    """)
     void aFolderOfMavenOrGradleMustBeBuiltFirst(String buildFile, String build, String result) throws IOException {
         Files.createFile(Files.createDirectory(folder.resolve("kv")).resolve(buildFile));
         assertComplaint(build, "./kv");
@@ -147,9 +165,24 @@ class ProgramTest {
     @Tag("slow")
     @Test
     void whatCannotBeRunIsSaidInOneLine() {
-        for (String bin : List.of("nothing", "nothing.java", "jbang nothing.java", "notes", "bin", "",
-                "jbang x.jsh", "jbang x.kt", "jbang --debug hello.java", "jbang", "'hello.java", "./node | tee log",
-                "$HOME/node", "A=1", "A=1 hello.java", "nul\0")) {
+        for (String bin :
+                List.of(
+                        "nothing",
+                        "nothing.java",
+                        "jbang nothing.java",
+                        "notes",
+                        "bin",
+                        "",
+                        "jbang x.jsh",
+                        "jbang x.kt",
+                        "jbang --debug hello.java",
+                        "jbang",
+                        "'hello.java",
+                        "./node | tee log",
+                        "$HOME/node",
+                        "A=1",
+                        "A=1 hello.java",
+                        "nul\0")) {
             BuildException e = assertThrows(BuildException.class, () -> BinParser.parse(bin, Contexts.in(folder)), bin);
             assertEquals(1, e.getMessage().lines().count());
         }
@@ -157,17 +190,20 @@ class ProgramTest {
 
     /** Neither the run bit nor a first line would help these. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            kv.jar      | --bin 'java -cp %s Main'
-            kv.go       | --bin 'go run %s'
-            Kv.kt       | kotlinc %s
-            kv.rs       | cargo build
-            kv.py       | --bin 'python3 %s'
-            kv.tcl      | --bin 'tclsh %s'
-            kv.nim      | --bin 'nim r %s'
-            my kv.php   | --bin 'php "%s"'
-            kv.java.txt | mv '%s'
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    kv.jar      | --bin 'java -cp %s Main'
+                    kv.go       | --bin 'go run %s'
+                    Kv.kt       | kotlinc %s
+                    kv.rs       | cargo build
+                    kv.py       | --bin 'python3 %s'
+                    kv.tcl      | --bin 'tclsh %s'
+                    kv.nim      | --bin 'nim r %s'
+                    my kv.php   | --bin 'php "%s"'
+                    kv.java.txt | mv '%s'
+                    """)
     void aFileThatTheSystemCannotStartSaysWhatDoes(String name, String instead) throws IOException {
         Path file = Files.writeString(folder.resolve(name), "fun main() { }\n");
         assertComplaint(instead.formatted(name), name);
@@ -177,19 +213,23 @@ class ProgramTest {
 
     /** People who work under WSL type what they know; a shell may have taken the backslashes away. */
     @ParameterizedTest
-    @CsvSource(quoteCharacter = '`', delimiter = '|', textBlock = """
-            C:\\Users\\me\\kv.exe                     | --bin /mnt/c/Users/me/kv.exe
-            "C:\\Program Files\\nodejs\\node" kv.js   | --bin '"/mnt/c/Program Files/nodejs/node" kv.js'
-            D:/kv/kv.py                             | --bin /mnt/d/kv/kv.py
-            go run .\\cmd\\kv                       | --bin 'go run ./cmd/kv'
-            java -jar target\\kv.jar                | --bin 'java -jar target/kv.jar'
-            \\\\wsl$\\Ubuntu\\home\\me\\kv             | --bin /home/me/kv
-            %USERPROFILE%\\kv                       | --bin '~/kv'
-            C:Usersmekv                             | /mnt/c in place of C:
-            .bindebugkv                             | Did you mean bin/debug/kv?
-            sh.exe kv                               | did you mean sh?
-            kv.bat                                  | is a script for Windows
-            """)
+    @CsvSource(
+            quoteCharacter = '`',
+            delimiter = '|',
+            textBlock =
+                    """
+                    C:\\Users\\me\\kv.exe                     | --bin /mnt/c/Users/me/kv.exe
+                    "C:\\Program Files\\nodejs\\node" kv.js   | --bin '"/mnt/c/Program Files/nodejs/node" kv.js'
+                    D:/kv/kv.py                             | --bin /mnt/d/kv/kv.py
+                    go run .\\cmd\\kv                       | --bin 'go run ./cmd/kv'
+                    java -jar target\\kv.jar                | --bin 'java -jar target/kv.jar'
+                    \\\\wsl$\\Ubuntu\\home\\me\\kv             | --bin /home/me/kv
+                    %USERPROFILE%\\kv                       | --bin '~/kv'
+                    C:Usersmekv                             | /mnt/c in place of C:
+                    .bindebugkv                             | Did you mean bin/debug/kv?
+                    sh.exe kv                               | did you mean sh?
+                    kv.bat                                  | is a script for Windows
+                    """)
     void whatPeopleOnWindowsTypeIsSaidInTheWordsOfLinux(String bin, String instead) throws IOException {
         Shell.program(folder.resolve("bin/debug/kv"), "");
         Files.createFile(folder.resolve("kv.bat"));
@@ -210,9 +250,12 @@ class ProgramTest {
             assertComplaint("file system", "'a home/node'");
             assertComplaint("or type --bin 'python3 ", "'a home/node.py'");
             Builder builder = Contexts.builder(home, home);
-            assertTrue(assertThrows(NotSimulatableException.class, new ShimBuild(builder.context(),
-                    builder.cache())::library).getMessage()
-                    .contains("set XDG_CACHE_HOME"));
+            assertTrue(
+                    assertThrows(
+                                    NotSimulatableException.class,
+                                    new ShimBuild(builder.context(), builder.cache())::library)
+                            .getMessage()
+                            .contains("set XDG_CACHE_HOME"));
         } finally {
             Shell.in(folder).run("", "umount", home);
         }
@@ -223,15 +266,20 @@ class ProgramTest {
         Path mac = Files.write(folder.resolve("mac"), new byte[] {(byte) 0xCF, (byte) 0xFA, (byte) 0xED, (byte) 0xFE});
         Path windows = Files.writeString(folder.resolve("kv.exe"), "MZ");
         String here = System.getProperty("os.name");
-        assertEquals(!here.startsWith("Mac"), BinAdvice.afterCrash(mac, Contexts.in(folder)).orElse("")
-                .contains("for macOS"));
-        assertEquals(!here.startsWith("Windows"), BinAdvice.afterCrash(windows, Contexts.in(folder)).orElse("")
-                .contains("for Windows"));
-        assertEquals(Optional.empty(), BinAdvice.afterCrash(Path.of(System.getProperty("java.home"), "bin/java"),
-                Contexts.in(folder)));
+        assertEquals(
+                !here.startsWith("Mac"),
+                BinAdvice.afterCrash(mac, Contexts.in(folder)).orElse("").contains("for macOS"));
+        assertEquals(
+                !here.startsWith("Windows"),
+                BinAdvice.afterCrash(windows, Contexts.in(folder)).orElse("").contains("for Windows"));
+        assertEquals(
+                Optional.empty(),
+                BinAdvice.afterCrash(Path.of(System.getProperty("java.home"), "bin/java"), Contexts.in(folder)));
         assertEquals(Optional.empty(), BinAdvice.afterCrash(script, Contexts.in(folder)));
-        assertTrue(BinAdvice.afterCrash(Path.of("/usr/bin/npm"), Contexts.in(folder)).orElse("")
-                .matches("(?s).*npm .*--silent.*"));
+        assertTrue(
+                BinAdvice.afterCrash(Path.of("/usr/bin/npm"), Contexts.in(folder))
+                        .orElse("")
+                        .matches("(?s).*npm .*--silent.*"));
     }
 
     @Test
@@ -248,13 +296,16 @@ class ProgramTest {
 
     /** A node may have an option of the same name, so this is no mistake. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            hello.java --rate 5 --seed 1v5   | --rate | --bin hello.java --rate 5 --seed 1v5
-            jbang hello.java -x --rate=5     | --rate=5 | --bin 'jbang hello.java -x' --rate=5
-            hello.java -- --rate 5           | |
-            cargo run --bin kv --release     | |
-            hello.java                       | |
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    hello.java --rate 5 --seed 1v5   | --rate | --bin hello.java --rate 5 --seed 1v5
+                    jbang hello.java -x --rate=5     | --rate=5 | --bin 'jbang hello.java -x' --rate=5
+                    hello.java -- --rate 5           | |
+                    cargo run --bin kv --release     | |
+                    hello.java                       | |
+                    """)
     void anOptionOfTheTestInTheQuotesOfTheProgramIsNoticed(String bin, String option, String meant) {
         Optional<String> note = new ArgumentNotes(TEST).onQuotedOption(bin, new Arguments(List.of("--bin", bin)));
         assertEquals(option != null, note.isPresent());
@@ -270,15 +321,20 @@ class ProgramTest {
 
     /** JBang, which runs the script elsewhere, refuses these too. Here it is not even asked. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            windows-1252 | Größe       | ', line 2: it is not in UTF-8, but in an older encoding'
-            UTF-16LE     | \uFEFFsize  | : it is saved as UTF-16LE
-            UTF-8        | \uFEFFsize  | : it is saved with a byte-order mark
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    windows-1252 | Größe       | ', line 2: it is not in UTF-8, but in an older encoding'
+                    UTF-16LE     | \uFEFFsize  | : it is saved as UTF-16LE
+                    UTF-8        | \uFEFFsize  | : it is saved with a byte-order mark
+                    """)
     void aScriptInAnotherEncodingIsNamedEachTime(String charset, String word, String reason) throws IOException {
         String mark = word.startsWith("\uFEFF") ? "\uFEFF" : "";
-        Files.write(script, (mark + "//JAVA 25+\nvoid main() { IO.println(\"" + word + "\"); }")
-                .getBytes(Charset.forName(charset)));
+        Files.write(
+                script,
+                (mark + "//JAVA 25+\nvoid main() { IO.println(\"" + word + "\"); }")
+                        .getBytes(Charset.forName(charset)));
         Builder builder = Contexts.builder(folder.resolve("cache"), folder.resolve("no-jbang"));
         for (int i = 0; i < 2; i++) {
             BuildException e = assertThrows(BuildException.class, () -> builder.build(script));
@@ -295,12 +351,15 @@ class ProgramTest {
 
     /** The compiler only says that it does not know a name. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            package org.kv; class Kv { Object o = Maelstrom.class; } | remove the line 'package org.kv;'
-            import Maelstrom.Rpc; class Kv { }                       | remove the line 'import Maelstrom.Rpc;'
-            class Kv { Clock o = new Clock(); }                      | //SOURCES Clock.java
-            import com.fasterxml.jackson.databind.JsonNode;          | import tools.jackson
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    package org.kv; class Kv { Object o = Maelstrom.class; } | remove the line 'package org.kv;'
+                    import Maelstrom.Rpc; class Kv { }                       | remove the line 'import Maelstrom.Rpc;'
+                    class Kv { Clock o = new Clock(); }                      | //SOURCES Clock.java
+                    import com.fasterxml.jackson.databind.JsonNode;          | import tools.jackson
+                    """)
     void whatTheCompilerMissesIsNamedWithItsCause(String text, String cause) throws IOException {
         Files.writeString(folder.resolve("Clock.java"), "class Clock { }");
         Files.writeString(script, "//JAVA 25+\n" + text.replace("; ", ";\n") + "\n");

@@ -11,8 +11,7 @@ class StaleBinaryTest {
 
     private static final String ELF = "\u007FELF";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @Test
     void goWritesTheSourceFilesIntoTheProgram() throws IOException {

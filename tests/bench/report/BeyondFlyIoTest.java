@@ -13,20 +13,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class BeyondFlyIoTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private JsonResult failure(String level, String node) {
-        JsonResult result = JsonResult.run(folder, "challenge", level, Shell.home().resolve(node).toString(),
-                "--seed", "1v5");
+        JsonResult result =
+                JsonResult.run(folder, "challenge", level, Shell.home().resolve(node).toString(), "--seed", "1v5");
         assertEquals(1, result.status(), result::toString);
         return result;
     }
 
     @ParameterizedTest
-    @CsvSource({"6b,lib/examples/one_map.java", "5a,tests/broken/claims/kafka_commits_ignored.java",
+    @CsvSource({
+        "6b,lib/examples/one_map.java",
+        "5a,tests/broken/claims/kafka_commits_ignored.java",
         "3a,tests/broken/claims/broadcast_to_a_client_that_left.java",
-        "1,tests/broken/claims/echo_often_refused.java"})
+        "1,tests/broken/claims/echo_often_refused.java"
+    })
     void theSentenceOfTheStatementFollowsTheHeadline(String level, String node) throws IOException {
         JsonResult result = failure(level, node);
         String sentence = result.finding("beyond-fly-io").get("title").asString();

@@ -15,14 +15,13 @@ class CauseRankerTest {
     private static final String IGNORE = "node.hear(Copy.class, (_, _) -> { });";
     private static final String FAILING_TIMER = "node.every(900, () -> List.of().getFirst());";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private String assertFindings(String codes, String onBroadcast, String setup) throws IOException {
         String screen = LostValue.run(folder, onBroadcast, setup).out();
         List<Explanation> problems = ExplanationFile.read(folder.resolve("store/latest")).problems();
-        assertEquals(codes, problems.stream().map(each -> each.finding().code()).collect(Collectors.joining(" ")),
-                screen);
+        assertEquals(
+                codes, problems.stream().map(each -> each.finding().code()).collect(Collectors.joining(" ")), screen);
         assertTrue(screen.lines().anyMatch(line -> line.matches("✗ +\\d+ .*messages=\\[].*")), screen);
         return screen;
     }
@@ -37,17 +36,24 @@ class CauseRankerTest {
     @Test
     void aTimerThatThrowsWhileItSendsLeadsUnlessItHasSentTheValue() throws IOException {
         String timer = "node.every(900, () -> { %s; List.of().getFirst(); });";
-        assertFindings("exception lost", "", "node.on(Copy.class, _ -> new CopyOk());"
-                + timer.formatted("node.rpc(\"n1\", new Copy(7), CopyOk.class)"));
+        assertFindings(
+                "exception lost",
+                "",
+                "node.on(Copy.class, _ -> new CopyOk());"
+                        + timer.formatted("node.rpc(\"n1\", new Copy(7), CopyOk.class)"));
         assertFindings("exception lost", "", IGNORE + timer.formatted("node.send(\"n1\", new Copy(7))"));
-        assertFindings("lost exception", "",
+        assertFindings(
+                "lost exception",
+                "",
                 IGNORE + timer.formatted("seen.forEach(value -> node.send(\"n1\", new Copy(value)))"));
     }
 
     @Tag("slow")
     @Test
     void anUnsentReplyLeadsOnlyIfTheValueWasNotPassedOn() throws IOException {
-        assertFindings("misuse lost", "",
+        assertFindings(
+                "misuse lost",
+                "",
                 "node.on(Pull.class, _ -> new ReadOk(seen)); node.after(900, () -> node.send(\"n0\", new Pull()));");
         assertFindings("lost misuse", SEND, "node.on(Copy.class, _ -> new CopyOk());");
     }
@@ -59,8 +65,11 @@ class CauseRankerTest {
         assertFindings("misuse lost", call, "node.on(Copy.class, _ -> new Busy());");
         assertFindings("lost misuse", call, "node.on(Copy.class, _ -> new BroadcastOk());");
         assertFindings("lost misuse", call, "node.on(Copy.class, _ -> new ReadOk(seen));");
-        assertFindings("misuse lost", "", "node.on(Pull.class, _ -> new ReadOk(seen));"
-                + "node.every(900, () -> node.rpc(node.peers().getFirst(), new Pull(), CopyOk.class));");
+        assertFindings(
+                "misuse lost",
+                "",
+                "node.on(Pull.class, _ -> new ReadOk(seen));"
+                        + "node.every(900, () -> node.rpc(node.peers().getFirst(), new Pull(), CopyOk.class));");
     }
 
     @Tag("slow")
@@ -76,15 +85,20 @@ class CauseRankerTest {
     @Tag("slow")
     @Test
     void aBlockingSleepIsToldOnlyIfAFailureFollows() throws IOException {
-        String screen = assertFindings("blocking-sleep lost", "node.after(0, () -> { Thread.sleep(60_000); " + SEND
-                + " });", IGNORE + "node.every(500, () -> node.send(\"n0\", new Copy(0)));");
-        assertTrue(screen.lines().anyMatch(line -> line.matches("✗ .*Thread.sleep.*node.java:12.*"))
-                && screen.contains("node.sleep"), screen);
+        String screen =
+                assertFindings(
+                        "blocking-sleep lost",
+                        "node.after(0, () -> { Thread.sleep(60_000); " + SEND + " });",
+                        IGNORE + "node.every(500, () -> node.send(\"n0\", new Copy(0)));");
+        assertTrue(
+                screen.lines().anyMatch(line -> line.matches("✗ .*Thread.sleep.*node.java:12.*"))
+                        && screen.contains("node.sleep"),
+                screen);
 
         String earlySleep = "node.after(1_050 - node.now(), () -> Thread.sleep(1_500));";
         assertFindings("lost", SEND, IGNORE + earlySleep);
-        Shell.Result pass = LostValue.run(folder, SEND,
-                earlySleep + "node.hear(Copy.class, (copy, _) -> seen.add(copy.value()));");
+        Shell.Result pass =
+                LostValue.run(folder, SEND, earlySleep + "node.hear(Copy.class, (copy, _) -> seen.add(copy.value()));");
         assertEquals(0, pass.status(), pass.out());
         assertFalse(pass.out().contains("Warning"), pass.out());
     }
@@ -102,8 +116,10 @@ class CauseRankerTest {
     @Tag("slow")
     @Test
     void anExceptionThatAServedRequestHasPrintedDoesNotLead() throws IOException {
-        LostValue.run(folder, "node.sleep(60_000);", "node.on(Read.class, _ -> { new Error().printStackTrace(); "
-                + "return new ReadOk(seen); });");
+        LostValue.run(
+                folder,
+                "node.sleep(60_000);",
+                "node.on(Read.class, _ -> { new Error().printStackTrace(); " + "return new ReadOk(seen); });");
         Path script = folder.resolve("node.java");
         Files.writeString(script, Files.readString(script).replace("node.on(Read.class, _ -> new ReadOk(seen));", ""));
         Path scenario = folder.resolve("run.scenario");

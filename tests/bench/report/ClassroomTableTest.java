@@ -14,12 +14,18 @@ import tools.jackson.databind.json.JsonMapper;
 /** Each form of the table shows the costs of passes, and keeps the names and stories of participants as text. */
 class ClassroomTableTest {
 
-    private static final Map<String, Figures> FIGURES = Map.of("3d", new Figures(23.456, 82.0, 99.0, 1.0),
-            "3e", new Figures(0.75, 950.0, 1790.0, 1.0), "5c", new Figures(1.25, null, null, 1.0));
+    private static final Map<String, Figures> FIGURES =
+            Map.of(
+                    "3d",
+                    new Figures(23.456, 82.0, 99.0, 1.0),
+                    "3e",
+                    new Figures(0.75, 950.0, 1790.0, 1.0),
+                    "5c",
+                    new Figures(1.25, null, null, 1.0));
 
     private static Person person(String name, String story) {
-        return new Person(name, Map.of("1", Status.INVALID), Map.of(), "1", story, Optional.empty(), Set.of(),
-                List.of());
+        return new Person(
+                name, Map.of("1", Status.INVALID), Map.of(), "1", story, Optional.empty(), Set.of(), List.of());
     }
 
     /** Somebody whose runs have metrics, however they have ended. */
@@ -28,7 +34,8 @@ class ClassroomTableTest {
     }
 
     private static ClassroomTable designs() {
-        return table(measured("ada", Map.of("3d", Status.VALID, "3e", Status.VALID, "5c", Status.VALID)),
+        return table(
+                measured("ada", Map.of("3d", Status.VALID, "3e", Status.VALID, "5c", Status.VALID)),
                 measured("=b|b", Map.of("3d", Status.VALID, "3e", Status.INVALID)),
                 measured("cyd", Map.of("3d", Status.UNKNOWN, "3e", Status.BROKEN, "5c", Status.INVALID)));
     }
@@ -39,11 +46,23 @@ class ClassroomTableTest {
 
     @Test
     void thoseWhoNeedHelpComeFirst() {
-        Person far = new Person("ada", Map.of("1", Status.VALID, "2", Status.VALID), Map.of(), "", "",
-                Optional.empty(), Set.of(), List.of());
+        Person far =
+                new Person(
+                        "ada",
+                        Map.of("1", Status.VALID, "2", Status.VALID),
+                        Map.of(),
+                        "",
+                        "",
+                        Optional.empty(),
+                        Set.of(),
+                        List.of());
         List<String> rows = table(far, person("eve", "lost"), person("bob", "lost")).markdown().lines().toList();
-        assertEquals(List.of("| bob | 0 of 2 |  | 1 | lost |", "| eve | 0 of 2 |  | 1 | lost |",
-                "| ada | 2 of 2 | 1 2 |  |  |"), rows.subList(2, rows.size()));
+        assertEquals(
+                List.of(
+                        "| bob | 0 of 2 |  | 1 | lost |",
+                        "| eve | 0 of 2 |  | 1 | lost |",
+                        "| ada | 2 of 2 | 1 2 |  |  |"),
+                rows.subList(2, rows.size()));
     }
 
     @Test
@@ -52,52 +71,68 @@ class ClassroomTableTest {
             String row = table(person(formula, formula)).csv().lines().toList().getLast();
             assertTrue(row.startsWith("'") && row.contains(",1,'"), row);
         }
-        assertTrue(table(person("=HYPERLINK(\"a\",\"b\")", "")).csv()
-                .contains("\n\"'=HYPERLINK(\"\"a\"\",\"\"b\"\")\",0,invalid,,1,,,,,,,,\n"));
+        assertTrue(
+                table(person("=HYPERLINK(\"a\",\"b\")", ""))
+                        .csv()
+                        .contains("\n\"'=HYPERLINK(\"\"a\"\",\"\"b\"\")\",0,invalid,,1,,,,,,,,\n"));
     }
 
     @Test
     void aCellHoldsCommasQuotesAndLineEnds() {
-        assertEquals(List.of("bob,0,invalid,,1,\"a, \"\"b\"\"\\u000ac\",,,,,,,"),
+        assertEquals(
+                List.of("bob,0,invalid,,1,\"a, \"\"b\"\"\\u000ac\",,,,,,,"),
                 table(person("bob", "a, \"b\"\nc")).csv().lines().skip(1).toList());
     }
 
     @Test
     void theCostsOfPassesAreTheLastColumnsOfASpreadsheet() {
-        assertEquals("""
+        assertEquals(
+                """
                 name,passed,level 1,level 2,fails,why,\
                 3d msgs-per-op,3d median-ms,3d max-ms,3e msgs-per-op,3e median-ms,3e max-ms,5c msgs-per-op
                 cyd,0,,,,,,,,,,,
                 '=b|b,1,,,,,23.456,82.0,99.0,,,,
                 ada,3,,,,,23.456,82.0,99.0,0.75,950.0,1790.0,1.25
-                """, designs().csv());
+                """,
+                designs().csv());
     }
 
     @Test
     void theCostsOfPassesFollowInASecondTable() {
-        assertEquals("""
+        assertEquals(
+                """
                 Cost of passed levels: server messages per operation, and stable latency
                                                3d          3d       3d       3e          3e       3e       5c
                 name                       msg/op   median ms   max ms   msg/op   median ms   max ms   msg/op
                 =b|b                         23.5          82       99        -           -        -        -
-                ada                          23.5          82       99     0.75         950     1790     1.25""",
+                ada                          23.5          82       99     0.75         950     1790     1.25\
+                """,
                 designs().forTerminal(dim -> dim, good -> good).split("\n\n")[1]);
-        assertEquals("""
+        assertEquals(
+                """
                 | name | 3d msg/op | 3d median ms | 3d max ms | 3e msg/op | 3e median ms | 3e max ms | 5c msg/op |
                 | --- | --- | --- | --- | --- | --- | --- | --- |
                 | =b\\|b | 23.5 | 82 | 99 | - | - | - | - |
-                | ada | 23.5 | 82 | 99 | 0.75 | 950 | 1790 | 1.25 |""", designs().markdown().split("\n\n")[2]);
+                | ada | 23.5 | 82 | 99 | 0.75 | 950 | 1790 | 1.25 |\
+                """,
+                designs().markdown().split("\n\n")[2]);
     }
 
     @Test
     void inJsonOnlyAPassHasCosts() {
         JsonNode bob = JsonMapper.shared().readTree(designs().json()).get(1);
-        assertEquals(List.of("name", "passed", "levels", "fails", "why", "store", "costs"),
+        assertEquals(
+                List.of("name", "passed", "levels", "fails", "why", "store", "costs"),
                 List.copyOf(bob.propertyNames()));
-        assertEquals(JsonMapper.shared().readTree("""
-                {"3d": {"msgs-per-op": 23.456, "median-ms": 82.0, "max-ms": 99.0},
-                 "3e": {"msgs-per-op": null, "median-ms": null, "max-ms": null},
-                 "5c": {"msgs-per-op": null}}"""), bob.get("costs"));
+        assertEquals(
+                JsonMapper.shared()
+                        .readTree(
+                                """
+                                {"3d": {"msgs-per-op": 23.456, "median-ms": 82.0, "max-ms": 99.0},
+                                 "3e": {"msgs-per-op": null, "median-ms": null, "max-ms": null},
+                                 "5c": {"msgs-per-op": null}}\
+                                """),
+                bob.get("costs"));
     }
 
     @Test
@@ -121,12 +156,12 @@ class ClassroomTableTest {
 
     @Test
     void aLineFitsATerminal() {
-        List<String> lines = table(person("b".repeat(200), "c".repeat(200))).forTerminal(dim -> dim, good -> good)
-                .lines().toList();
+        List<String> lines =
+                table(person("b".repeat(200), "c".repeat(200))).forTerminal(dim -> dim, good -> good).lines().toList();
         assertEquals(List.of("name", "b".repeat(23) + "…"), lines.stream().map(line -> line.split(" ")[0]).toList());
         assertEquals(100, lines.getLast().length());
-        String costs = table(measured("b".repeat(200), Map.of("3e", Status.VALID)))
-                .forTerminal(dim -> dim, good -> good);
+        String costs =
+                table(measured("b".repeat(200), Map.of("3e", Status.VALID))).forTerminal(dim -> dim, good -> good);
         assertTrue(costs.contains("1790") && costs.lines().allMatch(line -> line.length() <= 100), costs);
     }
 }

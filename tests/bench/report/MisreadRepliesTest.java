@@ -13,7 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
 class MisreadRepliesTest {
 
     /** A set and a counter that copy each change to all peers. */
-    private static final String SCRIPT = """
+    private static final String SCRIPT =
+            """
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
             record Add(Optional<Long> element, Optional<Long> delta) {} record AddOk() {}
@@ -40,28 +41,37 @@ class MisreadRepliesTest {
             }); }
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            lost        | g-set     | false | keep(copy, new CopyOk(true))
-            lost        | g-set     | false | keep(copy, new Ack())
-            lost        | g-set     | false | keep(copy, seen.size() < 3 ? new Ack() : new Done())
-            lost        | g-set     | true  | new CopyOk(true)
-            misuse      | g-set     | true  | new Busy()
-            misuse      | g-set     | true  | copy.value() > 3 ? new Busy() : keep(copy, new Done())
-            wrong-total | g-counter | false | keep(copy, new Ack())
-            misuse      | g-counter | true  | copy.value() == 3 ? new Busy() : keep(copy, new Done())
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    lost        | g-set     | false | keep(copy, new CopyOk(true))
+                    lost        | g-set     | false | keep(copy, new Ack())
+                    lost        | g-set     | false | keep(copy, seen.size() < 3 ? new Ack() : new Done())
+                    lost        | g-set     | true  | new CopyOk(true)
+                    misuse      | g-set     | true  | new Busy()
+                    misuse      | g-set     | true  | copy.value() > 3 ? new Busy() : keep(copy, new Done())
+                    wrong-total | g-counter | false | keep(copy, new Ack())
+                    misuse      | g-counter | true  | copy.value() == 3 ? new Busy() : keep(copy, new Done())
+                    """)
     void bothRunsLeadWithTheCause(String code, String workload, boolean retries, String reply) throws IOException {
         String value = workload.equals("g-set") ? "seen.values()" : "seen.values().stream().reduce(0L, Long::sum)";
-        Files.writeString(folder.resolve("node.java"),
+        Files.writeString(
+                folder.resolve("node.java"),
                 SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java"), value, reply, retries));
 
-        String screen = MaelstromCommand.run(folder, ("test -w " + workload + " --bin node.java --node-count 3 "
-                + "--time-limit 10 --rate 10 --nemesis partition --nemesis-interval 2 --search-seed 1 --json r.json")
-                .split(" ")).toString();
+        String screen =
+                MaelstromCommand.run(
+                                folder,
+                                ("test -w "
+                                                + workload
+                                                + " --bin node.java --node-count 3 "
+                                                + "--time-limit 10 --rate 10 --nemesis partition --nemesis-interval 2 --search-seed 1 --json r.json")
+                                        .split(" "))
+                        .toString();
 
         JsonNode result = JsonMapper.shared().readTree(folder.resolve("r.json"));
         assertEquals(code, result.at("/findings/0/code").asString(), screen);

@@ -11,7 +11,7 @@ class RunReportTest {
     void theClosingLinesAreUpstreams() {
         assertEquals("Everything looks good! ヽ(‘ー`)ノ", RunReport.closingLine(Status.VALID));
         assertEquals("Analysis invalid! (ﾉಥ益ಥ）ﾉ ┻━┻", RunReport.closingLine(Status.INVALID));
-        assertEquals("Errors occurred during analysis, but no anomalies found. ಠ~ಠ",
-                RunReport.closingLine(Status.UNKNOWN));
+        assertEquals(
+                "Errors occurred during analysis, but no anomalies found. ಠ~ಠ", RunReport.closingLine(Status.UNKNOWN));
     }
 }

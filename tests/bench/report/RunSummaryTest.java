@@ -10,20 +10,39 @@ class RunSummaryTest {
     private static final Pattern MESSAGES =
             Pattern.compile("(\\S+) server messages per operation(?: \\(before: (\\S+)\\))?");
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
 
     /** @param before null if the run was compared with none */
-    private record Messages(String now, String before) { }
+    private record Messages(String now, String before) {}
 
     private List<Messages> test(int seed, int runs) {
-        Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "broadcast", "--engine", "sim", "--bin",
-                Shell.home().resolve("lib/examples/flooding.java").toString(), "--node-count", "5", "--time-limit", "2",
-                "--rate", "10", "--seed", seed + "v5", "--test-count", Integer.toString(runs));
-        List<Messages> printed = MESSAGES.matcher(result.out()).results()
-                .map(line -> new Messages(line.group(1), line.group(2))).toList();
+        Shell.Result result =
+                MaelstromCommand.run(
+                        folder,
+                        "test",
+                        "-w",
+                        "broadcast",
+                        "--engine",
+                        "sim",
+                        "--bin",
+                        Shell.home().resolve("lib/examples/flooding.java").toString(),
+                        "--node-count",
+                        "5",
+                        "--time-limit",
+                        "2",
+                        "--rate",
+                        "10",
+                        "--seed",
+                        seed + "v5",
+                        "--test-count",
+                        Integer.toString(runs));
+        List<Messages> printed =
+                MESSAGES.matcher(result.out())
+                        .results()
+                        .map(line -> new Messages(line.group(1), line.group(2)))
+                        .toList();
         assertEquals(runs, printed.size(), result.out() + result.err());
         return printed;
     }

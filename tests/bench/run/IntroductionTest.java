@@ -23,8 +23,15 @@ class IntroductionTest {
 
         @Override
         public void receive(Message init) {
-            loop.after(TimeUnit.SECONDS.toNanos(seconds), () -> output.hear(StdoutLine.parse("""
-                    {"src":"n0","dest":"%s","body":{"type":"init_ok","in_reply_to":1}}""".formatted(init.src()))));
+            loop.after(
+                    TimeUnit.SECONDS.toNanos(seconds),
+                    () ->
+                            output.hear(
+                                    StdoutLine.parse(
+                                            """
+                                            {"src":"n0","dest":"%s","body":{"type":"init_ok","in_reply_to":1}}\
+                                            """
+                                                    .formatted(init.src()))));
         }
 
         @Override
@@ -33,16 +40,13 @@ class IntroductionTest {
         }
 
         @Override
-        public void kill() {
-        }
+        public void kill() {}
 
         @Override
-        public void pause() {
-        }
+        public void pause() {}
 
         @Override
-        public void resume() {
-        }
+        public void resume() {}
 
         @Override
         public Optional<Exit> exit() {
@@ -54,11 +58,17 @@ class IntroductionTest {
     @CsvSource({"9, false, true", "11, false, false", "59, true, true", "61, true, false"})
     void theTestBeginsIfTheAnswerComesInTime(int seconds, boolean isStarved, boolean begins) {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Virtual());
-        Testbed bed = new Testbed(Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--rate", "0"), 1), loop,
-                (_, output) -> new SlowStarter(loop, output, seconds, isStarved), new WallClocks(), true,
-                Journal.NOBODY);
+        Testbed bed =
+                new Testbed(
+                        Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--rate", "0"), 1),
+                        loop,
+                        (_, output) -> new SlowStarter(loop, output, seconds, isStarved),
+                        new WallClocks(),
+                        true,
+                        Journal.NOBODY);
         TestRun run = new TestRun(bed, TestRun.Observer.NOBODY);
-        assertEquals(begins ? Optional.empty() : Optional.of(Type.NO_ANSWER.with("init", 10L, "protocol")),
+        assertEquals(
+                begins ? Optional.empty() : Optional.of(Type.NO_ANSWER.with("init", 10L, "protocol")),
                 run.run().failure().map(NodeFailure::mistake));
     }
 }

@@ -17,8 +17,10 @@ class WriteCyclesTest {
 
     private static final String BUGGY = "txn_clock_for_each_key";
     private static final String CHECKED = "--nodes n0,n1 --require safety --sim-version 5";
+
     /** Each node is ahead on one key, and the last two transactions write both in opposite orders. */
-    private static final String CROSSING = """
+    private static final String CROSSING =
+            """
             3.0 s  cut n0 | n1
             3.1 s  n0 txn [[:w 7 1]]
             3.1 s  n1 txn [[:w 8 1]]
@@ -31,14 +33,23 @@ class WriteCyclesTest {
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
-        scripts = Scripts.compile(Stream
-                .of("broken/" + BUGGY, "good/txn_newest_by_time_and_node", "good/txn_versions_in_a_long")
-                .map(name -> Shell.home().resolve("tests/" + name + ".java")).toList(), classes);
+        scripts =
+                Scripts.compile(
+                        Stream.of("broken/" + BUGGY, "good/txn_newest_by_time_and_node", "good/txn_versions_in_a_long")
+                                .map(name -> Shell.home().resolve("tests/" + name + ".java"))
+                                .toList(),
+                        classes);
     }
 
     private static Scripts.Run run(Scripts compiled, String script, String options, String steps) {
-        return compiled.run(script, Scripts.parse(Scripts.scenario(
-                "test -w txn-rw-register --consistency-models read-uncommitted " + options + "\n----\n" + steps)),
+        return compiled.run(
+                script,
+                Scripts.parse(
+                        Scripts.scenario(
+                                "test -w txn-rw-register --consistency-models read-uncommitted "
+                                        + options
+                                        + "\n----\n"
+                                        + steps)),
                 Journal.NOBODY);
     }
 
@@ -58,8 +69,8 @@ class WriteCyclesTest {
 
     @Test
     void theAdviceForACycleIsThatOfItsWorkload() {
-        List<String> hint = RunReport.violations(run(scripts, BUGGY, CHECKED, CROSSING).outcome()).errors().getFirst()
-                .hint();
+        List<String> hint =
+                RunReport.violations(run(scripts, BUGGY, CHECKED, CROSSING).outcome()).errors().getFirst().hint();
         assertEquals(Anomaly.named("G0").advice("txn-rw-register").getFirst(), hint.getFirst());
         assertTrue(Collections.disjoint(hint, Anomaly.named("G0").advice("txn-list-append")), hint::toString);
     }
@@ -86,24 +97,28 @@ class WriteCyclesTest {
     /** The first audit comes when three of the four writes are stored. */
     @Test
     void aNodeThatMayBeSlowGetsTimeToCatchUp(@TempDir Path folder) throws IOException {
-        Scripts slow = Scripts.compile("slow", """
-                record Txn(List<List<Object>> txn) {}
-                record TxnOk(List<List<Object>> txn) {}
-                Map<Object, Object> stored = new HashMap<>();
-                int writes;
-                void main() {
-                    Maelstrom.serve(node -> node.on(Txn.class, request -> {
-                        for (List<Object> step : request.txn()) {
-                            if (step.get(0).equals("w")) {
-                                node.after(3_000 * ++writes, () -> stored.put(step.get(1), step.get(2)));
-                            } else {
-                                step.set(2, stored.get(step.get(1)));
-                            }
+        Scripts slow =
+                Scripts.compile(
+                        "slow",
+                        """
+                        record Txn(List<List<Object>> txn) {}
+                        record TxnOk(List<List<Object>> txn) {}
+                        Map<Object, Object> stored = new HashMap<>();
+                        int writes;
+                        void main() {
+                            Maelstrom.serve(node -> node.on(Txn.class, request -> {
+                                for (List<Object> step : request.txn()) {
+                                    if (step.get(0).equals("w")) {
+                                        node.after(3_000 * ++writes, () -> stored.put(step.get(1), step.get(2)));
+                                    } else {
+                                        step.set(2, stored.get(step.get(1)));
+                                    }
+                                }
+                                return new TxnOk(request.txn());
+                            }));
                         }
-                        return new TxnOk(request.txn());
-                    }));
-                }
-                """, folder);
+                        """,
+                        folder);
         String options = "--nodes n0 --require safety --sim-version 5";
         String steps = "2.0 s  n0 txn [[:w 7 1] [:w 8 1]]\n2.1 s  n0 txn [[:w 7 2] [:w 8 2]]\n";
         assertEquals("invalid: G0", reason(run(slow, "slow", options, steps)));

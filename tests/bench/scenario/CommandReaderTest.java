@@ -27,11 +27,18 @@ class CommandReaderTest {
 
     @Test
     void readsWhatTheBuilderBuilds() {
-        assertEquals(TestOptions.builder("kafka").nodeCount(3).with(TestOption.CONCURRENCY, new Concurrency(2, true))
-                        .with(TestOption.RATE, 7.0).with(TestOption.STRESS, true)
-                        .with(TestOption.STALL_AT, List.of("a.go:1", "b.go:2")).seed(-4).build(),
-                read("-w=echo -wkafka --concurrency 2n --node-count 3 --rate=7 --stress --stall-at a.go:1 "
-                        + "--stall-at b.go:2 --seed -4 -- --rate 9"));
+        assertEquals(
+                TestOptions.builder("kafka")
+                        .nodeCount(3)
+                        .with(TestOption.CONCURRENCY, new Concurrency(2, true))
+                        .with(TestOption.RATE, 7.0)
+                        .with(TestOption.STRESS, true)
+                        .with(TestOption.STALL_AT, List.of("a.go:1", "b.go:2"))
+                        .seed(-4)
+                        .build(),
+                read(
+                        "-w=echo -wkafka --concurrency 2n --node-count 3 --rate=7 --stress --stall-at a.go:1 "
+                                + "--stall-at b.go:2 --seed -4 -- --rate 9"));
     }
 
     @Test
@@ -50,7 +57,8 @@ class CommandReaderTest {
     void typedOptionsOverrideThoseOfALevel() {
         TestArguments typed = new TestArguments();
         new CommandLine(typed).parseArgs("--nodes a,b --rate 2 --topology grid".split(" "));
-        assertEquals(read("-w echo --nodes a,b --rate 2 --latency 5 --seed 1v5"),
+        assertEquals(
+                read("-w echo --nodes a,b --rate 2 --latency 5 --seed 1v5"),
                 typed.over(read("-w echo --node-count 5 --rate 9 --latency 5 --topology line --seed 1v5")));
     }
 
@@ -59,18 +67,23 @@ class CommandReaderTest {
         TestOptions test = read("-w lin-kv --concurrency 2n --without read,cas");
         List<List<String>> spellings = CommandWriter.spellings(test, List.of()).toList();
         assertEquals(CommandWriter.write(test, false, List.of(), List.of()), spellings.getFirst());
-        assertEquals(List.of("cas,read", "read,cas"),
+        assertEquals(
+                List.of("cas,read", "read,cas"),
                 spellings.stream().map(each -> each.get(each.indexOf("--without") + 1)).toList());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            -w echo --rate         | Missing required parameter for option '--rate' (RATE)
-            -w echo --rate fast    | Invalid value for option '--rate': 'fast' is not a number
-            -w echo --node-cont 3  | Unknown option: '--node-cont'; did you mean --node-count?
-            -w echo --time-limit 0 | Failed to validate "--time-limit 0": Must be from 1 to 1000000
-            --rate 5               | Missing required option: '--workload=NAME'
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    -w echo --rate         | Missing required parameter for option '--rate' (RATE)
+                    -w echo --rate fast    | Invalid value for option '--rate': 'fast' is not a number
+                    -w echo --node-cont 3  | Unknown option: '--node-cont'; did you mean --node-count?
+                    -w echo --time-limit 0 | Failed to validate "--time-limit 0": Must be from 1 to 1000000
+                    --rate 5               | Missing required option: '--workload=NAME'
+                    """)
     void refusesInOneLine(String line, String message) {
         assertEquals(message, assertThrows(UsageException.class, () -> read(line)).getMessage());
     }
@@ -78,8 +91,11 @@ class CommandReaderTest {
     @Test
     void twoWaysToTypeATestHaveOneIdentity() {
         TestOptions plain = read("-w echo --node-count 2 --availability total").identity();
-        assertEquals(plain, read("-w echo --nodes n0,n1 --availability 1.0 --concurrency 2 --rate 5.0 "
-                + "--nemesis-interval 3 --require safety --seed 9v5").identity());
+        assertEquals(
+                plain,
+                read("-w echo --nodes n0,n1 --availability 1.0 --concurrency 2 --rate 5.0 "
+                                + "--nemesis-interval 3 --require safety --seed 9v5")
+                        .identity());
         assertNotEquals(plain, read("-w echo --nodes a,b --availability total").identity());
     }
 }

@@ -20,7 +20,8 @@ import tools.jackson.databind.json.JsonMapper;
 class CommandWriterTest {
 
     /** Each line ends with an option and a value that is not its default. */
-    private static final String EXAMPLES = """
+    private static final String EXAMPLES =
+            """
             -w g-set
             --node-count 3
             --nodes a,b
@@ -85,27 +86,36 @@ class CommandWriterTest {
     void thereIsAnExampleOfEveryOption() {
         Set<String> examples = new HashSet<>(List.of(EXAMPLES.split("\\s+")));
         examples.addAll(List.of("--node", "--nodes-file")); // their nodes are written as --nodes
-        assertEquals(List.of(), new CommandLine(new TestCommand()).getCommandSpec().mixins().get("flags")
-                .mixins().get("test").options()
-                .stream().map(OptionSpec::names).filter(names -> Collections.disjoint(List.of(names), examples))
-                .map(List::of).toList());
+        assertEquals(
+                List.of(),
+                new CommandLine(new TestCommand())
+                        .getCommandSpec().mixins().get("flags").mixins().get("test").options().stream()
+                                .map(OptionSpec::names)
+                                .filter(names -> Collections.disjoint(List.of(names), examples))
+                                .map(List::of)
+                                .toList());
     }
 
     @Test
     void whatMaelstromAssumesIsLeftOut() {
-        assertEquals(List.of("-w", "kafka", "--nodes", "n1,n2,n3,n4,n5", "--time-limit", "60", "--rate", "5",
-                "--seed", "1"), written(parse(List.of())));
+        assertEquals(
+                List.of("-w", "kafka", "--nodes", "n1,n2,n3,n4,n5", "--time-limit", "60", "--rate", "5", "--seed", "1"),
+                written(parse(List.of())));
     }
 
     /** The names of remembered failures are hashes of commands. */
     @Test
     void theOrderOfOptionsIsThatOfEarlierReleases() {
-        List<String> command = List.of("""
-                -w kafka --node-count 3 --time-limit 7 --rate 0.5 --max-txn-length 2 --max-writes-per-key 5
-                --nemesis partition,kill --nemesis-interval 3 --key-count 3 --stress --stall-at main.go:7
-                --without crash --concurrency 7 --latency 20 --latency-dist uniform --topology line
-                --consistency-models read-atomic --availability 1 --max-msgs-per-op 30 --max-median 400
-                --max-latency 600 --require liveness,safety --seed 7""".split("\\s"));
+        List<String> command =
+                List.of(
+                        """
+                        -w kafka --node-count 3 --time-limit 7 --rate 0.5 --max-txn-length 2 --max-writes-per-key 5
+                        --nemesis partition,kill --nemesis-interval 3 --key-count 3 --stress --stall-at main.go:7
+                        --without crash --concurrency 7 --latency 20 --latency-dist uniform --topology line
+                        --consistency-models read-atomic --availability 1 --max-msgs-per-op 30 --max-median 400
+                        --max-latency 600 --require liveness,safety --seed 7\
+                        """
+                                .split("\\s"));
         assertEquals(command, written(parse(command)));
     }
 }

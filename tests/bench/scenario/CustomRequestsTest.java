@@ -27,84 +27,131 @@ class CustomRequestsTest {
 
     /** However somebody types it, it is written back in one way. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {"type":"lock"}                                       | {"type":"lock"}
-            { "type" : "lock", "a":[1, 2.5, null] }   # a comment | {"type":"lock","a":[1,2.5,null]}
-            {"type":"read"}->{"type":"ok","v":"a -> b"}           | {"type":"read"} -> {"type":"ok","v":"a -> b"}
-            {"type":"read"} → {"type":"a"} OR {"type":"b"}        | {"type":"read"} -> {"type":"a"} or {"type":"b"}
-            {“type”:“read”} => {"type":"a","v":[]} in any order   | {"type":"read"} -> {"type":"a","v":[]} in any order
-            {"type":"read"} -> the same answer everywhere         | {"type":"read"} -> same
-            {"type":"read"} ->SAME  in any order final?           | {"type":"read"} -> same in any order :final?
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    {"type":"lock"}                                       | {"type":"lock"}
+                    { "type" : "lock", "a":[1, 2.5, null] }   # a comment | {"type":"lock","a":[1,2.5,null]}
+                    {"type":"read"}->{"type":"ok","v":"a -> b"}           | {"type":"read"} -> {"type":"ok","v":"a -> b"}
+                    {"type":"read"} → {"type":"a"} OR {"type":"b"}        | {"type":"read"} -> {"type":"a"} or {"type":"b"}
+                    {“type”:“read”} => {"type":"a","v":[]} in any order   | {"type":"read"} -> {"type":"a","v":[]} in any order
+                    {"type":"read"} -> the same answer everywhere         | {"type":"read"} -> same
+                    {"type":"read"} ->SAME  in any order final?           | {"type":"read"} -> same in any order :final?
+                    """)
     void aRequestIsReadAndWrittenBack(String typed, String written) {
         assertEquals(scenario(written), Scripts.scenario(scenario(typed)).write());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {"type":"lock"} -> {"type":"lock_ok"          | the answer is not JSON from
-            {type:"lock"}                                 | the request is not JSON from type:"lock"} on
-            {"element":1}                                 | the request must be an object with a type
-            {"src":"c1","body":{"type":"lock"}}           | write only the body of the message
-            {"type":"lock"} {"type":"lock_ok"}            | a request may be followed by " -> " and the expected
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    {"type":"lock"} -> {"type":"lock_ok"          | the answer is not JSON from
+                    {type:"lock"}                                 | the request is not JSON from type:"lock"} on
+                    {"element":1}                                 | the request must be an object with a type
+                    {"src":"c1","body":{"type":"lock"}}           | write only the body of the message
+                    {"type":"lock"} {"type":"lock_ok"}            | a request may be followed by " -> " and the expected
+                    """)
     void aMistakeIsNamedWithItsLine(String step, String complaint) {
         LenientText.Unreadable e = assertThrows(LenientText.Unreadable.class, () -> Scripts.scenario(scenario(step)));
         assertTrue(e.getMessage().contains("line 3: " + complaint), e.getMessage());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            {"type":"r_ok","v":[1,2]}                 | {"type":"r_ok","v":[1,2],"more":7} | valid
-            {"type":"r_ok","v":[1,2]}                 | {"type":"r_ok","v":[2,1]}          | invalid
-            {"type":"r_ok","v":[1,2]} in any order    | {"type":"r_ok","v":[2,1]}          | valid
-            {"type":"r_ok","v":[1,1,2]} in any order  | {"type":"r_ok","v":[1,2,2]}        | invalid
-            {"type":"r_ok","v":1}                     | {"type":"r_ok","v":1.0}            | valid
-            {"type":"r_ok","v":1}                     | {"type":"r_ok","v":"1"}            | invalid
-            {"type":"r_ok","v":null}                  | {"type":"r_ok"}                    | invalid
-            {"type":"no"} or {"type":"r_ok"}          | {"type":"r_ok"}                    | valid
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    {"type":"r_ok","v":[1,2]}                 | {"type":"r_ok","v":[1,2],"more":7} | valid
+                    {"type":"r_ok","v":[1,2]}                 | {"type":"r_ok","v":[2,1]}          | invalid
+                    {"type":"r_ok","v":[1,2]} in any order    | {"type":"r_ok","v":[2,1]}          | valid
+                    {"type":"r_ok","v":[1,1,2]} in any order  | {"type":"r_ok","v":[1,2,2]}        | invalid
+                    {"type":"r_ok","v":1}                     | {"type":"r_ok","v":1.0}            | valid
+                    {"type":"r_ok","v":1}                     | {"type":"r_ok","v":"1"}            | invalid
+                    {"type":"r_ok","v":null}                  | {"type":"r_ok"}                    | invalid
+                    {"type":"no"} or {"type":"r_ok"}          | {"type":"r_ok"}                    | valid
+                    """)
     void anAnswerHasAllThatIsExpected(String expected, String answer, String verdict) {
         Object reply = RequestExpectation.of(value(answer)).body();
-        Verdict judged = new ExpectedReplyChecker().check(new HistoryBuilder()
-                .invoke(0, RequestExpectation.REQUEST, value("{\"type\":\"r\"} -> " + expected)).ok(0, reply)
-                .history());
+        Verdict judged =
+                new ExpectedReplyChecker()
+                        .check(
+                                new HistoryBuilder()
+                                        .invoke(0, RequestExpectation.REQUEST, value("{\"type\":\"r\"} -> " + expected))
+                                        .ok(0, reply)
+                                        .history());
         assertEquals(verdict, judged.valid().toString());
     }
 
     @Test
     void aStepForAllNodesIsOneForEach() {
         String steps = scenario("{\"type\":\"read\"} -> same").replace("--nodes n0", "--nodes n0,n1");
-        assertEquals(steps.replaceFirst("(?m)^(1.*)n0(.*\n)", "$1n0$2$1n1$2"),
-                Scenario.read("x", steps.replace("s  n0", "s  all"),
-                        Scripts.parse(List.of("-w", "echo", "--nodes", "n0,n1"), 1)).write());
+        assertEquals(
+                steps.replaceFirst("(?m)^(1.*)n0(.*\n)", "$1n0$2$1n1$2"),
+                Scenario.read(
+                                "x",
+                                steps.replace("s  n0", "s  all"),
+                                Scripts.parse(List.of("-w", "echo", "--nodes", "n0,n1"), 1))
+                        .write());
     }
 
     /** Each answer is that of another node. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            same              | {"type":"ok","v":[1,2]}   | {"type":"ok","v":[1,2]}       | valid
-            same              | {"type":"ok","v":[1,2]}   | {"type":"ok","v":[2,1]}       | invalid
-            same in any order | {"type":"ok","v":[1,2]}   | {"type":"ok","v":[2,1]}       | valid
-            same              | {"type":"ok"}             | {"type":"ok","v":[2,1]}       | invalid
-            same              | {"type":"error","code":1} | {"type":"error","code":1}     | invalid
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    same              | {"type":"ok","v":[1,2]}   | {"type":"ok","v":[1,2]}       | valid
+                    same              | {"type":"ok","v":[1,2]}   | {"type":"ok","v":[2,1]}       | invalid
+                    same in any order | {"type":"ok","v":[1,2]}   | {"type":"ok","v":[2,1]}       | valid
+                    same              | {"type":"ok"}             | {"type":"ok","v":[2,1]}       | invalid
+                    same              | {"type":"error","code":1} | {"type":"error","code":1}     | invalid
+                    """)
     void allNodesGiveTheSameAnswer(String expected, String one, String other, String verdict) {
         Object request = value("{\"type\":\"r\"} -> " + expected);
-        assertEquals(verdict, new ExpectedReplyChecker().check(new HistoryBuilder()
-                .invoke(0, RequestExpectation.REQUEST, request).ok(0, RequestExpectation.of(value(one)).body())
-                .invoke(1, RequestExpectation.REQUEST, request).ok(1, RequestExpectation.of(value(other)).body())
-                .history())
-                .valid().toString());
+        assertEquals(
+                verdict,
+                new ExpectedReplyChecker()
+                        .check(
+                                new HistoryBuilder()
+                                        .invoke(0, RequestExpectation.REQUEST, request)
+                                        .ok(0, RequestExpectation.of(value(one)).body())
+                                        .invoke(1, RequestExpectation.REQUEST, request)
+                                        .ok(1, RequestExpectation.of(value(other)).body())
+                                        .history())
+                        .valid()
+                        .toString());
     }
 
     @Test
     void noAnswerIsNotTheExpectedOneAndNoExpectationIsNoVerdict() {
-        assertEquals("invalid", new ExpectedReplyChecker().check(new HistoryBuilder()
-                .invoke(0, RequestExpectation.REQUEST, value("{\"type\":\"r\"} -> {\"type\":\"r_ok\"}")).info(0)
-                .history())
-                .valid().toString());
-        assertEquals("unknown", new ExpectedReplyChecker().check(new HistoryBuilder()
-                .done(0, RequestExpectation.REQUEST, value("{\"type\":\"r\"}")).history()).valid().toString());
+        assertEquals(
+                "invalid",
+                new ExpectedReplyChecker()
+                        .check(
+                                new HistoryBuilder()
+                                        .invoke(
+                                                0,
+                                                RequestExpectation.REQUEST,
+                                                value("{\"type\":\"r\"} -> {\"type\":\"r_ok\"}"))
+                                        .info(0)
+                                        .history())
+                        .valid()
+                        .toString());
+        assertEquals(
+                "unknown",
+                new ExpectedReplyChecker()
+                        .check(
+                                new HistoryBuilder()
+                                        .done(0, RequestExpectation.REQUEST, value("{\"type\":\"r\"}"))
+                                        .history())
+                        .valid()
+                        .toString());
     }
 }

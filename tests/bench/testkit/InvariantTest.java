@@ -13,11 +13,12 @@ class InvariantTest {
 
     private static final Path EXAMPLES = Shell.home().resolve("lib/examples");
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
 
     private Shell.Result junit(String body) throws IOException {
-        Files.writeString(folder.resolve("MyTest.java"), """
+        Files.writeString(
+                folder.resolve("MyTest.java"),
+                """
                 //DEPS org.junit.jupiter:junit-jupiter:6.1.3
                 //SOURCES %s/RaftSafety.java
                 import static org.junit.jupiter.api.Assertions.*;
@@ -29,73 +30,86 @@ class InvariantTest {
                         %s
                     }
                 }
-                """.formatted(EXAMPLES, body));
+                """
+                        .formatted(EXAMPLES, body));
         return MaelstromCommand.alone(Shell.in(folder), "junit", "MyTest.java");
     }
 
     @Test
     void aLevelFindsAndShrinksAnUnsavedVote() throws IOException {
-        Shell.Result run = junit("Levels.assertPasses(\"7d\", \"%s\", 1, RaftSafety.all());"
-                .formatted(RaftBug.UNSAVED_VOTE.writeTo(folder, Shell.home())));
+        Shell.Result run =
+                junit(
+                        "Levels.assertPasses(\"7d\", \"%s\", 1, RaftSafety.all());"
+                                .formatted(RaftBug.UNSAVED_VOTE.writeTo(folder, Shell.home())));
         assertEquals(1, run.status(), run.out() + run.err());
-        assertTrue(run.out().contains("invariant: a vote lasts for its term") && run.out().contains("report.html"),
+        assertTrue(
+                run.out().contains("invariant: a vote lasts for its term") && run.out().contains("report.html"),
                 run.out());
         assertTrue(Files.readAllLines(folder.resolve("store/latest/history.edn")).size() < 40);
     }
 
     @Test
     void aRunThatIsShrunkToNoWriteIsNotBlamedForThat() throws IOException {
-        Shell.Result run = junit("""
-                Levels.assertPasses("3b", "%s", 1, Invariant.always("silence", step -> step.messages().stream()
-                        .noneMatch(sent -> sent.type().equals("digest"))));
-                """.formatted(Shell.home().resolve("broadcast.java")));
+        Shell.Result run =
+                junit(
+                        """
+                        Levels.assertPasses("3b", "%s", 1, Invariant.always("silence", step -> step.messages().stream()
+                                .noneMatch(sent -> sent.type().equals("digest"))));
+                        """
+                                .formatted(Shell.home().resolve("broadcast.java")));
         assertTrue(run.out().contains("invariant: silence") && !run.out().contains("read back"), run.out());
     }
 
     @Test
     void theTraceOfAClusterEndsWithTheRestartThatBrokeAnInvariant() throws IOException {
-        Shell.Result run = junit("""
-                record Broadcast(int message) { }
-                boolean[] hadValue = {false};
-                var keeps = Invariant.always("values stay", step ->
-                        (hadValue[0] |= step.node().size("values") > 0) == step.node().size("values") > 0);
-                try (var cluster = Cluster.of("%s").nodes(1).invariants(keeps).start()) {
-                    cluster.request("n0", new Broadcast(7));
-                    cluster.restart("n0");
-                    cluster.advance(Duration.ofSeconds(1));
-                }
-                """.formatted(Shell.home().resolve("broadcast.java")));
+        Shell.Result run =
+                junit(
+                        """
+                        record Broadcast(int message) { }
+                        boolean[] hadValue = {false};
+                        var keeps = Invariant.always("values stay", step ->
+                                (hadValue[0] |= step.node().size("values") > 0) == step.node().size("values") > 0);
+                        try (var cluster = Cluster.of("%s").nodes(1).invariants(keeps).start()) {
+                            cluster.request("n0", new Broadcast(7));
+                            cluster.restart("n0");
+                            cluster.advance(Duration.ofSeconds(1));
+                        }
+                        """
+                                .formatted(Shell.home().resolve("broadcast.java")));
         assertEquals(1, run.status(), run.out() + run.err());
         assertTrue(run.out().matches("(?s).*Up to that step:.*✗ \\d+ +[\\d.]+ +n0 +restarts.*"), run.out());
     }
 
     @Test
     void aClusterChecksFieldsAndMessagesAfterEachStep() throws IOException {
-        Shell.Result run = junit("""
-                Consumer<Invariant[]> run = invariants -> {
-                    try (var cluster = Cluster.of("%s/raft.java").nodes(3).simVersion(%d)
-                            .invariants(invariants).start()) {
-                        for (String node : cluster.nodes()) {
-                            cluster.isolate(node);
-                            cluster.advance(Duration.ofSeconds(5));
-                            cluster.heal();
+        Shell.Result run =
+                junit(
+                        """
+                        Consumer<Invariant[]> run = invariants -> {
+                            try (var cluster = Cluster.of("%s/raft.java").nodes(3).simVersion(%d)
+                                    .invariants(invariants).start()) {
+                                for (String node : cluster.nodes()) {
+                                    cluster.isolate(node);
+                                    cluster.advance(Duration.ofSeconds(5));
+                                    cluster.heal();
+                                }
+                            }
+                        };
+                        run.accept(RaftSafety.all());
+                        for (Invariant wrong : List.of(
+                                Invariant.always("agreement", step ->
+                                        step.nodes().stream().map(node -> node.get("log")).distinct().count() == 1),
+                                Invariant.unique("one leader ever", (step, facts) -> step.messages().stream()
+                                        .filter(sent -> sent.type().equals("append"))
+                                        .forEach(sent -> facts.put("the leader", sent.src()))))) {
+                            assertTrue(assertThrows(AssertionError.class, () -> run.accept(new Invariant[] {wrong}))
+                                    .getMessage().contains(wrong.name()));
                         }
-                    }
-                };
-                run.accept(RaftSafety.all());
-                for (Invariant wrong : List.of(
-                        Invariant.always("agreement", step ->
-                                step.nodes().stream().map(node -> node.get("log")).distinct().count() == 1),
-                        Invariant.unique("one leader ever", (step, facts) -> step.messages().stream()
-                                .filter(sent -> sent.type().equals("append"))
-                                .forEach(sent -> facts.put("the leader", sent.src()))))) {
-                    assertTrue(assertThrows(AssertionError.class, () -> run.accept(new Invariant[] {wrong}))
-                            .getMessage().contains(wrong.name()));
-                }
-                Invariant[] typo = {Invariant.always("typo", step -> step.node().get("trem").isNull())};
-                assertTrue(assertThrows(IllegalArgumentException.class, () -> run.accept(typo)).getMessage()
-                        .contains("votedFor"));
-                """.formatted(EXAMPLES, SimVersion.LATEST));
+                        Invariant[] typo = {Invariant.always("typo", step -> step.node().get("trem").isNull())};
+                        assertTrue(assertThrows(IllegalArgumentException.class, () -> run.accept(typo)).getMessage()
+                                .contains("votedFor"));
+                        """
+                                .formatted(EXAMPLES, SimVersion.LATEST));
         assertEquals(0, run.status(), run.out() + run.err());
     }
 }

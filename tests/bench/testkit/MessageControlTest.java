@@ -19,36 +19,42 @@ class MessageControlTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
     record Put(long value) {}
+
     record Copy(long value) {}
+
     record Read() {}
+
     record ReadOk(List<Long> copies, long startMillis) {}
 
-    @TempDir
-    private static Path folder;
+    @TempDir private static Path folder;
     private static Scripts scripts;
 
     @BeforeAll
     static void compile() throws IOException {
-        scripts = Scripts.compile("copier", """
-                record Put(long value) {}
-                record PutOk(long value) {}
-                record Copy(long value) {}
-                record Read() {}
-                record ReadOk(List<Long> copies, long startMillis) {}
-                final List<Long> copies = new ArrayList<>();
-                final long startMillis = System.currentTimeMillis();
-                void main() {
-                    Maelstrom.serve(node -> {
-                        node.on(Put.class, put -> {
-                            node.peers().forEach(peer -> node.send(peer, new Copy(put.value())));
-                            node.linKv().write("last", put.value());
-                            return new PutOk(put.value());
-                        });
-                        node.hear(Copy.class, (copy, _) -> copies.add(copy.value()));
-                        node.on(Read.class, _ -> new ReadOk(copies, startMillis));
-                    });
-                }
-                """, folder);
+        scripts =
+                Scripts.compile(
+                        "copier",
+                        """
+                        record Put(long value) {}
+                        record PutOk(long value) {}
+                        record Copy(long value) {}
+                        record Read() {}
+                        record ReadOk(List<Long> copies, long startMillis) {}
+                        final List<Long> copies = new ArrayList<>();
+                        final long startMillis = System.currentTimeMillis();
+                        void main() {
+                            Maelstrom.serve(node -> {
+                                node.on(Put.class, put -> {
+                                    node.peers().forEach(peer -> node.send(peer, new Copy(put.value())));
+                                    node.linKv().write("last", put.value());
+                                    return new PutOk(put.value());
+                                });
+                                node.hear(Copy.class, (copy, _) -> copies.add(copy.value()));
+                                node.on(Read.class, _ -> new ReadOk(copies, startMillis));
+                            });
+                        }
+                        """,
+                        folder);
     }
 
     private static ClusterBuilder copiers() {
@@ -88,7 +94,8 @@ class MessageControlTest {
             PendingRequest unanswered = cluster.send("n1", new Read());
             cluster.advance(Duration.ofSeconds(6));
             assertTrue(unanswered.isDone());
-            assertEquals(RequestFailedException.TIMEOUT,
+            assertEquals(
+                    RequestFailedException.TIMEOUT,
                     assertThrows(RequestFailedException.class, unanswered::await).code());
         }
     }
@@ -154,8 +161,10 @@ class MessageControlTest {
 
     private static long countStartTimes(ClusterBuilder builder) {
         try (var cluster = builder.start()) {
-            return cluster.nodes().stream().map(node -> cluster.request(node, new Read(), ReadOk.class).startMillis())
-                    .distinct().count();
+            return cluster.nodes().stream()
+                    .map(node -> cluster.request(node, new Read(), ReadOk.class).startMillis())
+                    .distinct()
+                    .count();
         }
     }
 }

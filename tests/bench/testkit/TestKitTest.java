@@ -17,8 +17,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TestKitTest extends ScriptPromise {
 
     record Broadcast(long message) {}
+
     record Read() {}
+
     record ReadOk(Set<Long> messages) {}
+
     record Unknown() {}
 
     TestKitTest() {
@@ -46,7 +49,8 @@ class TestKitTest extends ScriptPromise {
             cluster.nodes().forEach(cluster::kill);
             cluster.restart("n0");
             assertEquals(Set.of(), cluster.request("n0", new Read(), ReadOk.class).messages());
-            assertEquals(RequestFailedException.TIMEOUT,
+            assertEquals(
+                    RequestFailedException.TIMEOUT,
                     assertThrows(RequestFailedException.class, () -> cluster.request("n1", new Read())).code());
         }
     }
@@ -54,8 +58,8 @@ class TestKitTest extends ScriptPromise {
     @Test
     void errorsAndMistakesInTheTestAreExceptions() {
         try (var cluster = cluster("broadcast").start()) {
-            assertEquals(10,
-                    assertThrows(RequestFailedException.class, () -> cluster.request("n0", new Unknown())).code());
+            assertEquals(
+                    10, assertThrows(RequestFailedException.class, () -> cluster.request("n0", new Unknown())).code());
             assertThrows(AssertionError.class, () -> cluster.request("n0", new Broadcast(7), ReadOk.class));
             String refusal = assertThrows(IllegalArgumentException.class, () -> cluster.kill("n1")).getMessage();
             assertTrue(refusal.contains("n1") && refusal.contains("[n0]"), refusal);
@@ -64,32 +68,47 @@ class TestKitTest extends ScriptPromise {
 
     @Test
     void aFailedAssertionOfANodeFailsTheTest(@TempDir Path folder) throws IOException {
-        Scripts script = Scripts.compile("asserting", """
-                void main() {
-                    Maelstrom.serve(node -> node.every(100, () -> { assert false : "broken"; }));
-                }
-                """, folder);
-        var cluster = Cluster.of(folder.resolve("asserting.java"), script.script("asserting"))
-                .simVersion(SimVersion.LATEST).start();
+        Scripts script =
+                Scripts.compile(
+                        "asserting",
+                        """
+                        void main() {
+                            Maelstrom.serve(node -> node.every(100, () -> { assert false : "broken"; }));
+                        }
+                        """,
+                        folder);
+        var cluster =
+                Cluster.of(folder.resolve("asserting.java"), script.script("asserting"))
+                        .simVersion(SimVersion.LATEST)
+                        .start();
         cluster.advance(Duration.ofSeconds(1));
         String failure = assertThrows(AssertionError.class, cluster::close).getMessage();
         assertTrue(failure.contains("broken") && failure.contains("asserting.java:"), failure);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "node.withLock(1, () -> check(1))",
-        "node.together(List.of(0, 1), this::check)",
-        "node.together(List.of(0, 1), n -> n == 0 ? 1 / n : check(n))",
-        "node.together(List.of(0, 1), n -> n == 0 ? node.waitUntil(() -> false, 9_000) : check(n))",
-        "node.gather(List.of(0, 1), n -> { node.sleep(100 * n); return check(n); }, some -> !some.isEmpty())"})
+    @ValueSource(
+            strings = {
+                "node.withLock(1, () -> check(1))",
+                "node.together(List.of(0, 1), this::check)",
+                "node.together(List.of(0, 1), n -> n == 0 ? 1 / n : check(n))",
+                "node.together(List.of(0, 1), n -> n == 0 ? node.waitUntil(() -> false, 9_000) : check(n))",
+                "node.gather(List.of(0, 1), n -> { node.sleep(100 * n); return check(n); }, some -> !some.isEmpty())"
+            })
     void aFailedAssertionOfATaskFailsTheTest(String call, @TempDir Path folder) throws IOException {
-        Scripts script = Scripts.compile("asserting", """
-                int check(int number) { assert number == 0 : "broken"; return number; }
-                void main() { Maelstrom.serve(node -> node.after(10, () -> %s)); }
-                """.formatted(call), folder);
-        var cluster = Cluster.of(folder.resolve("asserting.java"), script.script("asserting"))
-                .simVersion(SimVersion.LATEST).start();
+        Scripts script =
+                Scripts.compile(
+                        "asserting",
+                        """
+                        int check(int number) { assert number == 0 : "broken"; return number; }
+                        void main() { Maelstrom.serve(node -> node.after(10, () -> %s)); }
+                        """
+                                .formatted(call),
+                        folder);
+        var cluster =
+                Cluster.of(folder.resolve("asserting.java"), script.script("asserting"))
+                        .simVersion(SimVersion.LATEST)
+                        .start();
         cluster.advance(Duration.ofSeconds(1));
         String failure = assertThrows(AssertionError.class, cluster::close).getMessage();
         assertTrue(failure.contains("broken") && failure.contains("asserting.java:1"), failure);

@@ -13,61 +13,72 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class CommandsAgreeTest {
 
-    private static final String HEAD = """
+    private static final String HEAD =
+            """
             //JAVA 25+
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES ../../lib/Maelstrom.java
             """;
 
     /** Nodes that tests/good and tests/broken lack, written as if they were in those folders. */
-    private static final Map<String, String> OWN = Map.of("tests/broken/txn_blind_to_itself", HEAD + """
-            record Txn(List<List<Object>> txn) {}
-            record TxnOk(List<List<Object>> txn) {}
-            Map<Object, Object> store = new HashMap<>();
-            void main() {
-                Maelstrom.serve(node -> node.on(Txn.class, request -> {
-                    request.txn().stream().filter(op -> op.get(0).equals("r"))
-                            .forEach(op -> op.set(2, store.get(op.get(1))));
-                    request.txn().stream().filter(op -> op.get(0).equals("w"))
-                            .forEach(op -> store.put(op.get(1), op.get(2)));
-                    return new TxnOk(request.txn());
-                }));
-            }
-            """, "tests/good/broadcast_every_5_s", HEAD + """
-            record Topology() {}
-            record TopologyOk() {}
-            record Broadcast(long message) {}
-            record BroadcastOk() {}
-            record Read() {}
-            record ReadOk(Set<Long> messages) {}
-            record Gossip(List<Long> messages) {}
-            Set<Long> seen = new TreeSet<>();
-            void main() {
-                Maelstrom.serve(node -> {
-                    node.on(Topology.class, _ -> new TopologyOk());
-                    node.on(Read.class, _ -> new ReadOk(seen));
-                    node.on(Broadcast.class, request -> {
-                        seen.add(request.message());
-                        return new BroadcastOk();
-                    });
-                    node.hear(Gossip.class, (gossip, _) -> seen.addAll(gossip.messages()));
-                    node.every(5_000, () ->
-                            node.peers().forEach(peer -> node.send(peer, new Gossip(List.copyOf(seen)))));
-                });
-            }
-            """);
+    private static final Map<String, String> OWN =
+            Map.of(
+                    "tests/broken/txn_blind_to_itself",
+                    HEAD
+                            + """
+                            record Txn(List<List<Object>> txn) {}
+                            record TxnOk(List<List<Object>> txn) {}
+                            Map<Object, Object> store = new HashMap<>();
+                            void main() {
+                                Maelstrom.serve(node -> node.on(Txn.class, request -> {
+                                    request.txn().stream().filter(op -> op.get(0).equals("r"))
+                                            .forEach(op -> op.set(2, store.get(op.get(1))));
+                                    request.txn().stream().filter(op -> op.get(0).equals("w"))
+                                            .forEach(op -> store.put(op.get(1), op.get(2)));
+                                    return new TxnOk(request.txn());
+                                }));
+                            }
+                            """,
+                    "tests/good/broadcast_every_5_s",
+                    HEAD
+                            + """
+                            record Topology() {}
+                            record TopologyOk() {}
+                            record Broadcast(long message) {}
+                            record BroadcastOk() {}
+                            record Read() {}
+                            record ReadOk(Set<Long> messages) {}
+                            record Gossip(List<Long> messages) {}
+                            Set<Long> seen = new TreeSet<>();
+                            void main() {
+                                Maelstrom.serve(node -> {
+                                    node.on(Topology.class, _ -> new TopologyOk());
+                                    node.on(Read.class, _ -> new ReadOk(seen));
+                                    node.on(Broadcast.class, request -> {
+                                        seen.add(request.message());
+                                        return new BroadcastOk();
+                                    });
+                                    node.hear(Gossip.class, (gossip, _) -> seen.addAll(gossip.messages()));
+                                    node.every(5_000, () ->
+                                            node.peers().forEach(peer -> node.send(peer, new Gossip(List.copyOf(seen)))));
+                                });
+                            }
+                            """);
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     /** Copies a node of the tests, under a name that tells a scorecard its level. */
     private String copy(String node, String level) throws IOException {
         Path original = Shell.home().resolve(node + ".java");
         String text = OWN.containsKey(node) ? OWN.get(node) : Files.readString(original);
-        String source = Pattern.compile("(?m)^//SOURCES (.+)").matcher(text)
-                .replaceAll(line -> "//SOURCES " + Stream.of(line.group(1).split(" "))
-                        .map(name -> original.resolveSibling(name).normalize().toString())
-                        .collect(Collectors.joining(" ")));
+        String source =
+                Pattern.compile("(?m)^//SOURCES (.+)")
+                        .matcher(text)
+                        .replaceAll(line ->
+                                "//SOURCES "
+                                        + Stream.of(line.group(1).split(" "))
+                                                .map(name -> original.resolveSibling(name).normalize().toString())
+                                                .collect(Collectors.joining(" ")));
         return Files.writeString(folder.resolve("challenge_" + level + ".java"), source).getFileName().toString();
     }
 
@@ -84,12 +95,14 @@ class CommandsAgreeTest {
 
     /** The buggy nodes fail the quiet run and the official run, in this order. */
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            tests/broken/txn_blind_to_itself,    6a, 1
-            tests/broken/ids_by_counting,        2,  1
-            tests/good/broadcast_every_5_s,      3c, 0
-            tests/good/counter_stored_later,     4,  0
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    tests/broken/txn_blind_to_itself,    6a, 1
+                    tests/broken/ids_by_counting,        2,  1
+                    tests/good/broadcast_every_5_s,      3c, 0
+                    tests/good/counter_stored_later,     4,  0
+                    """)
     void allGiveTheVerdictOfTheQuietAndTheOfficialRun(String node, String level, int status) throws IOException {
         String file = copy(node, level);
         run(status, "challenge %s %s --search-seed 1 --engine sim".formatted(level, file));
@@ -109,10 +122,11 @@ class CommandsAgreeTest {
     @CsvSource({"lib/examples/leader, 7c", "tests/broken/counter_created_twice, 4"})
     void aSoakFindsWhatTheSearchFinds(String node, String level) throws IOException {
         String file = copy(node, level);
-        String searched = run(1, "challenge %s %s --search-seed 2 --other-runs 400 --engine sim".formatted(level, file))
-                .out();
-        Matcher found = Pattern.compile("(?s)randomized run (\\d+) fails.*Repeat +maelstrom (test .*?) --bin")
-                .matcher(searched);
+        String searched =
+                run(1, "challenge %s %s --search-seed 2 --other-runs 400 --engine sim".formatted(level, file)).out();
+        Matcher found =
+                Pattern.compile("(?s)randomized run (\\d+) fails.*Repeat +maelstrom (test .*?) --bin")
+                        .matcher(searched);
         assertTrue(found.find(), searched);
         String soaked = run(1, "soak %s %s --search-seed 2 --runs %s".formatted(level, file, found.group(1))).out();
         assertTrue(soaked.contains(found.group(2)), soaked);
@@ -127,16 +141,20 @@ class CommandsAgreeTest {
     @CsvSource({"soak 1 %s --runs 1", "challenge 1 %s --seeds 1..1v5"})
     void aScriptThatDoesNotStartAsAProcessDoesNotPass(String command) throws IOException {
         Path node = folder.resolve(copy("echo", "1"));
-        Files.writeString(node, Files.readString(node).replace("void main() {",
-                "void main() { assert !System.getProperty(\"java.class.path\").contains(\"script.jar\");"));
+        Files.writeString(
+                node,
+                Files.readString(node)
+                        .replace(
+                                "void main() {",
+                                "void main() { assert !System.getProperty(\"java.class.path\").contains(\"script.jar\");"));
         Shell.Result result = run(255, command.formatted(node.getFileName()));
         assertTrue((result.out() + result.err()).contains("As a process,"), result::toString);
     }
 
     @Test
     void aSoakSeesThatIdsAreTooShort() throws IOException {
-        assertFailsWith("invalid: short-ids",
-                "soak 2 " + copy("tests/broken/ids_of_31_random_bits", "2") + " --runs 1");
+        assertFailsWith(
+                "invalid: short-ids", "soak 2 " + copy("tests/broken/ids_of_31_random_bits", "2") + " --runs 1");
     }
 
     @Test
@@ -158,7 +176,9 @@ class CommandsAgreeTest {
 
     @Test
     void aSoakOfAnEarlierVersionGoesOn() throws IOException {
-        Files.writeString(folder.resolve("old"), """
+        Files.writeString(
+                folder.resolve("old"),
+                """
                 {"command":["soak","echo","--nemesis",""],"seeds":"1..10","shard":"1/1","ran":10,"failures":[],\
                 "version":1,"operations":500,"messages":1000,"faults":0}
                 """);

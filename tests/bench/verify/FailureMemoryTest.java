@@ -23,14 +23,17 @@ class FailureMemoryTest {
     private static final String FIXED = CodeText.of(Code.REMEMBERED_FAILURE_FIXED);
     private static final String SCENARIO_FAILS = CodeText.of(Code.REMEMBERED_SCENARIO_FAILS);
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private void write(String script) throws IOException {
-        Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home().resolve(script))
-                .replace("../broken/", "")
-                .replaceFirst("//SOURCES .*", "//SOURCES " + Shell.home().resolve("lib/Maelstrom.java")));
-        Files.copy(Shell.home().resolve("tests/broken/Messages.java"), folder.resolve("Messages.java"),
+        Files.writeString(
+                folder.resolve("node.java"),
+                Files.readString(Shell.home().resolve(script))
+                        .replace("../broken/", "")
+                        .replaceFirst("//SOURCES .*", "//SOURCES " + Shell.home().resolve("lib/Maelstrom.java")));
+        Files.copy(
+                Shell.home().resolve("tests/broken/Messages.java"),
+                folder.resolve("Messages.java"),
                 StandardCopyOption.REPLACE_EXISTING);
     }
 
@@ -50,7 +53,8 @@ class FailureMemoryTest {
     void aRandomizedRunIsReplayedUntilItIsFixed() throws IOException {
         write("tests/broken/broadcast_remembers_the_latest.java");
         run(1, TEST + " --search-seed 1 --other-runs 200");
-        assertEquals(List.of("command", "scenario"),
+        assertEquals(
+                List.of("command", "scenario"),
                 remembered().stream().map(file -> file.toString().replaceFirst(".*\\.", "")).toList());
         assertTrue(run(1, TEST + " --other-runs 1").contains(STILL_FAILS));
         write("broadcast.java");
@@ -66,8 +70,9 @@ class FailureMemoryTest {
         String test = "test -w lin-kv --node-count 1 --time-limit 1 --rate 20 --without %s --concurrency 2n";
         for (String order : List.of("cas,read", "read,cas")) {
             String stored = test.formatted(order);
-            Files.writeString(Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"))
-                    .resolve("lin-kv-%08x.command".formatted(List.of(stored.split(" ")).hashCode())),
+            Files.writeString(
+                    Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"))
+                            .resolve("lin-kv-%08x.command".formatted(List.of(stored.split(" ")).hashCode())),
                     stored + " --seed 1");
             assertTrue(run(0, test.formatted("cas,read") + " --bin node.java").contains(FIXED), order);
         }
@@ -78,7 +83,9 @@ class FailureMemoryTest {
         write("broadcast.java");
         Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
         Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v5\n");
-        Files.writeString(kept.resolve("3b.scenario"), """
+        Files.writeString(
+                kept.resolve("3b.scenario"),
+                """
                 test -w broadcast --nodes n0,n1 --seed 1v5
                 ----
                 1.1 s  cut n0 | n1
@@ -98,7 +105,9 @@ class FailureMemoryTest {
         write("tests/good/broadcast_around_a_ring.java");
         Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
         Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1\n");
-        Files.writeString(kept.resolve("3b.scenario"), """
+        Files.writeString(
+                kept.resolve("3b.scenario"),
+                """
                 test -w broadcast --nodes n0,n1 --seed 1
                 ----
                 0.002 s  n0 broadcast 1
@@ -114,7 +123,9 @@ class FailureMemoryTest {
         write("lib/examples/flooding.java");
         Path kept = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java"));
         Files.writeString(kept.resolve("3b.command"), "test -w broadcast --node-count 5 --time-limit 2 --seed 1v5\n");
-        Files.writeString(kept.resolve("3b.scenario"), """
+        Files.writeString(
+                kept.resolve("3b.scenario"),
+                """
                 test -w broadcast --nodes n0,n1 --seed 1v5
                 ----
                 2 s  cut n0 | n1
@@ -134,19 +145,26 @@ class FailureMemoryTest {
     @Test
     void aReplayWithoutAVerdictFixesNothing() throws IOException {
         Python.assumeSimulated();
-        Path node = Files.writeString(folder.resolve("node.py"), "#!/usr/bin/env python3\n" + Python.ECHO
-                + "    while 'n1' in body.get('node_ids', []): pass\n");
+        Path node =
+                Files.writeString(
+                        folder.resolve("node.py"),
+                        "#!/usr/bin/env python3\n"
+                                + Python.ECHO
+                                + "    while 'n1' in body.get('node_ids', []): pass\n");
         assertTrue(node.toFile().setExecutable(true));
         Path command = Files.createDirectories(folder.resolve(".maelstrom-failures/node.py")).resolve("1.command");
         Files.writeString(command, "test -w echo --node-count 2 --time-limit 1 --seed 1v5\n");
 
-        Shell.Result result = MaelstromCommand.runImpatiently(Shell.in(folder), "challenge", "1", "node.py",
-                "--other-runs", "1");
+        Shell.Result result =
+                MaelstromCommand.runImpatiently(Shell.in(folder), "challenge", "1", "node.py", "--other-runs", "1");
         assertEquals(0, result.status(), result.out() + result.err());
         String undecided = CodeText.of(Code.REMEMBERED_RUN_UNDECIDED);
         assertTrue(result.out().contains("warning: " + undecided), result.out());
-        assertTrue(result.out().lines().anyMatch(line -> line.contains(undecided)
-                && line.endsWith(" .maelstrom-failures/node.py")), result.out());
+        assertTrue(
+                result.out()
+                        .lines()
+                        .anyMatch(line -> line.contains(undecided) && line.endsWith(" .maelstrom-failures/node.py")),
+                result.out());
         assertFalse(result.out().contains(FIXED), result.out());
         assertTrue(Files.exists(command));
     }
@@ -182,11 +200,12 @@ class FailureMemoryTest {
         write("lib/examples/flooding.java");
         TestService service = new TestService(Contexts.in(folder));
         TestSpec level = Catalogue.require("3c").spec("node.java").withEngine(EngineKind.SIM).withSeed(1);
-        TestListener cancelsShrinking = event -> {
-            if (event instanceof TestEvent.FoundSmaller) {
-                throw new CancellationException();
-            }
-        };
+        TestListener cancelsShrinking =
+                event -> {
+                    if (event instanceof TestEvent.FoundSmaller) {
+                        throw new CancellationException();
+                    }
+                };
         assertThrows(CancellationException.class, () -> service.run(level, cancelsShrinking));
         assertEquals(List.of("3c.command"), names());
 

@@ -14,12 +14,13 @@ import org.junit.jupiter.api.io.TempDir;
 class ShrinkingTest {
     private static final String NEVER_RETRIES = Shell.home().resolve("lib/examples/flooding.java").toString();
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private String run(int status, String command, String file) {
-        Shell.Result result = MaelstromCommand.run(folder,
-                Stream.concat(Stream.of(command.split(" ")), Stream.of("--bin", file)).toArray(String[]::new));
+        Shell.Result result =
+                MaelstromCommand.run(
+                        folder,
+                        Stream.concat(Stream.of(command.split(" ")), Stream.of("--bin", file)).toArray(String[]::new));
         assertEquals(status, result.status(), result::toString);
         return result.out();
     }
@@ -55,8 +56,8 @@ class ShrinkingTest {
 
     @Test
     void aSeedWithoutALevelShowsItsOwnRunAndSaysThatStepsAreSelected() throws IOException {
-        String out = run(1, "test -w broadcast --nemesis partition --time-limit 20 --rate 10 --seed 1v5",
-                NEVER_RETRIES);
+        String out =
+                run(1, "test -w broadcast --nemesis partition --time-limit 20 --rate 10 --seed 1v5", NEVER_RETRIES);
         assertFalse(out.contains("Shrunk"), out);
         assertTrue(out.contains("the rest"), out);
         assertEquals(Trace.Extent.SELECTION, trace().extent());
@@ -64,8 +65,11 @@ class ShrinkingTest {
 
     @Test
     void theQuietRunKeepsOneChangeAndTheReadThatMissesIt() throws IOException {
-        String out = run(1, "challenge 3b --engine sim",
-                Shell.home().resolve("tests/broken/broadcast_to_itself.java").toString());
+        String out =
+                run(
+                        1,
+                        "challenge 3b --engine sim",
+                        Shell.home().resolve("tests/broken/broadcast_to_itself.java").toString());
         assertTrue(out.matches("(?s).*\\d+ operations to 2\\).*expected: .*got: .*bench → n0,n1 .*"), out);
         assertEquals(Trace.Extent.WHOLE, trace().extent());
     }
@@ -75,11 +79,13 @@ class ShrinkingTest {
     @Test
     void aGoroutineThatTheBenchHoldsUpIsAStep() {
         Shell.assumeThereIs("go");
-        String out = run(1,
-                "test -w kafka --node-count 1 --concurrency 2n --time-limit 2 --engine sim --search-seed 1 "
-                        + "--other-runs 30",
-                Shell.home().resolve("tests/broken/kafka_appends_in_two_steps.go").toString());
-        assertTrue(out.matches("(?s).*A's goroutine [^\n]* [\\d.]+ ms +kafka_appends_in_two_steps"
-                + "\\.go:\\d+.*"), out);
+        String out =
+                run(
+                        1,
+                        "test -w kafka --node-count 1 --concurrency 2n --time-limit 2 --engine sim --search-seed 1 "
+                                + "--other-runs 30",
+                        Shell.home().resolve("tests/broken/kafka_appends_in_two_steps.go").toString());
+        assertTrue(
+                out.matches("(?s).*A's goroutine [^\n]* [\\d.]+ ms +kafka_appends_in_two_steps" + "\\.go:\\d+.*"), out);
     }
 }

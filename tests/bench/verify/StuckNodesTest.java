@@ -18,19 +18,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class StuckNodesTest {
 
-    private static final String TEST = "test -w g-counter --node-count 2 --concurrency 4n --time-limit 5 --rate 20 "
-            + "--nemesis loss --require liveness --bin ";
+    private static final String TEST =
+            "test -w g-counter --node-count 2 --concurrency 4n --time-limit 5 --rate 20 "
+                    + "--nemesis loss --require liveness --bin ";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @BeforeEach
     void writeNodes() throws IOException {
-        String stuck = Files.readString(Shell.home().resolve("lib/examples/locked_counter.java"))
-                .replace("../Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString());
+        String stuck =
+                Files.readString(Shell.home().resolve("lib/examples/locked_counter.java"))
+                        .replace("../Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString());
         Files.writeString(folder.resolve("stuck.java"), stuck);
-        Files.writeString(folder.resolve("fixed.java"), stuck.replaceFirst("node.linKv\\(\\).update.*", "try { $0 }")
-                .replace("isLocked = false;", "finally { isLocked = false; }"));
+        Files.writeString(
+                folder.resolve("fixed.java"),
+                stuck.replaceFirst("node.linKv\\(\\).update.*", "try { $0 }")
+                        .replace("isLocked = false;", "finally { isLocked = false; }"));
     }
 
     private Shell.Result run(int status, String command) {
@@ -47,8 +50,13 @@ class StuckNodesTest {
 
         run(1, "test --scenario small --bin stuck.java");
         List<Trace.Step> steps = ExplanationFile.read(folder.resolve("store/latest")).trace().steps();
-        assertEquals(1, steps.stream().filter(step -> step.wording().text().startsWith("add")
-                && step.wording().actors().startsWith("bench")).count(), steps::toString);
+        assertEquals(
+                1,
+                steps.stream()
+                        .filter(step ->
+                                step.wording().text().startsWith("add") && step.wording().actors().startsWith("bench"))
+                        .count(),
+                steps::toString);
         assertEquals(Trace.Role.FAILURE, steps.getLast().role());
         assertTrue(steps.size() < 15, steps::toString);
     }
@@ -79,12 +87,23 @@ class StuckNodesTest {
     @ValueSource(booleans = {false, true})
     void aWrongAnswerCountsBeforeWhatHappensInThePhase(boolean hasStorm) throws IOException {
         String source = Files.readString(folder.resolve("stuck.java")).replace(".sum()", ".sum() + 100");
-        Files.writeString(folder.resolve("wrong.java"), !hasStorm ? source : source
-                .replace("record Read()", "record Ball() {}\nrecord Read()")
-                .replace("node.on(Add", "node.hear(Ball.class, (ball, _) -> node.send(node.id(), ball));node.on(Add")
-                .replace("        throw new", "node.send(node.id(), new Ball());\nthrow new"));
-        JsonResult result = JsonResult.run(folder, "test", "--bin", "wrong.java", "--scenario",
-                Shell.home().resolve("lib/examples/scenarios/silent-store.scenario").toString());
+        Files.writeString(
+                folder.resolve("wrong.java"),
+                !hasStorm
+                        ? source
+                        : source.replace("record Read()", "record Ball() {}\nrecord Read()")
+                                .replace(
+                                        "node.on(Add",
+                                        "node.hear(Ball.class, (ball, _) -> node.send(node.id(), ball));node.on(Add")
+                                .replace("        throw new", "node.send(node.id(), new Ball());\nthrow new"));
+        JsonResult result =
+                JsonResult.run(
+                        folder,
+                        "test",
+                        "--bin",
+                        "wrong.java",
+                        "--scenario",
+                        Shell.home().resolve("lib/examples/scenarios/silent-store.scenario").toString());
         assertEquals(1, result.status(), result::toString);
         assertEquals("wrong-total", result.codes().getFirst());
         assertEquals(!hasStorm, result.codes().contains("failed-requests"));
@@ -101,7 +120,9 @@ class StuckNodesTest {
     @Test
     void starvationIsRefusedWhereThereIsNoRecoveryPhase() {
         assertTrue(run(254, TEST + "stuck.java --allow-starvation --seed 1v4").err().contains("version 5"));
-        assertTrue(run(254, "test -w echo --bin stuck.java --allow-starvation --engine jepsen").err()
-                .contains("--allow-starvation needs sim or live"));
+        assertTrue(
+                run(254, "test -w echo --bin stuck.java --allow-starvation --engine jepsen")
+                        .err()
+                        .contains("--allow-starvation needs sim or live"));
     }
 }

@@ -30,13 +30,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** A test runs from a few lines of Java, without the command line. */
 class TestServiceTest {
 
-    private static final TestOptions ECHO = TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).seed(1)
-            .build().withLatestSimVersion();
-    private static final TestSpec CORRECT = TestSpec.of(Shell.home().resolve("echo.java").toString(), ECHO)
-            .withEngine(EngineKind.SIM).withRandomizedRuns(2);
+    private static final TestOptions ECHO =
+            TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).seed(1).build().withLatestSimVersion();
+    private static final TestSpec CORRECT =
+            TestSpec.of(Shell.home().resolve("echo.java").toString(), ECHO)
+                    .withEngine(EngineKind.SIM)
+                    .withRandomizedRuns(2);
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
 
     private TestService service;
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -78,12 +79,15 @@ class TestServiceTest {
 
     @Test
     void aFindingNamesItsCodeNodeTimeProofAndLine() throws Exception {
-        List<Finding> errors = service.run(throwing(), TestListener.NONE).findings().errors().stream()
-                .map(Explanation::finding).toList();
+        List<Finding> errors =
+                service.run(throwing(), TestListener.NONE).findings().errors().stream()
+                        .map(Explanation::finding)
+                        .toList();
         assertEquals(List.of("exception", "never-succeeded"), errors.stream().map(Finding::code).toList());
         errors.forEach(error -> assertEquals(List.of("n0"), error.nodes()));
         assertTrue(errors.getFirst().nanos().orElseThrow() <= errors.getLast().nanos().orElseThrow());
-        assertEquals(new Frame("throwing.java", Files.readAllLines(folder.resolve("throwing.java")).size()),
+        assertEquals(
+                new Frame("throwing.java", Files.readAllLines(folder.resolve("throwing.java")).size()),
                 errors.getFirst().stack().getFirst());
         assertFalse(errors.getLast().operations().isEmpty());
     }
@@ -95,8 +99,8 @@ class TestServiceTest {
         assertFalse(read.isValid());
         assertEquals(result.toMap(), read.toMap());
         assertEquals(result.results().names(), read.results().names());
-        assertEquals(result.wholeRun().orElseThrow().results().names(),
-                read.wholeRun().orElseThrow().results().names());
+        assertEquals(
+                result.wholeRun().orElseThrow().results().names(), read.wholeRun().orElseThrow().results().names());
     }
 
     @Tag("slow")
@@ -105,8 +109,8 @@ class TestServiceTest {
         String script = throwing().bin();
         int stored = 0;
         for (String command : List.of("test --shrink", "why")) {
-            MaelstromCommand.run(folder, (command + " -w echo --node-count 1 --time-limit 2 --seed 1v5 --bin " + script)
-                    .split(" "));
+            MaelstromCommand.run(
+                    folder, (command + " -w echo --node-count 1 --time-limit 2 --seed 1v5 --bin " + script).split(" "));
             assertEquals(++stored, StoredRun.allIn(folder.resolve("store")).size(), "shrinking stores no further run");
             String text = Files.readString(folder.resolve("store/latest/shrunk.scenario"));
             assertTrue(text.contains("IllegalStateException"), text);
@@ -115,21 +119,36 @@ class TestServiceTest {
 
     @Test
     void anInterruptCancelsOneTestButNotTheNext() throws Exception {
-        assertThrows(InterruptedException.class, () -> service.run(CORRECT.withRandomizedRuns(100_000), event -> {
-            if (event instanceof TestEvent.Searching) {
-                Thread.currentThread().interrupt();
-            }
-        }));
+        assertThrows(
+                InterruptedException.class,
+                () ->
+                        service.run(
+                                CORRECT.withRandomizedRuns(100_000),
+                                event -> {
+                                    if (event instanceof TestEvent.Searching) {
+                                        Thread.currentThread().interrupt();
+                                    }
+                                }));
         assertTrue(service.run(CORRECT, TestListener.NONE).isValid());
     }
 
     @Tag("slow")
     @Test
     void aStormStaysAWarningAfterTheRestartInRealTime() throws Exception {
-        TestOptions options = TestOptions.builder("broadcast").nodeCount(2).timeLimitSeconds(1).seed(1).build()
-                .withLatestSimVersion();
-        TestResult result = service.run(TestSpec.of(Shell.home() + "/tests/benchmarks/nodes/traffic.java", options)
-                .withArgs(List.of("pingpong")).avoidingUpstream().with(Policy.ONCE), events::add);
+        TestOptions options =
+                TestOptions.builder("broadcast")
+                        .nodeCount(2)
+                        .timeLimitSeconds(1)
+                        .seed(1)
+                        .build()
+                        .withLatestSimVersion();
+        TestResult result =
+                service.run(
+                        TestSpec.of(Shell.home() + "/tests/benchmarks/nodes/traffic.java", options)
+                                .withArgs(List.of("pingpong"))
+                                .avoidingUpstream()
+                                .with(Policy.ONCE),
+                        events::add);
         assertTrue(events.contains(TestEvent.Restart.REAL_TIME), events::toString);
         assertTrue(result.findings().warning().contains("storm"), result.findings()::toString);
     }
@@ -137,10 +156,13 @@ class TestServiceTest {
     @Tag("slow")
     @Test
     void aLoopInTheQuietRunEndsALevel() throws Exception {
-        Files.writeString(folder.resolve("loop.java"), Files.readString(Shell.home().resolve("echo.java"))
-                .replace("lib/", Shell.home() + "/lib/").replace("new EchoOk(request.echo())", "{ for (;;) { } }"));
-        Context impatient = Contexts.of(Shell.in(folder), printed, printed, 1,
-                new Context.NodeLimits(Duration.ofSeconds(3), 1));
+        Files.writeString(
+                folder.resolve("loop.java"),
+                Files.readString(Shell.home().resolve("echo.java"))
+                        .replace("lib/", Shell.home() + "/lib/")
+                        .replace("new EchoOk(request.echo())", "{ for (;;) { } }"));
+        Context impatient =
+                Contexts.of(Shell.in(folder), printed, printed, 1, new Context.NodeLimits(Duration.ofSeconds(3), 1));
         TestSpec level = Catalogue.require("1").benchSpec(impatient, "loop.java", 1);
         RunResult run = new TestService(impatient).run(level, events::add).run().orElseThrow();
         assertTrue(run.hasLooped() && run.test().isQuietRun());
@@ -148,9 +170,12 @@ class TestServiceTest {
     }
 
     private TestSpec throwing() throws IOException {
-        Files.writeString(folder.resolve("throwing.java"), Files.readString(Shell.home().resolve("echo.java"))
-                .replace("lib/", Shell.home() + "/lib/").replace("request.echo()", "fail()")
-                + "String fail() { throw new IllegalStateException(); }\n");
+        Files.writeString(
+                folder.resolve("throwing.java"),
+                Files.readString(Shell.home().resolve("echo.java"))
+                                .replace("lib/", Shell.home() + "/lib/")
+                                .replace("request.echo()", "fail()")
+                        + "String fail() { throw new IllegalStateException(); }\n");
         return TestSpec.of("throwing.java", ECHO).withEngine(EngineKind.SIM);
     }
 }

@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class QuietRunTest {
 
     /** n0 has the data of all workloads, and the other nodes ask it. */
-    private static final String NODE = """
+    private static final String NODE =
+            """
             record Topology() {} record TopologyOk() {}
             record Broadcast(long message) {} record BroadcastOk() {}
             record Add(long delta) {} record AddOk() {}
@@ -123,12 +124,27 @@ class QuietRunTest {
             }
             """;
 
-    private static final List<String> GOOD = List.of("echo_after_a_pause", "ids_in_blocks", "ids_from_the_oracle",
-            "gossip_everything", "set_by_pulling", "counter_of_totals", "counter_in_lin_kv", "counter_of_operations",
-            "logs_in_lin_kv", "kafka_with_a_leader_for_each_key", "txn_confirmed_writes", "txn_newest_by_time_and_node",
-            "lin_kv_by_itself", "transactions_by_a_leader", "transactions_in_one_cell");
+    private static final List<String> GOOD =
+            List.of(
+                    "echo_after_a_pause",
+                    "ids_in_blocks",
+                    "ids_from_the_oracle",
+                    "gossip_everything",
+                    "set_by_pulling",
+                    "counter_of_totals",
+                    "counter_in_lin_kv",
+                    "counter_of_operations",
+                    "logs_in_lin_kv",
+                    "kafka_with_a_leader_for_each_key",
+                    "txn_confirmed_writes",
+                    "txn_newest_by_time_and_node",
+                    "lin_kv_by_itself",
+                    "transactions_by_a_leader",
+                    "transactions_in_one_cell");
+
     /** For each pair of a recorded and a replayed node. */
     private static final int SUBSEQUENCES = 8;
+
     /** More than the 36 tries of a read that lags for 30 s. */
     private static final int MAX_CALLS = 60;
 
@@ -137,16 +153,21 @@ class QuietRunTest {
     @BeforeAll
     static void compile(@TempDir Path folder) throws IOException {
         Path tests = Shell.home().resolve("tests");
-        List<Path> files = new ArrayList<>(List.of(Files.writeString(folder.resolve("habits.java"), NODE),
-                tests.resolve("broken/Logs.java")));
+        List<Path> files =
+                new ArrayList<>(
+                        List.of(
+                                Files.writeString(folder.resolve("habits.java"), NODE),
+                                tests.resolve("broken/Logs.java")));
         GOOD.forEach(name -> files.add(tests.resolve("good/" + name + ".java")));
         scripts = Scripts.compile(files, folder);
     }
 
     /** @param test a level, or Maelstrom's options */
     private static TestOptions quietRun(String test) {
-        TestOptions options = test.startsWith("-") ? Scripts.parse(List.of((test + " --require liveness,safety")
-                .split(" ")), 1) : Catalogue.require(test).test().withSeed(1);
+        TestOptions options =
+                test.startsWith("-")
+                        ? Scripts.parse(List.of((test + " --require liveness,safety").split(" ")), 1)
+                        : Catalogue.require(test).test().withSeed(1);
         return options.with(TestOption.QUIET_RUN, true).withLatestSimVersion();
     }
 
@@ -172,8 +193,17 @@ class QuietRunTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3b, late", "3d, none", "4, late", "5b, late", "5b, short", "6c, late", "9, followers",
-        "9, slow-election", "5b, slow-election"})
+    @CsvSource({
+        "3b, late",
+        "3d, none",
+        "4, late",
+        "5b, late",
+        "5b, short",
+        "6c, late",
+        "9, followers",
+        "9, slow-election",
+        "5b, slow-election"
+    })
     void whatTheLevelAllowsPasses(String level, String habit) {
         RunResult run = run(level, habit);
         assertEquals("valid", run.reason().toString());
@@ -183,25 +213,27 @@ class QuietRunTest {
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            3a, refuses-some, failed-requests
-            3b, alone,        wrong-reply
-            3b, silent,       no-answers
-            4,  alone,        wrong-reply
-            4,  followers,    failed-requests
-            5a, refuses-some, failed-requests
-            5a, one-offset,   wrong-reply
-            5a, high-offsets, unusable-reply
-            5a, lists-null,   unusable-reply
-            5a, from-commit,  wrong-reply
-            5a, first-commit, wrong-reply
-            5b, alone,        wrong-reply
-            6a, blind,        wrong-reply
-            6a, largest-wins, wrong-reply
-            6b, followers,    failed-requests
-            9,  late,         wrong-reply
-            9,  blind,        wrong-reply
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    3a, refuses-some, failed-requests
+                    3b, alone,        wrong-reply
+                    3b, silent,       no-answers
+                    4,  alone,        wrong-reply
+                    4,  followers,    failed-requests
+                    5a, refuses-some, failed-requests
+                    5a, one-offset,   wrong-reply
+                    5a, high-offsets, unusable-reply
+                    5a, lists-null,   unusable-reply
+                    5a, from-commit,  wrong-reply
+                    5a, first-commit, wrong-reply
+                    5b, alone,        wrong-reply
+                    6a, blind,        wrong-reply
+                    6a, largest-wins, wrong-reply
+                    6b, followers,    failed-requests
+                    9,  late,         wrong-reply
+                    9,  blind,        wrong-reply
+                    """)
     void anythingElseFails(String level, String habit, String anomaly) {
         RunResult run = run(level, habit);
         assertEquals(List.of(anomaly), run.reason().anomalies());
@@ -218,20 +250,22 @@ class QuietRunTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            -w echo --node-count 2,            echo_after_a_pause
-            2,                                 ids_in_blocks ids_from_the_oracle
-            3b,                                gossip_everything late
-            -w g-set --node-count 3,           set_by_pulling
-            4,                                 counter_of_totals counter_in_lin_kv slow-election
-            -w pn-counter --node-count 3,      counter_of_operations late
-            5b,                                logs_in_lin_kv kafka_with_a_leader_for_each_key late
-            5b,                                short sends-need-a-leader
-            6c,                                txn_confirmed_writes txn_newest_by_time_and_node late
-            -w txn-rw-register --node-count 3, transactions_by_a_leader transactions_in_one_cell
-            -w lin-kv --concurrency 2n,        lin_kv_by_itself
-            9,                                 none followers slow-election
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    -w echo --node-count 2,            echo_after_a_pause
+                    2,                                 ids_in_blocks ids_from_the_oracle
+                    3b,                                gossip_everything late
+                    -w g-set --node-count 3,           set_by_pulling
+                    4,                                 counter_of_totals counter_in_lin_kv slow-election
+                    -w pn-counter --node-count 3,      counter_of_operations late
+                    5b,                                logs_in_lin_kv kafka_with_a_leader_for_each_key late
+                    5b,                                short sends-need-a-leader
+                    6c,                                txn_confirmed_writes txn_newest_by_time_and_node late
+                    -w txn-rw-register --node-count 3, transactions_by_a_leader transactions_in_one_cell
+                    -w lin-kv --concurrency 2n,        lin_kv_by_itself
+                    9,                                 none followers slow-election
+                    """)
     void correctNodesPassAnySubsequenceOfEachOthersRuns(String test, String nodes) {
         RandomGenerator random = new SplittableRandom(1);
         for (String recorded : nodes.split(" ")) {
@@ -242,7 +276,9 @@ class QuietRunTest {
                 for (int i = 0; i < SUBSEQUENCES; i++) {
                     TestOptions part = randomPart(whole, random);
                     RunResult run = run(part, replayed);
-                    assertEquals("valid", run.reason().toString(),
+                    assertEquals(
+                            "valid",
+                            run.reason().toString(),
                             () -> replayed + " in\n" + new Scenario("", part, List.of(), "").write());
                     checked += checked(run);
                 }
@@ -261,15 +297,20 @@ class QuietRunTest {
         int first = random.nextBoolean() ? 0 : random.nextInt(calls.size());
         double share = random.nextDouble(0.2, 1);
         long spacingNanos = random.nextBoolean() ? 0 : Duration.ofMillis(20).toNanos();
-        plan = plan.withCalls(IntStream.range(first, calls.size())
-                .filter(i -> i == first || random.nextDouble() < share).limit(MAX_CALLS)
-                .mapToObj(i -> later(calls.get(i), (i - first) * spacingNanos)).toList());
+        plan =
+                plan.withCalls(
+                        IntStream.range(first, calls.size())
+                                .filter(i -> i == first || random.nextDouble() < share)
+                                .limit(MAX_CALLS)
+                                .mapToObj(i -> later(calls.get(i), (i - first) * spacingNanos))
+                                .toList());
         if (random.nextBoolean()) {
             return whole.test().withPlan(plan);
         }
         List<String> nodes = whole.test().settings().nodes();
         String heir = nodes.get(random.nextInt(nodes.size() - 1));
-        return whole.test().withNodes(nodes.subList(0, nodes.size() - 1))
+        return whole.test()
+                .withNodes(nodes.subList(0, nodes.size() - 1))
                 .withPlan(plan.renamed(node -> node.equals(nodes.getLast()) ? heir : node));
     }
 
@@ -279,24 +320,30 @@ class QuietRunTest {
 
     /** The node has one offset counter for all keys, so a commit of an offset needs all the sends before it. */
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            3b, alone,        1
-            3b, silent,       0
-            4,  distinct,     2
-            5a, one-offset,   1
-            5a, from-commit,  7
-            5a, first-commit, 9
-            5b, alone,        1
-            6a, blind,        0
-            6a, largest-wins, 3
-            9,  late,         1
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    3b, alone,        1
+                    3b, silent,       0
+                    4,  distinct,     2
+                    5a, one-offset,   1
+                    5a, from-commit,  7
+                    5a, first-commit, 9
+                    5b, alone,        1
+                    6a, blind,        0
+                    6a, largest-wins, 3
+                    9,  late,         1
+                    """)
     void aFewRequestsBeforeTheTriesOfTheLastOneStillFail(String level, String habit, int maxRequests) {
         RunResult whole = run(level, habit);
         List<Op> proof = violation(whole).operations();
         List<Op> begins = whole.history().invocations().toList();
-        Op firstTry = proof.stream().map(whole.history()::invocationOf)
-                .filter(op -> op.value().equals(begins.getLast().value())).findFirst().orElseThrow();
+        Op firstTry =
+                proof.stream()
+                        .map(whole.history()::invocationOf)
+                        .filter(op -> op.value().equals(begins.getLast().value()))
+                        .findFirst()
+                        .orElseThrow();
         List<Plan.Call> calls = plan(whole).calls();
         int tries = begins.size() - begins.indexOf(firstTry);
 
@@ -376,8 +423,11 @@ class QuietRunTest {
 
     @Test
     void aPollDoesNotShowThatTheElectionIsOver() {
-        RunResult run = replay("5b", "sends-need-a-leader",
-                "n0 {'type':'poll','offsets':{'0':0}}; n0 {'type':'send','key':'0','msg':101}");
+        RunResult run =
+                replay(
+                        "5b",
+                        "sends-need-a-leader",
+                        "n0 {'type':'poll','offsets':{'0':0}}; n0 {'type':'send','key':'0','msg':101}");
 
         assertEquals("valid", run.reason().toString());
         assertEquals(2, checked(run));
@@ -400,9 +450,20 @@ class QuietRunTest {
 
     @Test
     void aFailureShowsTheRequestsAndBothReplies() {
-        assertEquals(List.of("n1: add {\"delta\":3} → add_ok", "n0: read, repeated for 30.28 s",
-                        "expected: read_ok {\"value\":3}", "got:      read_ok {\"messages\":[],\"value\":0}"),
-                run("4", "alone").verdicts().get("safety").complaints().getFirst().lines().skip(1).map(String::strip)
+        assertEquals(
+                List.of(
+                        "n1: add {\"delta\":3} → add_ok",
+                        "n0: read, repeated for 30.28 s",
+                        "expected: read_ok {\"value\":3}",
+                        "got:      read_ok {\"messages\":[],\"value\":0}"),
+                run("4", "alone")
+                        .verdicts()
+                        .get("safety")
+                        .complaints()
+                        .getFirst()
+                        .lines()
+                        .skip(1)
+                        .map(String::strip)
                         .toList());
     }
 }

@@ -14,13 +14,19 @@ class UniqueIdsTest {
     private static Scripts.Run run(String options, String ids) {
         List<String> forms = List.of(ids.split(" or "));
         AtomicInteger count = new AtomicInteger();
-        return FakeNode.run(options, () -> (node, message) -> {
-            if (FakeNode.type(message).equals("generate")) {
-                String form = node.id().equals("n1") ? forms.getLast() : forms.getFirst();
-                node.reply(message, "{'type': 'generate_ok', 'id': %s}"
-                        .formatted(form.replace("#", Integer.toString(count.incrementAndGet()))));
-            }
-        });
+        return FakeNode.run(
+                options,
+                () ->
+                        (node, message) -> {
+                            if (FakeNode.type(message).equals("generate")) {
+                                String form = node.id().equals("n1") ? forms.getLast() : forms.getFirst();
+                                node.reply(
+                                        message,
+                                        "{'type': 'generate_ok', 'id': %s}"
+                                                .formatted(
+                                                        form.replace("#", Integer.toString(count.incrementAndGet()))));
+                            }
+                        });
     }
 
     @ParameterizedTest

@@ -31,8 +31,11 @@ class WorkloadChecklistTest {
     /** The registered workloads, and those that have only a text so far. */
     static Stream<String> names() throws IOException {
         try (Stream<Path> files = Files.list(Shell.home().resolve(FOLDER))) {
-            List<String> described = files.map(file -> file.getFileName().toString())
-                    .filter(file -> file.endsWith(".txt")).map(file -> file.replace(".txt", "")).toList();
+            List<String> described =
+                    files.map(file -> file.getFileName().toString())
+                            .filter(file -> file.endsWith(".txt"))
+                            .map(file -> file.replace(".txt", ""))
+                            .toList();
             return Stream.concat(Workloads.names().stream(), described.stream()).distinct();
         }
     }
@@ -43,17 +46,22 @@ class WorkloadChecklistTest {
         if (require(Workloads.names().contains(name), "a line in " + FOLDER + "Workloads.java")) {
             Workload workload = TestOptions.minimal(name, 2).withSeed(1).newWorkload();
             checkOperations(workload);
-            if (require(Files.exists(Shell.home().resolve(FOLDER + name + ".txt")),
+            if (require(
+                    Files.exists(Shell.home().resolve(FOLDER + name + ".txt")),
                     "its help text " + FOLDER + name + ".txt, like echo.txt")) {
                 checkPage(WorkloadPage.of(name).orElseThrow());
             }
-            require(workload.checkers().beyondFlyIo().isEmpty()
+            require(
+                    workload.checkers().beyondFlyIo().isEmpty()
                             || read("lib/bench/report/explain/findings.txt").contains("{" + name + "|if}"),
                     "its sentence under beyond-fly-io in lib/bench/report/explain/findings.txt");
-            require(read("tests/bench/engine/EngineTableTest.java").contains("\n            " + name + " "),
+            require(
+                    read("tests/bench/engine/EngineTableTest.java").contains("\n            " + name + " "),
                     "a row in EngineTableTest, and handlers in each program of tests/programs/memory");
-            require(Pattern.compile("(?s)a workload .*(?<![\\w-])" + name + "(?![\\w-]).* a level ")
-                            .matcher(read("tests/expected/help.txt")).find(),
+            require(
+                    Pattern.compile("(?s)a workload .*(?<![\\w-])" + name + "(?![\\w-]).* a level ")
+                            .matcher(read("tests/expected/help.txt"))
+                            .find(),
                     "its name in tests/expected: REWRITE=1 lib/bin/jbang tests/AllTests.java ExpectedOutputTest");
         }
         assertTrue(lacks.isEmpty(), () -> "The workload " + name + " lacks\n- " + String.join("\n- ", lacks) + "\n");
@@ -75,13 +83,15 @@ class WorkloadChecklistTest {
     }
 
     private static Set<String> generatedOperations(Requests requests) {
-        List<Generator.Factory> factories = new ArrayList<>(
-                List.of(requests.official(), requests.brief(), requests.chaos()));
+        List<Generator.Factory> factories =
+                new ArrayList<>(List.of(requests.official(), requests.brief(), requests.chaos()));
         requests.singleUseKeys().ifPresent(factories::add);
         Set<String> names = new TreeSet<>();
         for (Generator.Factory factory : factories) {
             Generator generator = factory.create(new SplittableRandom(1));
-            IntStream.range(0, DRAWS).mapToObj(draw -> generator.next(draw % 2, draw)).filter(Objects::nonNull)
+            IntStream.range(0, DRAWS)
+                    .mapToObj(draw -> generator.next(draw % 2, draw))
+                    .filter(Objects::nonNull)
                     .forEach(operation -> names.add(operation.f()));
         }
         return names;
@@ -89,12 +99,13 @@ class WorkloadChecklistTest {
 
     private void checkPage(WorkloadPage page) throws IOException {
         String place = " in " + page.workload() + ".txt";
-        boolean isFlyIos = Catalogue.challenges().stream()
-                .anyMatch(level -> level.workload().equals(page.workload()));
+        boolean isFlyIos = Catalogue.challenges().stream().anyMatch(level -> level.workload().equals(page.workload()));
         require(!isFlyIos || !page.probe().isEmpty(), "a line probe:" + place + ", by which scorecard finds programs");
         require(!page.exchanges().isEmpty(), "a request and its reply, with the lines java: and todo:," + place);
-        List<String> missing = Stream.of("script", "advice", "test")
-                .filter(label -> !page.manual().contains("\n  " + label + ": ")).toList();
+        List<String> missing =
+                Stream.of("script", "advice", "test")
+                        .filter(label -> !page.manual().contains("\n  " + label + ": "))
+                        .toList();
         missing.forEach(label -> lacks.add("a line " + label + ":" + place));
         if (missing.isEmpty()) {
             checkTemplate(page);
@@ -103,15 +114,16 @@ class WorkloadChecklistTest {
 
     /** JBang fills the template for Java with what stands in its catalogue. */
     private void checkTemplate(WorkloadPage page) throws IOException {
-        JsonNode given = JsonMapper.shared().readTree(read(CATALOG)).path("templates").path(page.workload())
-                .path("properties");
+        JsonNode given =
+                JsonMapper.shared().readTree(read(CATALOG)).path("templates").path(page.workload()).path("properties");
         ObjectNode wrong = JsonMapper.shared().createObjectNode();
-        new TreeMap<>(Starter.javaParts(page)).forEach((property, text) -> {
-            ObjectNode wanted = JsonMapper.shared().createObjectNode().put("default", text);
-            if (!wanted.equals(given.path(property))) {
-                wrong.set(property, wanted);
-            }
-        });
+        new TreeMap<>(Starter.javaParts(page))
+                .forEach((property, text) -> {
+                    ObjectNode wanted = JsonMapper.shared().createObjectNode().put("default", text);
+                    if (!wanted.equals(given.path(property))) {
+                        wrong.set(property, wanted);
+                    }
+                });
         require(wrong.isEmpty(), "a template in " + CATALOG + ", like that of echo, with the properties " + wrong);
     }
 

@@ -6,8 +6,7 @@ import bench.base.os.Platform;
 /** Writes a file wholly or not at all: others may read it at this moment, and a full disk must leave no half of it. */
 public final class AtomicFile {
 
-    private AtomicFile() {
-    }
+    private AtomicFile() {}
 
     /** Replaces the file if there is one. What is no plain file stays what it is, and gets the text. */
     public static Path write(Path file, String text) throws IOException {
@@ -18,8 +17,14 @@ public final class AtomicFile {
         if (Files.exists(file) && !Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)) {
             return Files.write(file, content); // a link, which stays one, or a device such as /dev/stdout
         }
-        Path fresh = file.resolveSibling("." + file.getFileName() + "-" + ProcessHandle.current().pid() + "-"
-                + Thread.currentThread().threadId());
+        Path fresh =
+                file.resolveSibling(
+                        "."
+                                + file.getFileName()
+                                + "-"
+                                + ProcessHandle.current().pid()
+                                + "-"
+                                + Thread.currentThread().threadId());
         try {
             Files.write(fresh, content);
             return Platform.move(fresh, file);

@@ -5,8 +5,7 @@ import module java.base;
 /** Operations on a folder and everything in it. */
 public final class FileTree {
 
-    private FileTree() {
-    }
+    private FileTree() {}
 
     /** Deletes a file, or a folder with its contents, as far as possible. A link is deleted, not followed. */
     public static void delete(Path path) {
@@ -36,13 +35,16 @@ public final class FileTree {
 
     /** The bytes in a file, or in all readable files below a folder. */
     public static long size(Path path) {
-        return !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) ? path.toFile().length()
+        return !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
+                ? path.toFile().length()
                 : children(path).mapToLong(FileTree::size).sum();
     }
 
     /** What is directly in a folder, without Finder's files; nothing if the folder is missing or cannot be read. */
     public static Stream<Path> children(Path folder) {
-        return Stream.ofNullable(folder.toFile().listFiles()).flatMap(Stream::of).map(File::toPath)
+        return Stream.ofNullable(folder.toFile().listFiles())
+                .flatMap(Stream::of)
+                .map(File::toPath)
                 .filter(file -> !isFinderFile(file));
     }
 
@@ -60,7 +62,8 @@ public final class FileTree {
     /** The nearest folder that has a file of this name: the given one, or one above it. */
     public static Optional<Path> nearestWith(String name, Path folder) {
         return Stream.iterate(folder, Objects::nonNull, Path::getParent)
-                .filter(each -> Files.exists(each.resolve(name))).findFirst();
+                .filter(each -> Files.exists(each.resolve(name)))
+                .findFirst();
     }
 
     /** Whether both paths lead to one file; false if one of them is missing. */

@@ -13,8 +13,9 @@ import tools.jackson.core.exc.UnexpectedEndOfInputException;
 public final class LenientText {
 
     /** Those that a byte-order mark can name. The mark of the third is also the beginning of that of the first. */
-    private static final List<Charset> CHARSETS = Stream.of("UTF-32LE", "UTF-32BE", "UTF-16LE", "UTF-16BE", "UTF-8")
-            .map(Charset::forName).toList();
+    private static final List<Charset> CHARSETS =
+            Stream.of("UTF-32LE", "UTF-32BE", "UTF-16LE", "UTF-16BE", "UTF-8").map(Charset::forName).toList();
+
     private static final String MARK = "\uFEFF";
 
     private static final String DASHES = "\u2010\u2011\u2012\u2013\u2014\u2015\u2212\uFE58\uFE63\uFF0D";
@@ -22,26 +23,44 @@ public final class LenientText {
     private static final String DOUBLE_QUOTES = "\u201C\u201D\u201E\u201F\u00AB\u00BB\uFF02";
 
     /** Some dashes; the last group is what they stand in front of. */
-    private static final Pattern DASHED = Pattern.compile(
-            "(?<!\\S)[-%1$s]*[%1$s][-%1$s]*(?=(\\S{0,2}))".formatted(DASHES));
-    private static final Pattern RULE = Pattern.compile(
-            "\\s*([-=_*]{3,}|[-%1$s]*[%1$s][-%1$s]*)\\s*".formatted(DASHES));
+    private static final Pattern DASHED =
+            Pattern.compile("(?<!\\S)[-%1$s]*[%1$s][-%1$s]*(?=(\\S{0,2}))".formatted(DASHES));
+
+    private static final Pattern RULE =
+            Pattern.compile("\\s*([-=_*]{3,}|[-%1$s]*[%1$s][-%1$s]*)\\s*".formatted(DASHES));
 
     /** Up to the end of the line if it is not closed. */
     private static final String QUOTED = "'[^']*'?|\"[^\"\\\\]*(?:\\\\.[^\"\\\\]*)*\"?";
-    private static final Pattern QUOTED_OR_NOT = Pattern.compile(
-            QUOTED + "|[%1$s][^%1$s]*[%1$s]?|[^'\"%1$s]+".formatted(SINGLE_QUOTES + DOUBLE_QUOTES));
+
+    private static final Pattern QUOTED_OR_NOT =
+            Pattern.compile(QUOTED + "|[%1$s][^%1$s]*[%1$s]?|[^'\"%1$s]+".formatted(SINGLE_QUOTES + DOUBLE_QUOTES));
     private static final Pattern QUOTED_OR_COMMENT = Pattern.compile(QUOTED + "|(?<!\\S)(?:#(?![0-9{#_])|;|//)");
 
     /** What belongs in a place of a text in JSON, by a part of what its parser says. It never says two of them. */
-    private static final Map<String, String> BELONGS = Map.of("comma to", "a comma or a closing bracket",
-            "colon to", "a colon", "start property name", "a name in double quotes", "for Array", "a closing ]",
-            "for Object", "a closing }", "no open", "nothing more", "unquoted character", "a closing \"",
-            "in property name", "a closing \"", "closing quote", "a closing \"",
-            "character escape", "a second backslash");
+    private static final Map<String, String> BELONGS =
+            Map.of(
+                    "comma to",
+                    "a comma or a closing bracket",
+                    "colon to",
+                    "a colon",
+                    "start property name",
+                    "a name in double quotes",
+                    "for Array",
+                    "a closing ]",
+                    "for Object",
+                    "a closing }",
+                    "no open",
+                    "nothing more",
+                    "unquoted character",
+                    "a closing \"",
+                    "in property name",
+                    "a closing \"",
+                    "closing quote",
+                    "a closing \"",
+                    "character escape",
+                    "a second backslash");
 
-    private LenientText() {
-    }
+    private LenientText() {}
 
     /** A text that cannot be read. The message names the file and the line, and says what to do. */
     public static final class Unreadable extends IllegalArgumentException {
@@ -60,18 +79,28 @@ public final class LenientText {
     /** What stands in a text, and what belongs there. */
     private static String inJson(String text, JacksonException mistake) {
         if (!(mistake instanceof StreamReadException)) {
-            return "it is JSON, but not what maelstrom writes" + mistake.getPath().stream()
-                    .map(JacksonException.Reference::getPropertyName).filter(Objects::nonNull)
-                    .reduce((_, last) -> last).map(name -> ": look at \"" + name + "\"").orElse("");
+            return "it is JSON, but not what maelstrom writes"
+                    + mistake.getPath().stream()
+                            .map(JacksonException.Reference::getPropertyName)
+                            .filter(Objects::nonNull)
+                            .reduce((_, last) -> last)
+                            .map(name -> ": look at \"" + name + "\"")
+                            .orElse("");
         }
-        String belongs = BELONGS.entrySet().stream()
-                .filter(each -> mistake.getOriginalMessage().contains(each.getKey())).findFirst()
-                .map(Map.Entry::getValue).orElse("a value, such as a quoted string,");
+        String belongs =
+                BELONGS.entrySet().stream()
+                        .filter(each -> mistake.getOriginalMessage().contains(each.getKey()))
+                        .findFirst()
+                        .map(Map.Entry::getValue)
+                        .orElse("a value, such as a quoted string,");
         int at = Math.clamp(mistake.getLocation().getCharOffset(), 0, text.length());
         String there = text.substring(at).lines().findFirst().orElse("").strip();
-        return (mistake instanceof UnexpectedEndOfInputException ? "the text ends"
-                : there.isEmpty() ? "the line ends" : "found " + Printable.brief(there))
-                + " where " + belongs + " is expected";
+        return (mistake instanceof UnexpectedEndOfInputException
+                        ? "the text ends"
+                        : there.isEmpty() ? "the line ends" : "found " + Printable.brief(there))
+                + " where "
+                + belongs
+                + " is expected";
     }
 
     /** @throws Unreadable if the text is in an encoding that does not say which one it is */
@@ -95,8 +124,10 @@ public final class LenientText {
         CoderResult result = charset.newDecoder().decode(in, out, true);
         String text = out.flip().toString();
         if (result.isError()) {
-            String cause = charset != StandardCharsets.UTF_8 ? "the text ends within a character of " + charset
-                    : "it is not in UTF-8, but in an older encoding such as Windows-1252: save it as UTF-8";
+            String cause =
+                    charset != StandardCharsets.UTF_8
+                            ? "the text ends within a character of " + charset
+                            : "it is not in UTF-8, but in an older encoding such as Windows-1252: save it as UTF-8";
             throw new Unreadable(file, (int) text.chars().filter(c -> c == '\n').count() + 1, cause);
         }
         return withoutMark(text);
@@ -133,15 +164,20 @@ public final class LenientText {
     }
 
     private static Charset charset(byte[] bytes) {
-        return mark(bytes).orElseGet(() -> bytes.length < 2 || (bytes[0] == 0) == (bytes[1] == 0)
-                ? StandardCharsets.UTF_8 : bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
+        return mark(bytes)
+                .orElseGet(() ->
+                        bytes.length < 2 || (bytes[0] == 0) == (bytes[1] == 0)
+                                ? StandardCharsets.UTF_8
+                                : bytes[0] == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE);
     }
 
     private static Optional<Charset> mark(byte[] bytes) {
-        return CHARSETS.stream().filter(charset -> {
-            byte[] mark = MARK.getBytes(charset);
-            return bytes.length >= mark.length && Arrays.equals(mark, Arrays.copyOf(bytes, mark.length));
-        }).findFirst();
+        return CHARSETS.stream()
+                .filter(charset -> {
+                    byte[] mark = MARK.getBytes(charset);
+                    return bytes.length >= mark.length && Arrays.equals(mark, Arrays.copyOf(bytes, mark.length));
+                })
+                .findFirst();
     }
 
     /** Why a program that knows only UTF-8 without a byte-order mark cannot read this; empty if it can. */
@@ -151,8 +187,11 @@ public final class LenientText {
         } catch (Unreadable e) {
             return Optional.of(e.getMessage());
         }
-        return mark(bytes).map(_ -> file + ": it is saved with a byte-order mark, an invisible character before its "
-                + "first line: save it as UTF-8 without BOM");
+        return mark(bytes)
+                .map(_ ->
+                        file
+                                + ": it is saved with a byte-order mark, an invisible character before its "
+                                + "first line: save it as UTF-8 without BOM");
     }
 
     /**
@@ -179,18 +218,24 @@ public final class LenientText {
     /** Text outside of quotes with plain blanks and dashes. In front of a word, one typographic dash was often two. */
     private static String dashed(String text) {
         StringBuilder visible = new StringBuilder();
-        text.chars().filter(c -> Character.getType(c) != Character.FORMAT)
+        text.chars()
+                .filter(c -> Character.getType(c) != Character.FORMAT)
                 .forEach(c -> visible.append(Character.isSpaceChar(c) || Character.isWhitespace(c) ? ' ' : (char) c));
-        String words = DASHED.matcher(visible.toString().replace("\u2192", "->")).replaceAll(dashes ->
-                dashes.group(1).matches("|\\p{L}[\\p{L}-].*") ? "--" : "-");
+        String words =
+                DASHED.matcher(visible.toString().replace("\u2192", "->"))
+                        .replaceAll(dashes -> dashes.group(1).matches("|\\p{L}[\\p{L}-].*") ? "--" : "-");
         return words.replaceAll("[" + DASHES + "]", "-");
     }
 
     /** A line without the comment that begins with {@code #}, {@code ;} or {@code //} behind a blank. */
     public static String withoutComment(String line) {
-        return QUOTED_OR_COMMENT.matcher(line).results()
-                .filter(part -> !part.group().startsWith("'") && !part.group().startsWith("\"")).findFirst()
-                .map(comment -> line.substring(0, comment.start()).stripTrailing()).orElse(line);
+        return QUOTED_OR_COMMENT
+                .matcher(line)
+                .results()
+                .filter(part -> !part.group().startsWith("'") && !part.group().startsWith("\""))
+                .findFirst()
+                .map(comment -> line.substring(0, comment.start()).stripTrailing())
+                .orElse(line);
     }
 
     /** Why a shell has misread one of these words: a typographic dash, or a character that nobody sees. */
@@ -202,24 +247,33 @@ public final class LenientText {
         String plain = plain(word);
         String seen = "'" + plain.strip() + "'";
         if (plain.isBlank()) {
-            return word.isEmpty() ? Optional.empty() : Optional.of("One argument is only a space: is there a space "
-                    + "after the backslash at the end of a line? Delete it");
+            return word.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(
+                            "One argument is only a space: is there a space "
+                                    + "after the backslash at the end of a line? Delete it");
         } else if (word.matches("-*[" + DASHES + "].*")) {
             return Optional.of("'" + word + "' begins with a typographic dash, as on web pages: type " + plain);
         }
         if (word.matches("[%1$s].*|.*[%1$s]".formatted(SINGLE_QUOTES + DOUBLE_QUOTES))) {
-            return Optional.of("'" + word + "' has a typographic quotation mark, as on web pages: type ' on both "
-                    + "sides");
+            return Optional.of(
+                    "'" + word + "' has a typographic quotation mark, as on web pages: type ' on both " + "sides");
         }
         if (word.indexOf('\r') >= 0) {
-            return Optional.of(seen + " ends with a carriage return, because its file has Windows line endings: "
-                    + "save it with Unix line endings");
+            return Optional.of(
+                    seen
+                            + " ends with a carriage return, because its file has Windows line endings: "
+                            + "save it with Unix line endings");
         }
         return word.chars()
                 .filter(c -> c != ' ' && Character.isSpaceChar(c) || Character.getType(c) == Character.FORMAT)
-                .mapToObj(c -> seen + " has a " + Character.getName(c).toLowerCase(Locale.ROOT) + " in it, which a "
-                        + "shell treats as a letter: "
-                        + (Character.isSpaceChar(c) ? "type a plain space" : "delete it"))
+                .mapToObj(c ->
+                        seen
+                                + " has a "
+                                + Character.getName(c).toLowerCase(Locale.ROOT)
+                                + " in it, which a "
+                                + "shell treats as a letter: "
+                                + (Character.isSpaceChar(c) ? "type a plain space" : "delete it"))
                 .findFirst();
     }
 

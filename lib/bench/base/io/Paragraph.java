@@ -17,7 +17,9 @@ public record Paragraph(List<String> lines) {
     public static List<Paragraph> parse(String text) {
         return Stream.of(text.replace("\r\n", "\n").replace("\n    ", " ").split("\n\n+"))
                 .map(paragraph -> paragraph.lines().filter(line -> !line.startsWith("#")).toList())
-                .filter(lines -> !lines.isEmpty()).map(Paragraph::new).toList();
+                .filter(lines -> !lines.isEmpty())
+                .map(Paragraph::new)
+                .toList();
     }
 
     /** The lines that are not indented. */

@@ -34,13 +34,17 @@ public enum Capability {
         if (isAvailable) {
             return Optional.empty();
         }
-        return Optional.of(what + (Platform.IS_WINDOWS ? " does not work on Windows. Use WSL for it" : " needs Linux")
-                + ": see lib/docs/install.md");
+        return Optional.of(
+                what
+                        + (Platform.IS_WINDOWS ? " does not work on Windows. Use WSL for it" : " needs Linux")
+                        + ": see lib/docs/install.md");
     }
 
     /** The line that refuses a subcommand; empty if it works on this system. */
     public static Optional<String> refusalOfCommand(String command) {
-        return Stream.of(values()).filter(capability -> capability.commands.contains(command)).findFirst()
+        return Stream.of(values())
+                .filter(capability -> capability.commands.contains(command))
+                .findFirst()
                 .flatMap(capability -> capability.refusal("maelstrom " + command));
     }
 }

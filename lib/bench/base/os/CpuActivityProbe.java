@@ -9,8 +9,8 @@ import module java.base;
 public final class CpuActivityProbe {
 
     /** A state and a time, as {@code R+ 61:02.50} on macOS and {@code R 1-01:01:02} in POSIX. */
-    private static final Pattern PS_LINE = Pattern.compile(
-            "(\\S)\\S*\\s+(?:(\\d+)-)?(?:(\\d+):)?(\\d+):(\\d+(?:[.,]\\d+)?)");
+    private static final Pattern PS_LINE =
+            Pattern.compile("(\\S)\\S*\\s+(?:(\\d+)-)?(?:(\\d+):)?(\\d+):(\\d+(?:[.,]\\d+)?)");
 
     /** Running or runnable, and waiting for a disk, which macOS calls U. */
     private static final String BUSY_STATES = "RDU";
@@ -68,8 +68,10 @@ public final class CpuActivityProbe {
             return new Sample(false, process.info().totalCpuDuration().orElse(Duration.ZERO));
         }
         try {
-            Process asked = Children.start(new ProcessBuilder(ps, "-o", "state=", "-o", "time=", "-p",
-                    Long.toString(process.pid())).redirectError(ProcessBuilder.Redirect.DISCARD));
+            Process asked =
+                    Children.start(
+                            new ProcessBuilder(ps, "-o", "state=", "-o", "time=", "-p", Long.toString(process.pid()))
+                                    .redirectError(ProcessBuilder.Redirect.DISCARD));
             String line = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             Children.await(asked);
             return parse(line.strip());
@@ -87,8 +89,11 @@ public final class CpuActivityProbe {
             return Sample.ENDED;
         }
         IntToLongFunction number = group -> fields.group(group) == null ? 0 : Long.parseLong(fields.group(group));
-        Duration time = Duration.ofDays(number.applyAsLong(2)).plusHours(number.applyAsLong(3))
-                .plusMinutes(number.applyAsLong(4)).plus(Duration.parse("PT" + fields.group(5) + "S"));
+        Duration time =
+                Duration.ofDays(number.applyAsLong(2))
+                        .plusHours(number.applyAsLong(3))
+                        .plusMinutes(number.applyAsLong(4))
+                        .plus(Duration.parse("PT" + fields.group(5) + "S"));
         return new Sample(BUSY_STATES.contains(fields.group(1)), time);
     }
 

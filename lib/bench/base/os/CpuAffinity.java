@@ -20,8 +20,7 @@ public final class CpuAffinity {
     /** The thread that has taken each processor. It has given it back if it has ended. */
     private static final Map<String, Thread> OWNERS = new HashMap<>();
 
-    private CpuAffinity() {
-    }
+    private CpuAffinity() {}
 
     /**
      * Keeps this process, and all that it starts, on one processor.
@@ -57,16 +56,18 @@ public final class CpuAffinity {
     /** Prefers the processor that the thread is on: Linux has chosen it, and knows what other programs do. */
     private static synchronized Optional<String> take() throws IOException, InterruptedException {
         OWNERS.values().removeIf(owner -> !owner.isAlive());
-        Optional<String> own = OWNERS.keySet().stream().filter(each -> OWNERS.get(each) == Thread.currentThread())
-                .findFirst();
+        Optional<String> own =
+                OWNERS.keySet().stream().filter(each -> OWNERS.get(each) == Thread.currentThread()).findFirst();
         List<String> allowed = allowed();
         if (own.isPresent() || allowed.size() < 2) {
             return own;
         }
-        String current = Files.readString(THREAD.resolve("stat")).replaceFirst(".*\\) ", "")
-                .split(" ")[PROCESSOR_FIELD];
-        Optional<String> free = Stream.concat(Stream.of(current), allowed.stream())
-                .filter(each -> !OWNERS.containsKey(each)).findFirst();
+        String current =
+                Files.readString(THREAD.resolve("stat")).replaceFirst(".*\\) ", "").split(" ")[PROCESSOR_FIELD];
+        Optional<String> free =
+                Stream.concat(Stream.of(current), allowed.stream())
+                        .filter(each -> !OWNERS.containsKey(each))
+                        .findFirst();
         if (free.isPresent()) {
             OWNERS.put(free.get(), Thread.currentThread());
             taskset("--pid", free.get(), Files.readSymbolicLink(THREAD).getFileName().toString());
@@ -96,8 +97,11 @@ public final class CpuAffinity {
         List<String> command = new ArrayList<>(List.of("taskset", "--cpu-list"));
         command.addAll(List.of(arguments));
         try {
-            new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start().waitFor();
+            new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .waitFor();
         } catch (IOException e) {
             // There is no taskset. The work takes longer, and comes out the same.
         }

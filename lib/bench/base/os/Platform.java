@@ -15,16 +15,18 @@ public final class Platform {
 
     /** On Windows, a virus scanner blocks the move of new files while it reads them. It gets a minute. */
     private static final int MOVE_ATTEMPTS = IS_WINDOWS ? 1_200 : 1;
+
     /** A target that exists gets a second, for a reader to close it. It may well be blocked for good. */
     private static final int REPLACE_ATTEMPTS = 20;
+
     private static final long MOVE_PAUSE_NANOS = 50_000_000;
 
-    private Platform() {
-    }
+    private Platform() {}
 
     /** The names that the file of a command can have. */
     public static Stream<String> fileNames(String command) {
-        return IS_WINDOWS && !command.contains(".") ? Stream.of(".exe", ".cmd", ".bat").map(command::concat)
+        return IS_WINDOWS && !command.contains(".")
+                ? Stream.of(".exe", ".cmd", ".bat").map(command::concat)
                 : Stream.of(command);
     }
 
@@ -39,8 +41,10 @@ public final class Platform {
 
     public static Path cache(Map<String, String> environment) {
         String usual = System.getProperty("user.home") + "/.cache";
-        return Path.of(environment.getOrDefault("XDG_CACHE_HOME",
-                IS_WINDOWS ? environment.getOrDefault("LOCALAPPDATA", usual) : usual), "gossip-glomers");
+        return Path.of(
+                environment.getOrDefault(
+                        "XDG_CACHE_HOME", IS_WINDOWS ? environment.getOrDefault("LOCALAPPDATA", usual) : usual),
+                "gossip-glomers");
     }
 
     /** A copy of an environment. Windows ignores the case of names, and calls the PATH "Path". */
@@ -62,8 +66,10 @@ public final class Platform {
      */
     public static void requireEncodable(String folder, String variable) throws IOException {
         if (IS_WINDOWS && !Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder().canEncode(folder)) {
-            throw new IOException(("Java cannot use %s, because this system's code page lacks some of its letters. Set "
-                    + "%s to a folder with an ASCII path, such as C:\\glomers\\cache").formatted(folder, variable));
+            throw new IOException(
+                    ("Java cannot use %s, because this system's code page lacks some of its letters. Set "
+                                    + "%s to a folder with an ASCII path, such as C:\\glomers\\cache")
+                            .formatted(folder, variable));
         }
     }
 
@@ -82,8 +88,8 @@ public final class Platform {
         if (IS_WINDOWS) {
             Files.createDirectory(folder);
         } else {
-            Files.createDirectory(folder,
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Files.createDirectory(
+                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         }
     }
 

@@ -10,6 +10,7 @@ public final class ProcessTimeout {
 
     /** For a process that is never idle, but computes little. */
     private static final Duration MAX_WAIT = Duration.ofMinutes(2);
+
     private static final Duration TICK = Duration.ofMillis(250);
 
     private final Process process;

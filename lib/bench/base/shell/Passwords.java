@@ -6,13 +6,14 @@ import module java.base;
 public final class Passwords {
 
     private static final String MASK = "REDACTED";
+
     /** Also as it is often mistyped, because the error for an unknown option quotes the arguments. */
     private static final String OPTION = "(?i:\\p{Pd}+pas+(?:w\\w*)?)";
+
     private static final Pattern ALONE = Pattern.compile(OPTION);
     private static final Pattern WITH_VALUE = Pattern.compile("(?s)(?<!\\S)(" + OPTION + "[=\\h]).*");
 
-    private Passwords() {
-    }
+    private Passwords() {}
 
     /** Leaves a secret inside the command of {@code --bin}, or after {@code --}, alone, because the nodes need it. */
     public static List<String> mask(List<String> command) {

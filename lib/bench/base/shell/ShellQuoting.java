@@ -7,8 +7,7 @@ public final class ShellQuoting {
 
     private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
 
-    private ShellQuoting() {
-    }
+    private ShellQuoting() {}
 
     /** A command that can be typed, made from its words. */
     public static String command(List<String> words) {

@@ -8,6 +8,7 @@ final class JobControl implements AutoCloseable {
 
     /** What {@code kill} takes for all processes of the caller's group. */
     private static final long WHOLE_JOB = 0;
+
     /** The time for the JVM to start the handler of a signal. If it needs more, the user types fg twice. */
     private static final long DELIVERY_MILLIS = 100;
 
@@ -56,7 +57,7 @@ final class JobControl implements AutoCloseable {
     /** SIGSTOP cannot be handled, so this may be the only sign that the shell has used the terminal. */
     private void onContinue() {
         continued.release();
-        suspend(() -> { });
+        suspend(() -> {});
     }
 
     private boolean hasContinued() {

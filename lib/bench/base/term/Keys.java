@@ -29,16 +29,21 @@ public final class Keys implements AutoCloseable {
 
     private static final char UNKNOWN = 0xE006;
     private static final char CTRL_Z = 26;
+
     /** No terminal sends this byte in UTF-8. */
     private static final int NO_CHARACTER = 0xFF;
+
     /** The rest of an escape sequence follows at once, whereas the key Esc comes alone. */
     private static final long SEQUENCE_MILLIS = 100;
-    private static final Map<String, Character> SEQUENCES = Map.of("A", UP, "B", DOWN, "5~", PAGE_UP, "6~", PAGE_DOWN,
-            "H", HOME, "1~", HOME, "F", END, "4~", END);
+
+    private static final Map<String, Character> SEQUENCES =
+            Map.of("A", UP, "B", DOWN, "5~", PAGE_UP, "6~", PAGE_DOWN, "H", HOME, "1~", HOME, "F", END, "4~", END);
 
     private final InputStream in;
+
     /** Null if the input is no terminal. */
     private final Terminal terminal;
+
     /** Null without a terminal, and on Windows. */
     private JobControl jobControl;
 
@@ -64,8 +69,15 @@ public final class Keys implements AutoCloseable {
     /** Signals stay with the JVM, whose shutdown hooks stop the nodes. */
     private static Terminal openTerminal() {
         try {
-            return TerminalBuilder.builder().system(true).dumb(false).jni(false).type("xterm").nativeSignals(false)
-                    .systemOutput(TerminalBuilder.SystemOutput.ForcedSysOut).graphemeCluster(false).build();
+            return TerminalBuilder.builder()
+                    .system(true)
+                    .dumb(false)
+                    .jni(false)
+                    .type("xterm")
+                    .nativeSignals(false)
+                    .systemOutput(TerminalBuilder.SystemOutput.ForcedSysOut)
+                    .graphemeCluster(false)
+                    .build();
         } catch (IOException | IllegalStateException e) {
             return null;
         }
@@ -77,7 +89,8 @@ public final class Keys implements AutoCloseable {
 
     /** Empty if the terminal does not know it. */
     Optional<Tty.Size> windowSize() {
-        return Optional.of(terminal.getSize()).map(size -> new Tty.Size(size.getRows(), size.getColumns()))
+        return Optional.of(terminal.getSize())
+                .map(size -> new Tty.Size(size.getRows(), size.getColumns()))
                 .filter(size -> size.rows() > 0 && size.columns() > 0);
     }
 
@@ -98,11 +111,14 @@ public final class Keys implements AutoCloseable {
 
     /** Tells the listener each key up to the last one, on a thread of its own. Later keys are left to the shell. */
     public void listen(char last, Consumer<Character> listener) {
-        Thread.ofPlatform().daemon().name("keys").start(() -> {
-            for (int key = read(); key >= 0; key = key == last ? -1 : read()) {
-                listener.accept((char) key);
-            }
-        });
+        Thread.ofPlatform()
+                .daemon()
+                .name("keys")
+                .start(() -> {
+                    for (int key = read(); key >= 0; key = key == last ? -1 : read()) {
+                        listener.accept((char) key);
+                    }
+                });
     }
 
     /** Waits for a key. Returns -1 if the input has ended, or the terminal is gone. */

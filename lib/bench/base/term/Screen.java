@@ -30,8 +30,8 @@ public final class Screen implements AutoCloseable {
     private Tty.Size size;
     private String top = "";
     private String bottom = "";
-    private Page page = _ -> { };
-    private Page remains = _ -> { };
+    private Page page = _ -> {};
+    private Page remains = _ -> {};
     private List<Row> rows = List.of();
     private int offset;
     private boolean isClosed;
@@ -49,7 +49,7 @@ public final class Screen implements AutoCloseable {
     }
 
     /** @param continuesLine if so, the terminal's own wrapping leads to it, and a copy has no line break before it */
-    private record Row(String text, boolean continuesLine) { }
+    private record Row(String text, boolean continuesLine) {}
 
     public Screen(TerminalStream out, Keys keys) {
         this.out = out;
@@ -87,15 +87,16 @@ public final class Screen implements AutoCloseable {
 
     /** Returns false if the key does not scroll. */
     public synchronized boolean scroll(char key) {
-        int distance = switch (key) {
-            case Keys.UP -> -1;
-            case Keys.DOWN -> 1;
-            case Keys.PAGE_UP -> -Math.max(1, height() - 1);
-            case Keys.PAGE_DOWN, ' ' -> Math.max(1, height() - 1);
-            case Keys.HOME -> -rows.size();
-            case Keys.END -> rows.size();
-            default -> 0;
-        };
+        int distance =
+                switch (key) {
+                    case Keys.UP -> -1;
+                    case Keys.DOWN -> 1;
+                    case Keys.PAGE_UP -> -Math.max(1, height() - 1);
+                    case Keys.PAGE_DOWN, ' ' -> Math.max(1, height() - 1);
+                    case Keys.HOME -> -rows.size();
+                    case Keys.END -> rows.size();
+                    default -> 0;
+                };
         if (distance != 0) {
             scrollTo(offset + distance);
         }
@@ -138,8 +139,12 @@ public final class Screen implements AutoCloseable {
     private List<String> linesOf(Page text) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         text.print(out.redirectedTo(printed).in(size));
-        return printed.toString(StandardCharsets.UTF_8).stripTrailing().lines().dropWhile(String::isBlank)
-                .map(line -> Printable.withColours(line.replace("\t", "    "))).toList();
+        return printed.toString(StandardCharsets.UTF_8)
+                .stripTrailing()
+                .lines()
+                .dropWhile(String::isBlank)
+                .map(line -> Printable.withColours(line.replace("\t", "    ")))
+                .toList();
     }
 
     private void scrollTo(int row) {

@@ -19,9 +19,11 @@ final class Stty implements Tty {
     @Override
     public synchronized Optional<Size> size() {
         if (size == null || System.nanoTime() - askedNanos > SECOND_NANOS) {
-            size = Optional.of(askForSize())
-                    .filter(answer -> answer.matches("\\d{1,6} [1-9]\\d{0,5}")).map(answer -> answer.split(" "))
-                    .map(numbers -> new Size(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])));
+            size =
+                    Optional.of(askForSize())
+                            .filter(answer -> answer.matches("\\d{1,6} [1-9]\\d{0,5}"))
+                            .map(answer -> answer.split(" "))
+                            .map(numbers -> new Size(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])));
             askedNanos = System.nanoTime();
         }
         return size;
@@ -31,7 +33,11 @@ final class Stty implements Tty {
     private static String askForSize() {
         try {
             return new ProcessBuilder("sh", "-c", "stty size </dev/tty") // stdin may be a pipe
-                    .redirectError(ProcessBuilder.Redirect.DISCARD).start().inputReader().readAllAsString().strip();
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start()
+                    .inputReader()
+                    .readAllAsString()
+                    .strip();
         } catch (IOException e) {
             return "";
         }

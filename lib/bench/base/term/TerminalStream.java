@@ -19,8 +19,12 @@ public final class TerminalStream extends PrintStream {
     private final Supplier<Optional<Tty.Size>> window;
     private final long openedNanos;
 
-    private TerminalStream(OutputStream out, boolean isTerminal, boolean hasColours,
-                           Supplier<Optional<Tty.Size>> window, long openedNanos) {
+    private TerminalStream(
+            OutputStream out,
+            boolean isTerminal,
+            boolean hasColours,
+            Supplier<Optional<Tty.Size>> window,
+            long openedNanos) {
         super(out, true, StandardCharsets.UTF_8);
         this.isTerminal = isTerminal;
         this.hasColours = hasColours;
@@ -31,8 +35,12 @@ public final class TerminalStream extends PrintStream {
     /** A dumb terminal, such as Emacs's shell, counts as a pipe. {@code NO_COLOR} turns colours off (no-color.org). */
     public static TerminalStream of(OutputStream out, boolean isTerminal, Map<String, String> environment) {
         boolean isSmart = isTerminal && !"dumb".equals(environment.get("TERM"));
-        return new TerminalStream(out, isSmart, isSmart && environment.getOrDefault("NO_COLOR", "").isEmpty(),
-                () -> isSmart ? Tty.OF_PROCESS.size() : Optional.empty(), System.nanoTime());
+        return new TerminalStream(
+                out,
+                isSmart,
+                isSmart && environment.getOrDefault("NO_COLOR", "").isEmpty(),
+                () -> isSmart ? Tty.OF_PROCESS.size() : Optional.empty(),
+                System.nanoTime());
     }
 
     /** A stream with the same formatting, for output that is filtered, held back or discarded. */
@@ -75,7 +83,8 @@ public final class TerminalStream extends PrintStream {
 
     private String padded(String text) {
         return isTerminal && text.length() > NARROWEST
-                ? window.get().map(size -> LineWrapper.pad(text, size.columns())).orElse(text) : text;
+                ? window.get().map(size -> LineWrapper.pad(text, size.columns())).orElse(text)
+                : text;
     }
 
     /** A notice of progress. All of them count the seconds since the command has opened this stream. */
@@ -106,7 +115,8 @@ public final class TerminalStream extends PrintStream {
     /** The text wrapped to the terminal's width, with continuation lines indented. A pipe gets whole lines. */
     public String fitted(String text, int indent) {
         return isTerminal && text.length() > NARROWEST
-                ? LineWrapper.wrap(text, indent, Math.min(columns(), WIDEST)) : text;
+                ? LineWrapper.wrap(text, indent, Math.min(columns(), WIDEST))
+                : text;
     }
 
     /** The same for a text that already has line breaks within its sentences. */

@@ -8,7 +8,7 @@ public interface Tty {
 
     Tty OF_PROCESS = Platform.IS_WINDOWS ? new WindowsConsole() : new Stty();
 
-    record Size(int rows, int columns) { }
+    record Size(int rows, int columns) {}
 
     /** Lets it show UTF-8, and returns whether it obeys escape codes. */
     boolean prepareOutput();

@@ -12,6 +12,7 @@ final class WindowsConsole implements Tty {
 
     /** CONSOLE_SCREEN_BUFFER_INFO consists of shorts. The window's left, top, right and bottom begin at this index. */
     private static final int INFO_SHORTS = 11;
+
     private static final int WINDOW = 5;
 
     @Override
@@ -46,8 +47,10 @@ final class WindowsConsole implements Tty {
     @SuppressWarnings("restricted") // the manifest of the bench allows native access
     private static long call(String function, Long... arguments) {
         MemorySegment address = SymbolLookup.libraryLookup("kernel32", Arena.ofAuto()).findOrThrow(function);
-        FunctionDescriptor type = FunctionDescriptor.of(ValueLayout.JAVA_LONG,
-                Stream.of(arguments).map(_ -> ValueLayout.JAVA_LONG).toArray(MemoryLayout[]::new));
+        FunctionDescriptor type =
+                FunctionDescriptor.of(
+                        ValueLayout.JAVA_LONG,
+                        Stream.of(arguments).map(_ -> ValueLayout.JAVA_LONG).toArray(MemoryLayout[]::new));
         try {
             return (long) Linker.nativeLinker().downcallHandle(address, type).invokeWithArguments(List.of(arguments));
         } catch (Throwable e) {

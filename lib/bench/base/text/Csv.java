@@ -11,13 +11,14 @@ public final class Csv {
     /** Some spreadsheets take text for an old encoding unless it begins with this mark; ASCII needs none. */
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-    private Csv() {
-    }
+    private Csv() {}
 
     /** The whole file. What is null is an empty cell. */
     public static String write(List<List<Object>> rows) {
-        String text = rows.stream().map(row -> row.stream().map(Csv::cell).collect(Collectors.joining(",", "", "\n")))
-                .collect(Collectors.joining());
+        String text =
+                rows.stream()
+                        .map(row -> row.stream().map(Csv::cell).collect(Collectors.joining(",", "", "\n")))
+                        .collect(Collectors.joining());
         return (text.chars().allMatch(c -> c < 0x80) ? "" : BYTE_ORDER_MARK) + text;
     }
 

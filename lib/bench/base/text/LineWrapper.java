@@ -7,14 +7,16 @@ public final class LineWrapper {
 
     /** A margin or a label, and then the text of a line. */
     private static final Pattern MARGIN = Pattern.compile("(// |[A-Z][\\w .]{3,9}: +| *)(.*)");
+
     /** Text without code and columns. */
     private static final Pattern PROSE = Pattern.compile("(?!.*(?: {2}|[{}=]|;$))[\\w\"(`].*");
+
     /** Blanks, and a word. What a shell or JSON has in quotes is part of one word. */
     private static final Pattern WORD = Pattern.compile("( *+)((?:(?<!\\w)'[^']*+'|\"[^\"]*+\"|[^ ])++|$)");
+
     private static final Pattern LINE = Pattern.compile(".+");
 
-    private LineWrapper() {
-    }
+    private LineWrapper() {}
 
     /** Breaks each line that is longer than {@code columns}, and indents the rest of it. */
     public static String wrap(String text, int indent, int columns) {
@@ -50,12 +52,14 @@ public final class LineWrapper {
             MatchResult parts = MARGIN.matcher(line).results().findFirst().orElseThrow();
             String margin = parts.group(1).replaceAll("[^/]", " ");
             boolean isProse = PROSE.matcher(parts.group(2)).matches();
-            String whole = isProse && parts.group(1).equals(openMargin) ? rows.removeLast() + " " + parts.group(2)
-                    : line;
+            String whole =
+                    isProse && parts.group(1).equals(openMargin) ? rows.removeLast() + " " + parts.group(2) : line;
             int indent = Math.min(margin.length() + (isProse ? 0 : 4), columns / 2);
-            rows.addAll(List.of(broken(whole, indent, columns)
-                    .replace("\n" + " ".repeat(margin.length()), "\n" + margin)
-                    .split("\n")));
+            rows.addAll(
+                    List.of(
+                            broken(whole, indent, columns)
+                                    .replace("\n" + " ".repeat(margin.length()), "\n" + margin)
+                                    .split("\n")));
             openMargin = isProse && whole.length() > columns ? margin : null;
         }
         return String.join("\n", rows);

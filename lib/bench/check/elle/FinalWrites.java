@@ -18,6 +18,7 @@ public final class FinalWrites implements Cycles.Versions {
     private final Map<Object, Object> finalValues;
     private final boolean countsReads;
     private final Map<Txn.Version, Txn> writers = new HashMap<>();
+
     /** Only a scenario can write a value twice. */
     private final Set<Txn.Version> repeated = new HashSet<>();
 
@@ -45,16 +46,27 @@ public final class FinalWrites implements Cycles.Versions {
         new Cycles(List.of(), history, txns, order, findings).find(); // without models, it adds no order of time
         return findings.verdict(models).violations().stream()
                 .filter(found -> !found.anomaly().equals(Violation.NOTHING_TO_JUDGE))
-                .map(cycle -> new Violation(cycle.anomaly(), order.overwrittenKeys(txns, cycle), cycle.operations(),
-                        cycle.proof(), cycle.others()).atEnd())
+                .map(cycle ->
+                        new Violation(
+                                        cycle.anomaly(),
+                                        order.overwrittenKeys(txns, cycle),
+                                        cycle.operations(),
+                                        cycle.proof(),
+                                        cycle.others())
+                                .atEnd())
                 .toList();
     }
 
     /** The keys whose final values order the transactions of a cycle. */
     private List<Object> overwrittenKeys(List<Txn> txns, Violation cycle) {
         List<Txn> members = txns.stream().filter(txn -> cycle.operations().contains(txn.completion())).toList();
-        return members.stream().flatMap(txn -> txn.writes().map(Mop::key)
-                .filter(key -> overwriter(txn, key).filter(members::contains).isPresent())).distinct().toList();
+        return members.stream()
+                .flatMap(txn ->
+                        txn.writes()
+                                .map(Mop::key)
+                                .filter(key -> overwriter(txn, key).filter(members::contains).isPresent()))
+                .distinct()
+                .toList();
     }
 
     /** Finds who overwrote this transaction, and whose writes it read. Without a reply, it may have done nothing. */
@@ -63,13 +75,28 @@ public final class FinalWrites implements Cycles.Versions {
         if (!txn.isOk()) {
             return;
         }
-        txn.externalWrites().forEach((key, value) -> overwriter(txn, key).ifPresent(winner ->
-                found.add(txn, winner, Dependency.WW, (before, after) ->
-                        "%s overwrote %s's %s in key %s with the final value %s".formatted(after, before,
-                                Json.write(value), Json.write(key), Json.write(finalValues.get(key))))));
+        txn.externalWrites()
+                .forEach((key, value) ->
+                        overwriter(txn, key)
+                                .ifPresent(winner ->
+                                        found.add(
+                                                txn,
+                                                winner,
+                                                Dependency.WW,
+                                                (before, after) ->
+                                                        "%s overwrote %s's %s in key %s with the final value %s"
+                                                                .formatted(
+                                                                        after,
+                                                                        before,
+                                                                        Json.write(value),
+                                                                        Json.write(key),
+                                                                        Json.write(finalValues.get(key))))));
         if (countsReads) {
-            txn.externalReads().forEach((key, value) -> otherWriter(txn, key, value).ifPresent(writer ->
-                    found.add(writer, txn, Dependency.WR, RwRegister.readFrom(key, value))));
+            txn.externalReads()
+                    .forEach((key, value) ->
+                            otherWriter(txn, key, value)
+                                    .ifPresent(writer ->
+                                            found.add(writer, txn, Dependency.WR, RwRegister.readFrom(key, value))));
         }
     }
 
@@ -83,8 +110,9 @@ public final class FinalWrites implements Cycles.Versions {
         if (value == null || repeated.contains(version)) {
             return Optional.empty();
         }
-        return Optional.ofNullable(writers.get(version)).filter(writer ->
-                writer != txn && writer.isPossible() && value.equals(writer.externalWrites().get(key)));
+        return Optional.ofNullable(writers.get(version))
+                .filter(writer ->
+                        writer != txn && writer.isPossible() && value.equals(writer.externalWrites().get(key)));
     }
 
     @Override

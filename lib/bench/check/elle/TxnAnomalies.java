@@ -11,14 +11,16 @@ final class TxnAnomalies {
 
     private static final int MAX_RIVALS = 4;
 
-    private TxnAnomalies() {
-    }
+    private TxnAnomalies() {}
 
     /** Finds transactions that read the same version and then each wrote the next, even if their cycle is hidden. */
     static void findLostUpdates(List<Txn> txns, Findings findings) {
         Map<Version, List<Txn>> updates = new LinkedHashMap<>();
-        txns.stream().filter(Txn::isOk).forEach(txn -> updatedBy(txn).forEach(
-                version -> updates.computeIfAbsent(version, _ -> new ArrayList<>()).add(txn)));
+        txns.stream()
+                .filter(Txn::isOk)
+                .forEach(txn ->
+                        updatedBy(txn)
+                                .forEach(version -> updates.computeIfAbsent(version, _ -> new ArrayList<>()).add(txn)));
         updates.forEach((version, rivals) -> {
             if (rivals.size() > 1) {
                 findings.add("lost-update", () -> tellLostUpdate(version, rivals));
@@ -43,14 +45,24 @@ final class TxnAnomalies {
 
     private static Findings.Example tellLostUpdate(Version version, List<Txn> rivals) {
         List<Op> operations = rivals.stream().map(Txn::completion).toList();
-        return Findings.Example.of(operations, clients -> {
-            List<String> lines = new ArrayList<>();
-            lines.add("Each of %d transactions read key %s = %s and then wrote to it, as if the others had not."
-                    .formatted(rivals.size(), Json.write(version.key()), Json.write(version.value())));
-            rivals.stream().limit(clients.areTraced() ? 0 : MAX_RIVALS)
-                    .forEach(txn -> lines.add(txn.describe(clients)));
-            return lines;
-        }, "key", version.key(), "value", version.value(), "txns", operations);
+        return Findings.Example.of(
+                operations,
+                clients -> {
+                    List<String> lines = new ArrayList<>();
+                    lines.add(
+                            "Each of %d transactions read key %s = %s and then wrote to it, as if the others had not."
+                                    .formatted(rivals.size(), Json.write(version.key()), Json.write(version.value())));
+                    rivals.stream()
+                            .limit(clients.areTraced() ? 0 : MAX_RIVALS)
+                            .forEach(txn -> lines.add(txn.describe(clients)));
+                    return lines;
+                },
+                "key",
+                version.key(),
+                "value",
+                version.value(),
+                "txns",
+                operations);
     }
 
     /**
@@ -59,17 +71,23 @@ final class TxnAnomalies {
      * them.
      */
     static List<Violation> otherSteps(List<Txn> txns) {
-        List<Txn> different = txns.stream().filter(Txn::isOk)
-                .filter(txn -> !hasRequestedSteps(txn)).toList();
+        List<Txn> different = txns.stream().filter(Txn::isOk).filter(txn -> !hasRequestedSteps(txn)).toList();
         if (different.isEmpty()) {
             return List.of();
         }
         Txn first = different.getFirst();
-        return List.of(new Violation("other-steps", List.of(), List.of(first.completion()), clients -> List.of(
-                "A reply's micro-operations differ from its request's. Maelstrom uses both and does not compare them.",
-                "%s asked for %s".formatted(clients.at(first.invocation()), Txn.brief(first.asked())),
-                "and was answered with %s.".formatted(Txn.brief(first.mops()))),
-                new Violation.Others(different.size() - 1, "case of changed micro-operations", List.of())));
+        return List.of(
+                new Violation(
+                        "other-steps",
+                        List.of(),
+                        List.of(first.completion()),
+                        clients ->
+                                List.of(
+                                        "A reply's micro-operations differ from its request's. Maelstrom uses both and does not compare them.",
+                                        "%s asked for %s"
+                                                .formatted(clients.at(first.invocation()), Txn.brief(first.asked())),
+                                        "and was answered with %s.".formatted(Txn.brief(first.mops()))),
+                        new Violation.Others(different.size() - 1, "case of changed micro-operations", List.of())));
     }
 
     /** Whether a reply repeats its request, apart from what the node filled in for reads. */
@@ -93,8 +111,7 @@ final class TxnAnomalies {
     static final class Writers {
 
         /** A transaction as one event of the history shows it: the request or the reply. */
-        private record Sighting(Txn txn, Op event, List<Mop> mops) {
-        }
+        private record Sighting(Txn txn, Op event, List<Mop> mops) {}
 
         final Map<Version, Txn> all = new HashMap<>();
         final Map<Version, Txn> failed = new HashMap<>();

@@ -13,48 +13,83 @@ import bench.history.format.Keyword;
 /** Checks each log: every message has its own offset, and polls return all, none too early, and in order. */
 final class LogChecker {
 
-    private LogChecker() {
-    }
+    private LogChecker() {}
 
     /** Offsets at which different operations saw different messages. */
     static List<Case> inconsistent(Evidence evidence) {
         List<Case> anomalies = new ArrayList<>();
-        evidence.logs.forEach((key, log) -> log.entries.stream().filter(entry -> entry.values().size() > 1)
-                .forEach(entry -> anomalies.add(inconsistent(key, entry))));
+        evidence.logs.forEach((key, log) ->
+                log.entries.stream()
+                        .filter(entry -> entry.values().size() > 1)
+                        .forEach(entry -> anomalies.add(inconsistent(key, entry))));
         return anomalies;
     }
 
     private static Case inconsistent(String key, KeyLog.Entry entry) {
-        List<Object> values = entry.values().stream()
-                .sorted(Comparator.comparingInt(value -> entry.witness(value).index())).toList();
-        return new Case("inconsistent-offsets", values.size(), key, values.stream().map(entry::witness).toList(),
-                () -> Keyword.map("key", key, "offset", entry.offset(), "index", entry.index(),
-                        "values", entry.values()),
-                clients -> "offset %d can hold only one message, but it had %s".formatted(entry.offset(),
-                        listed(values, value -> "%s in %s".formatted(
-                                message(value), name(clients, entry.witness(value))))));
+        List<Object> values =
+                entry.values().stream().sorted(Comparator.comparingInt(value -> entry.witness(value).index())).toList();
+        return new Case(
+                "inconsistent-offsets",
+                values.size(),
+                key,
+                values.stream().map(entry::witness).toList(),
+                () ->
+                        Keyword.map(
+                                "key", key, "offset", entry.offset(), "index", entry.index(), "values", entry.values()),
+                clients ->
+                        "offset %d can hold only one message, but it had %s"
+                                .formatted(
+                                        entry.offset(),
+                                        listed(
+                                                values,
+                                                value ->
+                                                        "%s in %s"
+                                                                .formatted(
+                                                                        message(value),
+                                                                        name(clients, entry.witness(value))))));
     }
 
     /** Messages that have several offsets. */
     static List<Case> duplicate(Evidence evidence) {
         List<Case> anomalies = new ArrayList<>();
-        evidence.logs.forEach((key, log) -> log.entries.stream()
-                .flatMap(entry -> entry.values().stream())
-                .distinct()
-                .filter(value -> log.places(value).size() > 1)
-                .forEach(value -> anomalies.add(duplicate(key, value, log.places(value)))));
+        evidence.logs.forEach((key, log) ->
+                log.entries.stream()
+                        .flatMap(entry -> entry.values().stream())
+                        .distinct()
+                        .filter(value -> log.places(value).size() > 1)
+                        .forEach(value -> anomalies.add(duplicate(key, value, log.places(value)))));
         return anomalies;
     }
 
     private static Case duplicate(String key, Object value, List<KeyLog.Entry> places) {
-        List<KeyLog.Entry> inTime = places.stream()
-                .sorted(Comparator.comparingInt(place -> place.witness(value).index())).toList();
-        return new Case("duplicate", places.size(), key, inTime.stream().map(place -> place.witness(value)).toList(),
-                () -> Keyword.map("key", key, "value", value, "count", places.size(),
-                        "offsets", places.stream().map(KeyLog.Entry::offset).toList()),
-                clients -> "%s was sent once, but it had %s".formatted(message(value),
-                        listed(inTime, place -> "offset %d in %s".formatted(
-                                place.offset(), name(clients, place.witness(value))))));
+        List<KeyLog.Entry> inTime =
+                places.stream().sorted(Comparator.comparingInt(place -> place.witness(value).index())).toList();
+        return new Case(
+                "duplicate",
+                places.size(),
+                key,
+                inTime.stream().map(place -> place.witness(value)).toList(),
+                () ->
+                        Keyword.map(
+                                "key",
+                                key,
+                                "value",
+                                value,
+                                "count",
+                                places.size(),
+                                "offsets",
+                                places.stream().map(KeyLog.Entry::offset).toList()),
+                clients ->
+                        "%s was sent once, but it had %s"
+                                .formatted(
+                                        message(value),
+                                        listed(
+                                                inTime,
+                                                place ->
+                                                        "offset %d in %s"
+                                                                .formatted(
+                                                                        place.offset(),
+                                                                        name(clients, place.witness(value))))));
     }
 
     /** The first few of several items. */
@@ -85,12 +120,34 @@ final class LogChecker {
     private static Case lostWrite(String key, KeyLog log, Object value, Object latest) {
         Op sender = log.senders.get(value);
         Op poller = log.pollers.get(latest);
-        return new Case("lost-write", 0, key, List.of(sender, poller),
-                () -> Keyword.map("key", key, "value", value, "index", log.firstIndex(value),
-                        "max-read-index", log.firstIndex(latest), "writer", sender, "max-read", poller),
-                clients -> "%s has offset %d since %s, but no poll ever returned it, though %s returned %s of offset %d"
-                        .formatted(message(value), log.places(value).getFirst().offset(), name(clients, sender),
-                                name(clients, poller), message(latest), log.places(latest).getFirst().offset()));
+        return new Case(
+                "lost-write",
+                0,
+                key,
+                List.of(sender, poller),
+                () ->
+                        Keyword.map(
+                                "key",
+                                key,
+                                "value",
+                                value,
+                                "index",
+                                log.firstIndex(value),
+                                "max-read-index",
+                                log.firstIndex(latest),
+                                "writer",
+                                sender,
+                                "max-read",
+                                poller),
+                clients ->
+                        "%s has offset %d since %s, but no poll ever returned it, though %s returned %s of offset %d"
+                                .formatted(
+                                        message(value),
+                                        log.places(value).getFirst().offset(),
+                                        name(clients, sender),
+                                        name(clients, poller),
+                                        message(latest),
+                                        log.places(latest).getFirst().offset()));
     }
 
     /**
@@ -118,7 +175,11 @@ final class LogChecker {
     }
 
     private static Case tooEarly(String type, String key, Object value, Op writer, Op reader, String pattern) {
-        return new Case(type, 0, key, List.of(writer, reader),
+        return new Case(
+                type,
+                0,
+                key,
+                List.of(writer, reader),
                 () -> Keyword.map("key", key, "value", value, "writer", writer, "reader", reader),
                 clients -> pattern.formatted(message(value), name(clients, reader), name(clients, writer)));
     }
@@ -132,16 +193,19 @@ final class LogChecker {
         Set<String> known = new HashSet<>();
         List<OpRecords> transfers = evidence.transfers();
         for (OpRecords end : transfers) {
-            end.messages().forEach((key, messages) -> {
-                boolean isFirst = known.add(key);
-                if (end.isSend()) {
-                    messages.stream().map(Message::value)
-                            .filter(value -> !evidence.log(key).pollers.containsKey(value))
-                            .forEach(value -> unseen.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(value));
-                } else if (isFirst && end == transfers.getLast() && !messages.isEmpty()) {
-                    unseen.put(key, new LinkedHashSet<>(evidence.log(key).pollers.keySet()));
-                }
-            });
+            end.messages()
+                    .forEach((key, messages) -> {
+                        boolean isFirst = known.add(key);
+                        if (end.isSend()) {
+                            messages.stream()
+                                    .map(Message::value)
+                                    .filter(value -> !evidence.log(key).pollers.containsKey(value))
+                                    .forEach(value ->
+                                            unseen.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(value));
+                        } else if (isFirst && end == transfers.getLast() && !messages.isEmpty()) {
+                            unseen.put(key, new LinkedHashSet<>(evidence.log(key).pollers.keySet()));
+                        }
+                    });
         }
         return unseen;
     }

@@ -24,12 +24,10 @@ final class OffsetOrderChecker {
     private final List<Case> anomalies = new ArrayList<>();
 
     /** The way of a process along a log, by its sends or by its polls. */
-    private record Way(String f, String key) {
-    }
+    private record Way(String f, String key) {}
 
     /** Where a process was last. The value is null if a poll returned nothing. */
-    private record Position(Op op, Object value) {
-    }
+    private record Position(Op op, Object value) {}
 
     OffsetOrderChecker(Evidence evidence) {
         this.evidence = evidence;
@@ -44,14 +42,17 @@ final class OffsetOrderChecker {
                 List<String> keys = OpRecords.assignedKeys(op.value());
                 positions.keySet().removeIf(way -> !keys.contains(way.key()));
             } else if (!op.isFail()) {
-                end.messages().forEach((key, messages) -> {
-                    Position last = positions.put(new Way(op.f(), key),
-                            new Position(op, messages.isEmpty() ? null : messages.getLast().value()));
-                    checkWithin(op, key, messages);
-                    if (last != null && last.value() != null && !messages.isEmpty()) {
-                        checkSince(last, op, key, messages.getFirst().value());
-                    }
-                });
+                end.messages()
+                        .forEach((key, messages) -> {
+                            Position last =
+                                    positions.put(
+                                            new Way(op.f(), key),
+                                            new Position(op, messages.isEmpty() ? null : messages.getLast().value()));
+                            checkWithin(op, key, messages);
+                            if (last != null && last.value() != null && !messages.isEmpty()) {
+                                checkSince(last, op, key, messages.getFirst().value());
+                            }
+                        });
             }
         }
         return anomalies;
@@ -65,16 +66,42 @@ final class OffsetOrderChecker {
             Object to = messages.get(i).value();
             int step = log.step(from, to);
             if (step > 1) {
-                anomalies.add(new Case("int-poll-skip", step, key, skip(log, from, to, op),
-                        () -> Keyword.map("key", key, "values", List.of(from, to), "delta", step,
-                                "skipped", log.between(from, to), "op", op),
-                        clients -> "%s has %s followed directly by %s; it leaves out %s".formatted(
-                                name(clients, op), place(log, from), place(log, to), skipped(log, from, to))));
+                anomalies.add(
+                        new Case(
+                                "int-poll-skip",
+                                step,
+                                key,
+                                skip(log, from, to, op),
+                                () ->
+                                        Keyword.map(
+                                                "key",
+                                                key,
+                                                "values",
+                                                List.of(from, to),
+                                                "delta",
+                                                step,
+                                                "skipped",
+                                                log.between(from, to),
+                                                "op",
+                                                op),
+                                clients ->
+                                        "%s has %s followed directly by %s; it leaves out %s"
+                                                .formatted(
+                                                        name(clients, op),
+                                                        place(log, from),
+                                                        place(log, to),
+                                                        skipped(log, from, to))));
             } else if (step < 1) {
-                anomalies.add(new Case("int-nonmonotonic-poll", -step, key, List.of(op),
-                        () -> Keyword.map("key", key, "values", List.of(from, to), "delta", step, "op", op),
-                        clients -> "%s has %s followed by %s; within an operation offsets must grow".formatted(
-                                name(clients, op), place(log, from), place(log, to))));
+                anomalies.add(
+                        new Case(
+                                "int-nonmonotonic-poll",
+                                -step,
+                                key,
+                                List.of(op),
+                                () -> Keyword.map("key", key, "values", List.of(from, to), "delta", step, "op", op),
+                                clients ->
+                                        "%s has %s followed by %s; within an operation offsets must grow"
+                                                .formatted(name(clients, op), place(log, from), place(log, to))));
             }
         }
     }
@@ -85,18 +112,54 @@ final class OffsetOrderChecker {
         Object from = last.value();
         int step = log.step(from, to);
         if (step > 1 && op.f().equals("poll")) {
-            anomalies.add(new Case("poll-skip", step, key, skip(log, from, to, last.op(), op),
-                    () -> Keyword.map("key", key, "delta", step, "skipped", log.between(from, to),
-                            "ops", List.of(last.op(), op)),
-                    clients -> "%s ended with %s, and its next, at %s, began with %s; it skips %s".formatted(
-                            name(clients, last.op()), place(log, from), Times.seconds(op.time()), place(log, to),
-                            skipped(log, from, to))));
+            anomalies.add(
+                    new Case(
+                            "poll-skip",
+                            step,
+                            key,
+                            skip(log, from, to, last.op(), op),
+                            () ->
+                                    Keyword.map(
+                                            "key",
+                                            key,
+                                            "delta",
+                                            step,
+                                            "skipped",
+                                            log.between(from, to),
+                                            "ops",
+                                            List.of(last.op(), op)),
+                            clients ->
+                                    "%s ended with %s, and its next, at %s, began with %s; it skips %s"
+                                            .formatted(
+                                                    name(clients, last.op()),
+                                                    place(log, from),
+                                                    Times.seconds(op.time()),
+                                                    place(log, to),
+                                                    skipped(log, from, to))));
         } else if (step < 1) {
-            anomalies.add(new Case("nonmonotonic-" + op.f(), -step, key, List.of(last.op(), op),
-                    () -> Keyword.map("key", key, "values", List.of(from, to), "delta", step,
-                            "ops", List.of(last.op(), op)),
-                    clients -> "%s ended with %s, and its next, at %s, went back to %s".formatted(
-                            name(clients, last.op()), place(log, from), Times.seconds(op.time()), place(log, to))));
+            anomalies.add(
+                    new Case(
+                            "nonmonotonic-" + op.f(),
+                            -step,
+                            key,
+                            List.of(last.op(), op),
+                            () ->
+                                    Keyword.map(
+                                            "key",
+                                            key,
+                                            "values",
+                                            List.of(from, to),
+                                            "delta",
+                                            step,
+                                            "ops",
+                                            List.of(last.op(), op)),
+                            clients ->
+                                    "%s ended with %s, and its next, at %s, went back to %s"
+                                            .formatted(
+                                                    name(clients, last.op()),
+                                                    place(log, from),
+                                                    Times.seconds(op.time()),
+                                                    place(log, to))));
         }
     }
 
@@ -112,7 +175,8 @@ final class OffsetOrderChecker {
 
     private static String skipped(KeyLog log, Object from, Object to) {
         List<Object> between = log.between(from, to);
-        return between.size() == 1 ? place(log, between.getFirst())
+        return between.size() == 1
+                ? place(log, between.getFirst())
                 : "%d messages, the first of them %s".formatted(between.size(), place(log, between.getFirst()));
     }
 }

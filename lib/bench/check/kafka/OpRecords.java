@@ -18,7 +18,8 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
         /** Reads a pair of offset and value, or the bare value of a send that was not acknowledged. */
         public static Message of(Object value) {
             return value instanceof List<?> pair && pair.size() == 2 && pair.getFirst() instanceof Long offset
-                    ? new Message(offset, pair.getLast()) : new Message(null, value);
+                    ? new Message(offset, pair.getLast())
+                    : new Message(null, value);
         }
 
         private List<Object> toList() {
@@ -55,17 +56,20 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
     public static List<KeyAccess> accesses(Op op) {
         OpRecords records = of(op);
         List<KeyAccess> accesses = new ArrayList<>();
-        records.messages.forEach((key, some) -> accesses.add(new KeyAccess(key,
-                records.isSend() ? some.getFirst().value : some.stream().map(Message::value).toList(),
-                records.isSend())));
+        records.messages.forEach((key, some) ->
+                accesses.add(
+                        new KeyAccess(
+                                key,
+                                records.isSend() ? some.getFirst().value : some.stream().map(Message::value).toList(),
+                                records.isSend())));
         return accesses;
     }
 
     /** The value of a poll that returned these messages. */
     public static Object valueOf(Map<String, List<Message>> polled) {
         Map<String, Object> messages = LinkedHashMap.newLinkedHashMap(polled.size());
-        polled.forEach((key, some) -> messages.put(key,
-                some.isEmpty() ? List.of() : some.stream().map(Message::toList).toList()));
+        polled.forEach((key, some) ->
+                messages.put(key, some.isEmpty() ? List.of() : some.stream().map(Message::toList).toList()));
         return List.of(List.of(Keyword.of("poll"), messages));
     }
 

@@ -15,8 +15,7 @@ public final class FailedCasChecker {
 
     public static final String WRONG_CAS_FAILURE = "wrong-cas-failure";
 
-    private FailedCasChecker() {
-    }
+    private FailedCasChecker() {}
 
     /** A value is certain after an operation that ran alone, unless an earlier one may still take effect. */
     public static Optional<Violation> in(History history) {
@@ -43,7 +42,8 @@ public final class FailedCasChecker {
     }
 
     private static boolean isMismatch(Op op) {
-        return op.f().equals("cas") && op.error() instanceof OpError.Reply(int code, _)
+        return op.f().equals("cas")
+                && op.error() instanceof OpError.Reply(int code, _)
                 && code == RegisterCall.PRECONDITION_FAILED;
     }
 
@@ -53,10 +53,15 @@ public final class FailedCasChecker {
     }
 
     private static Violation violation(Op witness, Op cas, RegisterCall call) {
-        return new Violation(WRONG_CAS_FAILURE, List.of(call.key()), List.of(witness, cas), clients -> List.of(
-                "The cas of %s got error 22, although key %s held the expected value %s.".formatted(clients.at(cas),
-                        Json.write(call.key()), Json.write(call.found())),
-                "The %s of %s shows that value, and no request came in between.".formatted(witness.f(),
-                        clients.at(witness))));
+        return new Violation(
+                WRONG_CAS_FAILURE,
+                List.of(call.key()),
+                List.of(witness, cas),
+                clients ->
+                        List.of(
+                                "The cas of %s got error 22, although key %s held the expected value %s."
+                                        .formatted(clients.at(cas), Json.write(call.key()), Json.write(call.found())),
+                                "The %s of %s shows that value, and no request came in between."
+                                        .formatted(witness.f(), clients.at(witness))));
     }
 }

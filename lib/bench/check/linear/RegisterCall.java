@@ -37,8 +37,12 @@ public record RegisterCall(String f, Object key, Object found, Object left) {
         List<?> pair = (List<?>) value;
         return switch (f) {
             case "read" -> new RegisterCall(f, pair.getFirst(), pair.getLast(), null);
-            case "cas" -> new RegisterCall(f, pair.getFirst(), ((List<?>) pair.getLast()).getFirst(),
-                    ((List<?>) pair.getLast()).getLast());
+            case "cas" ->
+                    new RegisterCall(
+                            f,
+                            pair.getFirst(),
+                            ((List<?>) pair.getLast()).getFirst(),
+                            ((List<?>) pair.getLast()).getLast());
             default -> new RegisterCall(f, pair.getFirst(), null, pair.getLast());
         };
     }

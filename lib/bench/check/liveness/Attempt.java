@@ -26,8 +26,10 @@ record Attempt(String node, Op begin, Op end) {
      */
     static List<Attempt> in(History history, Function<Op, String> nodeOf) {
         Set<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).collect(Collectors.toSet());
-        return history.clientOps().filter(op -> !op.isInvoke() && succeeded.contains(op.f()) && !op.seeksToBeginning())
-                .map(end -> new Attempt(nodeOf.apply(end), history.invocationOf(end), end)).toList();
+        return history.clientOps()
+                .filter(op -> !op.isInvoke() && succeeded.contains(op.f()) && !op.seeksToBeginning())
+                .map(end -> new Attempt(nodeOf.apply(end), history.invocationOf(end), end))
+                .toList();
     }
 
     /** The time from the invocation of the first to the completion of the last. */
@@ -54,8 +56,10 @@ record Attempt(String node, Op begin, Op end) {
     /** The kind of request, as a noun. A node that commits only read-only transactions serves only one of two kinds. */
     String kind() {
         return switch (begin.f()) {
-            case "txn" -> Mop.all(begin.value()).stream().allMatch(Mop::isRead) ? "read-only transaction"
-                    : "writing transaction";
+            case "txn" ->
+                    Mop.all(begin.value()).stream().allMatch(Mop::isRead)
+                            ? "read-only transaction"
+                            : "writing transaction";
             default -> Phrases.requestType(begin) + " request";
         };
     }
@@ -87,7 +91,11 @@ record Attempt(String node, Op begin, Op end) {
 
     /** A violation of which this failed attempt is the first case. */
     Violation asFirstOf(String anomaly, String claim) {
-        return new Violation(anomaly, List.of(), List.of(end), clients -> List.of(claim,
-                "The first came from %s%s.".formatted(clients.at(begin), Phrases.because(end))));
+        return new Violation(
+                anomaly,
+                List.of(),
+                List.of(end),
+                clients ->
+                        List.of(claim, "The first came from %s%s.".formatted(clients.at(begin), Phrases.because(end))));
     }
 }

@@ -26,10 +26,12 @@ public final class LivenessChecker {
 
     /** Errors are rare below this share plus this number. The number keeps chance from failing a short run. */
     private static final double RARE_SHARE = 0.1;
+
     private static final int RARE_COUNT = 5;
 
     /** Of six clients that always conflict, one wins. These limits are far beyond what such contention causes. */
     private static final double MIN_SERVED_SHARE = 0.05;
+
     private static final int MIN_REFUSALS = 30;
 
     /** A search has thousands of final reads, so a rare error hits some. It does not hit this many reads in a row. */
@@ -48,29 +50,39 @@ public final class LivenessChecker {
      * @param nodeOf           the node that an operation was sent to
      * @param hasRecoveryPhase whether the run has had one, which shows what is stuck for ever
      */
-    public LivenessChecker(History history, Function<Op, String> nodeOf, Coordination coordination,
-                           boolean hasRecoveryPhase) {
+    public LivenessChecker(
+            History history, Function<Op, String> nodeOf, Coordination coordination, boolean hasRecoveryPhase) {
         this.hasRecoveryPhase = hasRecoveryPhase;
         this.history = history;
         this.coordination = coordination;
         this.faults = FaultPeriod.in(history);
         this.attempts = Attempt.in(history, nodeOf);
-        List<Attempt> recovered = attempts.stream()
-                .filter(each -> faults.stream().noneMatch(fault -> fault.hinders(each.begin(), each.end()))).toList();
+        List<Attempt> recovered =
+                attempts.stream()
+                        .filter(each -> faults.stream().noneMatch(fault -> fault.hinders(each.begin(), each.end())))
+                        .toList();
         this.due = coordination == Coordination.CONSENSUS ? withoutElections(recovered) : recovered;
     }
 
     /** Leaves out the time of the first election, and what nodes refuse while another one still serves it. */
     private List<Attempt> withoutElections(List<Attempt> recovered) {
         Map<String, Map<String, Long>> lastServed = new HashMap<>(); // by kind and node
-        attempts.stream().filter(Attempt::isServed).forEach(each ->
-                lastServed.computeIfAbsent(each.kind(), _ -> new HashMap<>()).put(each.node(), each.end().time()));
-        Predicate<Attempt> hasLeader = refused -> lastServed.getOrDefault(refused.kind(), Map.of()).entrySet().stream()
-                .anyMatch(last -> !last.getKey().equals(refused.node())
-                        && last.getValue() > refused.begin().time() - OUTAGE_NANOS);
+        attempts.stream()
+                .filter(Attempt::isServed)
+                .forEach(each ->
+                        lastServed
+                                .computeIfAbsent(each.kind(), _ -> new HashMap<>())
+                                .put(each.node(), each.end().time()));
+        Predicate<Attempt> hasLeader =
+                refused ->
+                        lastServed.getOrDefault(refused.kind(), Map.of()).entrySet().stream()
+                                .anyMatch(last ->
+                                        !last.getKey().equals(refused.node())
+                                                && last.getValue() > refused.begin().time() - OUTAGE_NANOS);
         return recovered.stream()
                 .filter(each -> each.begin().time() >= history.ops().getFirst().time() + RECOVERY_NANOS)
-                .filter(each -> !(each.isUnavailable() && hasLeader.test(each))).toList();
+                .filter(each -> !(each.isUnavailable() && hasLeader.test(each)))
+                .toList();
     }
 
     /**
@@ -87,8 +99,12 @@ public final class LivenessChecker {
 
     /** Failures that are too rare for a {@link #violation}, but point to a bug. */
     public List<Violation> warnings(KeyAccess.Reader accesses) {
-        Stream<Attempt> errors = attempts.stream().filter(Attempt::isUnintendedError).filter(each ->
-                faults.stream().noneMatch(fault -> fault.overlaps(each.begin().time(), each.end().time())));
+        Stream<Attempt> errors =
+                attempts.stream()
+                        .filter(Attempt::isUnintendedError)
+                        .filter(each ->
+                                faults.stream()
+                                        .noneMatch(fault -> fault.overlaps(each.begin().time(), each.end().time())));
         List<Violation> warnings = new ArrayList<>(RareFailures.errorReplies(errors));
         List<Attempt> silent = due.stream().filter(Attempt::isSilent).toList();
         if (!silent.isEmpty()) {
@@ -106,17 +122,27 @@ public final class LivenessChecker {
      */
     private Optional<Violation> frequentFailures(List<Attempt> same, boolean isStressed) {
         List<Attempt> failed = same.stream().filter(each -> !each.isServed()).toList();
-        List<Attempt> errors = isStressed && coordination != Coordination.NONE ? List.of()
-                : failed.stream().filter(each -> !isLawful(each)).toList();
-        boolean hasManyErrors = errors.size() + errors.stream().filter(Attempt::isSilent).count()
-                >= RARE_COUNT + RARE_SHARE * same.size();
+        List<Attempt> errors =
+                isStressed && coordination != Coordination.NONE
+                        ? List.of()
+                        : failed.stream().filter(each -> !isLawful(each)).toList();
+        boolean hasManyErrors =
+                errors.size() + errors.stream().filter(Attempt::isSilent).count()
+                        >= RARE_COUNT + RARE_SHARE * same.size();
         if (!hasManyErrors && !(isLasting(failed) && same.size() - failed.size() < MIN_SERVED_SHARE * same.size())) {
             return Optional.empty();
         }
         List<Attempt> counted = hasManyErrors ? errors : failed;
         Attempt first = counted.getFirst();
-        return Optional.of(violation(first, "%s failed %,d of %s%s.".formatted(first.node(), counted.size(),
-                Nouns.count(same.size(), first.kind()), faults.isEmpty() ? "" : " while no fault was active")));
+        return Optional.of(
+                violation(
+                        first,
+                        "%s failed %,d of %s%s."
+                                .formatted(
+                                        first.node(),
+                                        counted.size(),
+                                        Nouns.count(same.size(), first.kind()),
+                                        faults.isEmpty() ? "" : " while no fault was active")));
     }
 
     /**
@@ -133,8 +159,14 @@ public final class LivenessChecker {
             return Optional.empty();
         }
         Attempt first = failed.getFirst();
-        return Optional.of(violation(first, "%s failed its last %s, from %s on.".formatted(first.node(),
-                Nouns.count(failed.size(), first.kind()), Times.seconds(first.begin().time()))));
+        return Optional.of(
+                violation(
+                        first,
+                        "%s failed its last %s, from %s on."
+                                .formatted(
+                                        first.node(),
+                                        Nouns.count(failed.size(), first.kind()),
+                                        Times.seconds(first.begin().time()))));
     }
 
     private static boolean isLasting(List<Attempt> failed) {
@@ -153,10 +185,21 @@ public final class LivenessChecker {
                 .map(Attempt::trailingFailures)
                 .filter(failed -> !failed.isEmpty() && finals.contains(failed.getLast()))
                 .filter(failed -> !isStressed || failed.size() >= MIN_FAILED_READS || failed.getLast().isSilent())
-                .map(List::getLast).filter(read -> !(hasWinner && isLawful(read))).findFirst()
-                .map(read -> new Violation(anomaly(read), List.of(), List.of(read.end()), _ -> List.of(
-                        "%s failed its final read at %s%s.".formatted(read.node(), Times.seconds(read.begin().time()),
-                                Phrases.because(read.end())))));
+                .map(List::getLast)
+                .filter(read -> !(hasWinner && isLawful(read)))
+                .findFirst()
+                .map(read ->
+                        new Violation(
+                                anomaly(read),
+                                List.of(),
+                                List.of(read.end()),
+                                _ ->
+                                        List.of(
+                                                "%s failed its final read at %s%s."
+                                                        .formatted(
+                                                                read.node(),
+                                                                Times.seconds(read.begin().time()),
+                                                                Phrases.because(read.end())))));
     }
 
     private static Violation violation(Attempt first, String claim) {

@@ -18,8 +18,7 @@ public final class Starvation {
     /** A client waits for seconds. A node that had this long without a fault has had its chance to answer. */
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private Starvation() {
-    }
+    private Starvation() {}
 
     /** Whether each operation of this kind fell into a fault, and ended as it may with a correct node. */
     public static boolean isCausedByFaults(History history, String kind) {

@@ -47,13 +47,15 @@ record AcknowledgedPrefix(Position position, long leaderTerm, List<Send> acknowl
         if (request.term() <= leaderTerm) {
             return this;
         }
-        Position kept = switch (request) {
-            case AppendEntries(_, Position previous, _, _) when previous.index() <= position.index() ->
-                    logs.at(position, previous.index()).equals(previous) ? previous
-                            : logs.at(position, previous.index() - 1);
-            case InstallSnapshot(_, Position end) -> position.min(end);
-            case AppendEntries _, RequestVote _ -> position;
-        };
+        Position kept =
+                switch (request) {
+                    case AppendEntries(_, Position previous, _, _) when previous.index() <= position.index() ->
+                            logs.at(position, previous.index()).equals(previous)
+                                    ? previous
+                                    : logs.at(position, previous.index() - 1);
+                    case InstallSnapshot(_, Position end) -> position.min(end);
+                    case AppendEntries _, RequestVote _ -> position;
+                };
         return new AcknowledgedPrefix(kept, leaderTerm, acknowledgement, lateRequest);
     }
 

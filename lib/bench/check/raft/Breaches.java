@@ -17,6 +17,7 @@ final class Breaches {
     private final SequencedMap<RaftRule, Violation> first = new LinkedHashMap<>();
     private final Map<RaftRule, String> suspended = new EnumMap<>(RaftRule.class);
     private final LongSupplier clock;
+
     /** The latest request of a client. Shrinking begins with it. */
     private List<Op> lastOperation = List.of();
 
@@ -46,13 +47,17 @@ final class Breaches {
         }
         long nanos = clock.getAsLong();
         List<String> lines = new ArrayList<>(claim.lines().toList());
-        lines.set(0, "Raft's rule \"%s\" (%s) is broken at %s: %s".formatted(rule.title, rule.source,
-                Times.seconds(nanos), lines.getFirst()));
+        lines.set(
+                0,
+                "Raft's rule \"%s\" (%s) is broken at %s: %s"
+                        .formatted(rule.title, rule.source, Times.seconds(nanos), lines.getFirst()));
         lines.add(rule.risk);
         List<Object> sends = Stream.<Object>concat(evidence.stream(), Stream.of(message)).distinct().toList();
-        first.put(rule, new Violation(Violation.BROKEN_INVARIANT, sends, lastOperation, _ -> lines)
-                .withPremises(rule.readsLogs ? premises.get() : List.of())
-                .at(new Violation.Sending(message.id(), nanos)));
+        first.put(
+                rule,
+                new Violation(Violation.BROKEN_INVARIANT, sends, lastOperation, _ -> lines)
+                        .withPremises(rule.readsLogs ? premises.get() : List.of())
+                        .at(new Violation.Sending(message.id(), nanos)));
     }
 
     static List<Send> concat(List<Send> earlier, Send last) {
@@ -64,8 +69,10 @@ final class Breaches {
     }
 
     Optional<Violation> violation() {
-        return first.entrySet().stream().filter(each -> missingField(each.getKey()).isEmpty())
-                .map(Map.Entry::getValue).findFirst();
+        return first.entrySet().stream()
+                .filter(each -> missingField(each.getKey()).isEmpty())
+                .map(Map.Entry::getValue)
+                .findFirst();
     }
 
     /** The first field that a rule needs, and that no message has had. */
@@ -74,7 +81,10 @@ final class Breaches {
     }
 
     Optional<String> whySuspended(RaftRule rule) {
-        return reader.unreadable().filter(rule::dependsOn).findFirst()
-                .map(field -> "a message had no readable " + field).or(() -> Optional.ofNullable(suspended.get(rule)));
+        return reader.unreadable()
+                .filter(rule::dependsOn)
+                .findFirst()
+                .map(field -> "a message had no readable " + field)
+                .or(() -> Optional.ofNullable(suspended.get(rule)));
     }
 }

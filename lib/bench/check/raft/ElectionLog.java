@@ -18,10 +18,11 @@ public final class ElectionLog {
     private final List<Campaign> campaigns = new ArrayList<>();
     private final List<Leadership> leaderships = new ArrayList<>();
     private final List<Deposal> deposals = new ArrayList<>();
+
     /** By candidate. */
     private final Map<String, Campaign> latestCampaigns = new HashMap<>();
 
-    record Sent(Send message, long nanos) { }
+    record Sent(Send message, long nanos) {}
 
     /** One node's attempt to win one term. */
     static final class Campaign {
@@ -63,8 +64,10 @@ public final class ElectionLog {
     static final class Leadership {
         final long term;
         final Sent first;
+
         /** By follower, the last heartbeat, with the time of its arrival. */
         private final Map<String, Sent> heard = new TreeMap<>();
+
         private Sent last;
         private long longestGapNanos;
 
@@ -101,33 +104,47 @@ public final class ElectionLog {
             String candidate = request.message.src();
             Sent heartbeat = heard.getOrDefault(candidate, first);
             long silenceNanos = request.nanos - heartbeat.nanos;
-            Cause cause = candidate.equals(leader()) ? Cause.LEADER_TIMES_OUT
-                    : silenceNanos <= longestGapNanos ? Cause.TIMER_NOT_RESET : Cause.RARE_HEARTBEATS;
+            Cause cause =
+                    candidate.equals(leader())
+                            ? Cause.LEADER_TIMES_OUT
+                            : silenceNanos <= longestGapNanos ? Cause.TIMER_NOT_RESET : Cause.RARE_HEARTBEATS;
             return new Deposal(term, heartbeat.message, request, silenceNanos, cause);
         }
     }
 
-    enum Cause { LEADER_TIMES_OUT, TIMER_NOT_RESET, RARE_HEARTBEATS }
+    enum Cause {
+        LEADER_TIMES_OUT,
+        TIMER_NOT_RESET,
+        RARE_HEARTBEATS
+    }
 
     /** @param heartbeat the last that the candidate had heard of this term, or else the first that was sent */
     record Deposal(long term, Send heartbeat, Sent request, long silenceNanos, Cause cause) {
 
         /** The most frequent cause is the true one: a single deposal may look like another by chance. */
         static Deposal typicalOf(List<Deposal> all) {
-            Map<Cause, Long> counts = all.stream()
-                    .collect(Collectors.groupingBy(Deposal::cause, Collectors.counting()));
+            Map<Cause, Long> counts =
+                    all.stream().collect(Collectors.groupingBy(Deposal::cause, Collectors.counting()));
             return Collections.max(all, Comparator.comparing(each -> counts.get(each.cause)));
         }
 
         String describe() {
             long millis = TimeUnit.NANOSECONDS.toMillis(silenceNanos);
-            return request.message.src() + " began an election " + switch (cause) {
-                case LEADER_TIMES_OUT -> "while it was the leader. Does a leader ignore its election timer?";
-                case TIMER_NOT_RESET -> "only " + millis + " ms after a heartbeat. Does a heartbeat reset the election "
-                        + "timer?";
-                case RARE_HEARTBEATS -> "after " + millis + " ms without a heartbeat. Does the leader repeat its "
-                        + "heartbeats well within the election timeout?";
-            };
+            return request.message.src()
+                    + " began an election "
+                    + switch (cause) {
+                        case LEADER_TIMES_OUT -> "while it was the leader. Does a leader ignore its election timer?";
+                        case TIMER_NOT_RESET ->
+                                "only "
+                                        + millis
+                                        + " ms after a heartbeat. Does a heartbeat reset the election "
+                                        + "timer?";
+                        case RARE_HEARTBEATS ->
+                                "after "
+                                        + millis
+                                        + " ms without a heartbeat. Does the leader repeat its "
+                                        + "heartbeats well within the election timeout?";
+                    };
         }
     }
 
@@ -146,8 +163,12 @@ public final class ElectionLog {
 
     /** Present if more leaders were deposed than a run without faults explains: how many, and why. */
     public Optional<String> describeNeedlessElections() {
-        return deposals.size() < NEEDLESS_DEPOSALS ? Optional.empty() : Optional.of(deposals.size()
-                + " leaders were deposed in a run without faults. " + Deposal.typicalOf(deposals).describe());
+        return deposals.size() < NEEDLESS_DEPOSALS
+                ? Optional.empty()
+                : Optional.of(
+                        deposals.size()
+                                + " leaders were deposed in a run without faults. "
+                                + Deposal.typicalOf(deposals).describe());
     }
 
     void ask(long term, Sent request) {

@@ -12,10 +12,11 @@ final class Elections {
     private final int clusterSize;
     private final IndexBaseDetector indexBase;
     private final Breaches breaches;
+
     /** By candidate, the votes that have reached it. */
     private final Map<String, List<Grant>> grants = new HashMap<>();
 
-    private record Grant(long term, Send request, Send vote) { }
+    private record Grant(long term, Send request, Send vote) {}
 
     Elections(int clusterSize, IndexBaseDetector indexBase, Breaches breaches) {
         this.clusterSize = clusterSize;
@@ -48,13 +49,19 @@ final class Elections {
         if (!isBehind) {
             return;
         }
-        String claim = "%s votes for %s, whose log %s, but %1$s has acknowledged %s.".formatted(voter.id, send.dest(),
-                offered.term() > 0 ? "ends with " + offered : "is empty", owed);
+        String claim =
+                "%s votes for %s, whose log %s, but %1$s has acknowledged %s."
+                        .formatted(
+                                voter.id, send.dest(), offered.term() > 0 ? "ends with " + offered : "is empty", owed);
         if (indexBase.isLastIndexOneLower() && owed.equals(new Position(offered.term(), offered.index() + 1))) {
-            claim += "\nlast_log_index and prev_log_index count differently: candidates name an index that is one "
-                    + "below the last entry that they have sent or acknowledged. Both must count alike.";
+            claim +=
+                    "\nlast_log_index and prev_log_index count differently: candidates name an index that is one "
+                            + "below the last entry that they have sent or acknowledged. Both must count alike.";
         }
-        breaches.add(RaftRule.ELECTION_RESTRICTION, send, Breaches.concat(asked.acknowledgedPrefix().evidence(), asked.send()),
+        breaches.add(
+                RaftRule.ELECTION_RESTRICTION,
+                send,
+                Breaches.concat(asked.acknowledgedPrefix().evidence(), asked.send()),
                 claim);
     }
 
@@ -62,10 +69,17 @@ final class Elections {
         Server.Vote first = voter.vote(term, new Server.Vote(candidate, evidence));
         if (!first.candidate().equals(candidate)) {
             UnaryOperator<String> name = node -> node.equals(voter.id) ? "itself" : node;
-            breaches.add(RaftRule.ONE_VOTE, evidence.getLast(), Breaches.concat(first.evidence(), evidence.getFirst()),
-                    "%s votes for %s in term %d, in which it has already voted for %s.%s".formatted(voter.id,
-                            name.apply(candidate), term, name.apply(first.candidate()),
-                            voter.restartSince(first.evidence())));
+            breaches.add(
+                    RaftRule.ONE_VOTE,
+                    evidence.getLast(),
+                    Breaches.concat(first.evidence(), evidence.getFirst()),
+                    "%s votes for %s in term %d, in which it has already voted for %s.%s"
+                            .formatted(
+                                    voter.id,
+                                    name.apply(candidate),
+                                    term,
+                                    name.apply(first.candidate()),
+                                    voter.restartSince(first.evidence())));
         }
     }
 
@@ -80,8 +94,12 @@ final class Elections {
     }
 
     private List<String> voters(String candidate, long term) {
-        return grants.getOrDefault(candidate, List.of()).stream().filter(grant -> grant.term == term)
-                .map(grant -> grant.vote.src()).distinct().sorted().toList();
+        return grants.getOrDefault(candidate, List.of()).stream()
+                .filter(grant -> grant.term == term)
+                .map(grant -> grant.vote.src())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Checks a node's first {@code append_entries} of a term. */
@@ -91,15 +109,22 @@ final class Elections {
         }
         List<Grant> all = grants.getOrDefault(send.src(), List.of());
         List<String> voters = voters(send.src(), term);
-        String claim = "%s leads term %d, but has received %s for that term.".formatted(send.src(), term,
-                voters.isEmpty() ? "no vote" : "only the vote of " + Nouns.list(voters));
+        String claim =
+                "%s leads term %d, but has received %s for that term."
+                        .formatted(
+                                send.src(),
+                                term,
+                                voters.isEmpty() ? "no vote" : "only the vote of " + Nouns.list(voters));
         List<Grant> shown = new ArrayList<>(all.stream().filter(grant -> grant.term == term).toList());
         if (!all.isEmpty() && all.getLast().term != term) {
             shown.add(all.getLast());
-            claim += " The last vote that has reached it, from %s, is for term %d."
-                    .formatted(all.getLast().vote.src(), all.getLast().term);
+            claim +=
+                    " The last vote that has reached it, from %s, is for term %d."
+                            .formatted(all.getLast().vote.src(), all.getLast().term);
         }
-        breaches.add(RaftRule.MAJORITY_OF_VOTES, send,
+        breaches.add(
+                RaftRule.MAJORITY_OF_VOTES,
+                send,
                 shown.stream().flatMap(grant -> Stream.of(grant.request, grant.vote)).toList(),
                 claim + "\nA vote that is still on its way does not count.");
     }

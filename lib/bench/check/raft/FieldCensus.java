@@ -20,7 +20,9 @@ final class FieldCensus {
 
     /** A message with more names than these has data in them, such as keys. */
     private static final int MAX_KEPT = 100;
+
     private static final int MAX_NAMES = 8;
+
     /** Ids and the fields of clients' requests stand in for none of Raft's. */
     private static final Pattern UNRELATED = Pattern.compile(".*id|key|value|from|to|code");
 
@@ -75,6 +77,7 @@ final class FieldCensus {
     /** The fields of all messages of one kind. */
     private static final class Sample {
         private final String subject;
+
         /** By name, the first value that is not null. */
         private final SequencedMap<String, JsonNode> values = new LinkedHashMap<>();
 
@@ -92,8 +95,12 @@ final class FieldCensus {
 
         List<Field> unreadAmong(List<Field> expected) {
             List<Field> lacking = expected.stream().filter(field -> !has(field)).toList();
-            return lacking.stream().filter(field -> hasName(field) || hasStandIns(typeOf(field), lacking)
-                    || (typeOf(field) == JsonNodeType.NUMBER && writesZeros())).toList();
+            return lacking.stream()
+                    .filter(field ->
+                            hasName(field)
+                                    || hasStandIns(typeOf(field), lacking)
+                                    || (typeOf(field) == JsonNodeType.NUMBER && writesZeros()))
+                    .toList();
         }
 
         private boolean has(Field field) {
@@ -116,16 +123,27 @@ final class FieldCensus {
         }
 
         private Stream<JsonNode> valuesWhere(Predicate<String> test) {
-            return values.keySet().stream().filter(name -> !UNRELATED.matcher(Field.letters(name)).matches())
-                    .filter(test).map(values::get);
+            return values.keySet().stream()
+                    .filter(name -> !UNRELATED.matcher(Field.letters(name)).matches())
+                    .filter(test)
+                    .map(values::get);
         }
 
         String describe(List<Field> unread) {
             List<String> names = values.keySet().stream().filter(name -> !isOfProtocol(name)).toList();
-            List<String> needed = unread.stream().map(field -> field + (hasName(field)
-                    ? " as a JSON " + typeOf(field).name().toLowerCase(Locale.ROOT) : "")).toList();
-            return "%s has %s, but needs %s".formatted(subject,
-                    names.isEmpty() ? "no fields" : Nouns.list(names, MAX_NAMES), Nouns.list(needed, MAX_NAMES));
+            List<String> needed =
+                    unread.stream()
+                            .map(field ->
+                                    field
+                                            + (hasName(field)
+                                                    ? " as a JSON " + typeOf(field).name().toLowerCase(Locale.ROOT)
+                                                    : ""))
+                            .toList();
+            return "%s has %s, but needs %s"
+                    .formatted(
+                            subject,
+                            names.isEmpty() ? "no fields" : Nouns.list(names, MAX_NAMES),
+                            Nouns.list(needed, MAX_NAMES));
         }
     }
 

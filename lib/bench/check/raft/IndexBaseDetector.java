@@ -11,6 +11,7 @@ final class IndexBaseDetector {
 
     /** How far each candidate's last index was from the one that its earlier messages had implied. */
     private final Set<Long> lastIndexOffsets = new HashSet<>();
+
     private boolean hasCommittedNothing;
     private boolean hasCommittedByIndex;
 

@@ -9,6 +9,7 @@ import module java.base;
 final class Logs {
 
     private final Map<Long, Position> beginnings = new HashMap<>();
+
     /** The highest index that a leader has named without a term. */
     private OptionalLong dummyIndex = OptionalLong.empty();
 
@@ -48,8 +49,10 @@ final class Logs {
     /** The position at an index of the log that ends with {@code last}. {@link Position#NONE} if that is unknown. */
     Position at(Position last, long index) {
         for (Position end : endsOfTerms(last)) {
-            if (index == end.index() || index < end.index() && beginnings.containsKey(end.term())
-                    && index > beginnings.get(end.term()).index()) {
+            if (index == end.index()
+                    || index < end.index()
+                            && beginnings.containsKey(end.term())
+                            && index > beginnings.get(end.term()).index()) {
                 return new Position(end.term(), index);
             }
         }

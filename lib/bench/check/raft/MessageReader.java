@@ -29,8 +29,11 @@ final class MessageReader {
         private final Map<Field, JsonNode> values = new EnumMap<>(Field.class);
 
         private Body(JsonNode object) {
-            object.forEachEntry((name, value) -> fieldsByName.computeIfAbsent(name, Field::named)
-                    .filter(_ -> !value.isNull()).ifPresent(field -> values.putIfAbsent(field, value)));
+            object.forEachEntry((name, value) ->
+                    fieldsByName
+                            .computeIfAbsent(name, Field::named)
+                            .filter(_ -> !value.isNull())
+                            .ifPresent(field -> values.putIfAbsent(field, value)));
         }
 
         JsonNode get(Field field) {
@@ -60,7 +63,8 @@ final class MessageReader {
                 return Optional.of(appendEntries());
             }
             return isPreVote || (has(Field.LAST_LOG_INDEX) && has(Field.LAST_LOG_TERM))
-                    ? Optional.of(requestVote(isPreVote)) : Optional.empty();
+                    ? Optional.of(requestVote(isPreVote))
+                    : Optional.empty();
         }
 
         private RequestVote requestVote(boolean isPreVote) {
@@ -68,7 +72,8 @@ final class MessageReader {
         }
 
         private InstallSnapshot installSnapshot() {
-            Stream.of(Field.LAST_INCLUDED_TERM, Field.LAST_INCLUDED_INDEX).filter(field -> !isNumber(get(field)))
+            Stream.of(Field.LAST_INCLUDED_TERM, Field.LAST_INCLUDED_INDEX)
+                    .filter(field -> !isNumber(get(field)))
                     .forEach(field -> note(field, false)); // a snapshot has no zeros to leave out
             return new InstallSnapshot(term(), position(Field.LAST_INCLUDED_TERM, Field.LAST_INCLUDED_INDEX));
         }

@@ -35,12 +35,16 @@ public final class RaftChecker implements Journal {
     private final IndexBaseDetector indexBase = new IndexBaseDetector();
     private final ElectionLog electionLog = new ElectionLog();
     private final FieldCensus census = new FieldCensus();
+
     /** By type, what the first message was meant to be that the reader did not recognize. */
     private final Map<String, Optional<Kind>> kindsOfUnread = new HashMap<>();
+
     private final Elections elections;
     private final Replication replication;
+
     /** By message, what its delivery does. */
     private final Map<Long, Runnable> deliveries = new HashMap<>();
+
     private long nanos;
     private long lastId;
     private long requests;
@@ -130,8 +134,11 @@ public final class RaftChecker implements Journal {
     }
 
     private List<Op> operationsBehindLogs() {
-        return servers.values().stream().flatMap(server -> replication.operationsBehind(server.last())).distinct()
-                .sorted(Comparator.comparingInt(Op::index)).toList();
+        return servers.values().stream()
+                .flatMap(server -> replication.operationsBehind(server.last()))
+                .distinct()
+                .sorted(Comparator.comparingInt(Op::index))
+                .toList();
     }
 
     @Override
@@ -139,7 +146,7 @@ public final class RaftChecker implements Journal {
         nanos = eventNanos;
         switch (event) {
             case Send send when isBetweenServers(send) -> send(servers.get(send.src()), send);
-            case Event.Recv recv -> deliveries.getOrDefault(recv.id(), () -> { }).run();
+            case Event.Recv recv -> deliveries.getOrDefault(recv.id(), () -> {}).run();
             case Event.NodeChange(String node, Event.State state, _) when state == Event.State.KILLED ->
                     servers.get(node).kill(lastId);
             case Event.NodeChange(String node, Event.State state, _) when state == Event.State.STARTED ->
@@ -148,7 +155,7 @@ public final class RaftChecker implements Journal {
             // The kills at the end of a run are no fault, and leave the roles as they are.
             case Event.Fault fault when fault.begins() && fault.type().has(Property.LOSES_MEMORY) ->
                     fault.target().nodes().forEach(node -> servers.get(node).goDown());
-            default -> { }
+            default -> {}
         }
     }
 
@@ -168,11 +175,15 @@ public final class RaftChecker implements Journal {
         message.ifPresent(known -> send(sender, send, known, body));
     }
 
-    private void takeCensus(Server sender, Send send, JsonNode json, MessageReader.Body body,
-                            Optional<RaftMessage> message) {
+    private void takeCensus(
+            Server sender, Send send, JsonNode json, MessageReader.Body body, Optional<RaftMessage> message) {
         String type = body.get(Field.TYPE).asString("");
-        Optional<Kind> kind = message.isPresent() ? Kind.of(message.get()) : kindsOfUnread.computeIfAbsent(type,
-                _ -> Kind.ofUnread(type, sender.unanswered(send.dest(), body.get(Field.IN_REPLY_TO))));
+        Optional<Kind> kind =
+                message.isPresent()
+                        ? Kind.of(message.get())
+                        : kindsOfUnread.computeIfAbsent(
+                                type,
+                                _ -> Kind.ofUnread(type, sender.unanswered(send.dest(), body.get(Field.IN_REPLY_TO))));
         kind.ifPresent(known -> census.add(known, type, json));
         JsonNode entries = body.get(Field.ENTRIES);
         if (kind.equals(Optional.of(Kind.APPEND_ENTRIES)) && entries.isArray() && !entries.isEmpty()) {
@@ -185,7 +196,7 @@ public final class RaftChecker implements Journal {
             case Reply reply -> reply(sender, send, reply, body.get(Field.IN_REPLY_TO));
             case RequestVote request when !request.isPreVote() -> campaign(sender, send, request);
             case AppendEntries request -> lead(sender, send, request, body.get(Field.ENTRIES));
-            case RequestVote _, InstallSnapshot _ -> { }
+            case RequestVote _, InstallSnapshot _ -> {}
         }
         if (message instanceof Request request) {
             requests++;
@@ -208,9 +219,12 @@ public final class RaftChecker implements Journal {
             elections.checkMajority(send, request.term());
         } else if (!term.get().leader().equals(leader.id)) {
             elections.checkMajority(send, request.term()); // which tells the cause, if it is broken
-            breaches.add(RaftRule.ELECTION_SAFETY, send, List.of(term.get().first),
-                    "%s leads term %d, which %s already leads.".formatted(leader.id, request.term(),
-                            term.get().leader()));
+            breaches.add(
+                    RaftRule.ELECTION_SAFETY,
+                    send,
+                    List.of(term.get().first),
+                    "%s leads term %d, which %s already leads."
+                            .formatted(leader.id, request.term(), term.get().leader()));
         }
         replication.append(send, request, entries);
         leader.lead(request, send);
@@ -230,7 +244,8 @@ public final class RaftChecker implements Journal {
         Optional<Delivery> asked = sender.answer(send, reply, inReplyTo);
         if (asked.isEmpty() && reply.isYes()) {
             unlinkedReplies++;
-            breaches.suspend(reply.isVote() ? RaftRule.MAJORITY_OF_VOTES : RaftRule.COMMITMENT,
+            breaches.suspend(
+                    reply.isVote() ? RaftRule.MAJORITY_OF_VOTES : RaftRule.COMMITMENT,
                     "not every reply could be matched with its request");
         } else if (asked.isPresent() && !asked.get().request().isPreVote()) {
             sender.noteTerm(reply.isYes() ? asked.get().request().term() : reply.term());
@@ -246,7 +261,10 @@ public final class RaftChecker implements Journal {
         Request request = asked.request();
         boolean isStale = request.term() < asked.promise().term();
         if (isStale) {
-            breaches.add(RaftRule.STALE_TERMS, send, Breaches.concat(asked.promise().evidence(), asked.send()),
+            breaches.add(
+                    RaftRule.STALE_TERMS,
+                    send,
+                    Breaches.concat(asked.promise().evidence(), asked.send()),
                     "%s accepts %s's request of term %d, although it has already taken part in term %d."
                             .formatted(sender.id, send.dest(), request.term(), asked.promise().term()));
         }
@@ -258,8 +276,9 @@ public final class RaftChecker implements Journal {
             return;
         }
         replication.accept(sender, send, asked);
-        deliveries.put(send.id(), () ->
-                replication.count(request.term(), sender.id, new Term.Ack(request.end().index(), evidence)));
+        deliveries.put(
+                send.id(),
+                () -> replication.count(request.term(), sender.id, new Term.Ack(request.end().index(), evidence)));
     }
 
     private void receiveVote(Send vote, Delivery asked) {

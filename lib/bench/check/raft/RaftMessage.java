@@ -17,7 +17,7 @@ sealed interface RaftMessage {
     }
 
     /** @param isPreVote whether it only asks how nodes would vote, which binds nobody */
-    record RequestVote(long term, Position end, boolean isPreVote) implements Request { }
+    record RequestVote(long term, Position end, boolean isPreVote) implements Request {}
 
     record AppendEntries(long term, Position previous, List<Position> entries, long leaderCommit) implements Request {
 
@@ -27,8 +27,8 @@ sealed interface RaftMessage {
         }
     }
 
-    record InstallSnapshot(long term, Position end) implements Request { }
+    record InstallSnapshot(long term, Position end) implements Request {}
 
     /** A vote, or else the answer to entries or a snapshot. Its term is 0 if it names none. */
-    record Reply(long term, boolean isVote, boolean isYes) implements RaftMessage { }
+    record Reply(long term, boolean isVote, boolean isYes) implements RaftMessage {}
 }

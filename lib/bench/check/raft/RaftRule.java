@@ -10,37 +10,78 @@ import module java.base;
 
 /** The rules that {@link RaftChecker} checks, each with its place in the paper, and what it protects. */
 enum RaftRule {
-
-    ELECTION_SAFETY("Election Safety", "section 5.2", false,
+    ELECTION_SAFETY(
+            "Election Safety",
+            "section 5.2",
+            false,
             "Two leaders can commit different entries at one index, so an acknowledged write can be lost."),
-    STALE_TERMS("stale terms", "section 5.1", false,
-            "A deposed leader can still reach a majority, and overwrite what its successor has committed.", SUCCESS),
-    ONE_VOTE("one vote per term", "section 5.2", false,
-            "Both candidates can win, and two leaders can overwrite each other's committed entries.", VOTE_GRANTED),
-    MAJORITY_OF_VOTES("majority of votes", "section 5.2", false,
+    STALE_TERMS(
+            "stale terms",
+            "section 5.1",
+            false,
+            "A deposed leader can still reach a majority, and overwrite what its successor has committed.",
+            SUCCESS),
+    ONE_VOTE(
+            "one vote per term",
+            "section 5.2",
+            false,
+            "Both candidates can win, and two leaders can overwrite each other's committed entries.",
+            VOTE_GRANTED),
+    MAJORITY_OF_VOTES(
+            "majority of votes",
+            "section 5.2",
+            false,
             "Another node can win this term too, and two leaders can overwrite each other's committed entries.",
             VOTE_GRANTED),
-    ELECTION_RESTRICTION("election restriction", "section 5.4.1", true,
+    ELECTION_RESTRICTION(
+            "election restriction",
+            "section 5.4.1",
+            true,
             "If the candidate wins, it overwrites the entries that it lacks, although they may be committed.",
-            LAST_LOG_INDEX, LAST_LOG_TERM, VOTE_GRANTED, SUCCESS),
-    LOG_MATCHING("Log Matching", "section 5.3", true,
+            LAST_LOG_INDEX,
+            LAST_LOG_TERM,
+            VOTE_GRANTED,
+            SUCCESS),
+    LOG_MATCHING(
+            "Log Matching",
+            "section 5.3",
+            true,
             "Different logs then pass the consistency check, so nodes can apply different commands at one index."),
-    CONSISTENCY_CHECK("consistency check", "section 5.3", true,
-            "Its log may differ from the leader's, so it can apply other commands, or lack committed ones.", SUCCESS),
-    PERSISTENT_LOG("persistent log", "figure 2", true,
-            "The leader still counts that copy, so a committed entry can be on no majority, and get lost.", SUCCESS),
-    COMMITMENT("commitment", "sections 5.3 and 5.4.2", true,
+    CONSISTENCY_CHECK(
+            "consistency check",
+            "section 5.3",
+            true,
+            "Its log may differ from the leader's, so it can apply other commands, or lack committed ones.",
+            SUCCESS),
+    PERSISTENT_LOG(
+            "persistent log",
+            "figure 2",
+            true,
+            "The leader still counts that copy, so a committed entry can be on no majority, and get lost.",
+            SUCCESS),
+    COMMITMENT(
+            "commitment",
+            "sections 5.3 and 5.4.2",
+            true,
             "A node without that entry can still be elected, and overwrite a write that a client saw succeed.",
-            LEADER_COMMIT, SUCCESS),
-    LEADER_COMPLETENESS("Leader Completeness", "section 5.4", true,
-            "The committed entry is overwritten, although a client may have seen it succeed.", LEADER_COMMIT);
+            LEADER_COMMIT,
+            SUCCESS),
+    LEADER_COMPLETENESS(
+            "Leader Completeness",
+            "section 5.4",
+            true,
+            "The committed entry is overwritten, although a client may have seen it succeed.",
+            LEADER_COMMIT);
 
     final String title;
     final String source;
+
     /** What can be lost if it is broken. */
     final String risk;
+
     /** The fields that must occur in a run for it to be checked there. */
     final Set<Field> needs = EnumSet.noneOf(Field.class);
+
     /** Whether it depends on knowing what each log has. */
     final boolean readsLogs;
 
@@ -57,8 +98,8 @@ enum RaftRule {
 
     /** Whether it could blame a correct node if a value of this field was not understood. */
     boolean dependsOn(Field field) {
-        boolean shapesLogs = field == Field.ENTRIES || field == Field.LAST_INCLUDED_INDEX
-                || field == Field.LAST_INCLUDED_TERM;
+        boolean shapesLogs =
+                field == Field.ENTRIES || field == Field.LAST_INCLUDED_INDEX || field == Field.LAST_INCLUDED_TERM;
         return needs.contains(field) || (readsLogs && shapesLogs);
     }
 }

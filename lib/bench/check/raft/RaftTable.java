@@ -17,8 +17,8 @@ public record RaftTable(List<String> indexes, List<Row> rows) {
      * @param terms     one for each column up to the end of its log; {@code ?} if no message has told it
      * @param committed how many of those columns are at or below its commit index
      */
-    public record Row(String node, String role, long term, String vote, long commit, List<String> terms,
-                      int committed) { }
+    public record Row(
+            String node, String role, long term, String vote, long commit, List<String> terms, int committed) {}
 
     /** The page's {@code terms.js} chooses its columns in the same way. */
     static RaftTable of(SequencedMap<String, ServerState> states, Logs logs) {
@@ -33,7 +33,8 @@ public record RaftTable(List<String> indexes, List<Row> rows) {
             all.add(Math.clamp(state.commit(), base, longest));
         }
         List<Long> ends = all.stream().skip(Math.max(1, all.size() - MAX_COLUMNS)).toList();
-        return new RaftTable(ends.stream().map(end -> heading(all.lower(end) + 1, end)).toList(),
+        return new RaftTable(
+                ends.stream().map(end -> heading(all.lower(end) + 1, end)).toList(),
                 states.keySet().stream().map(node -> row(node, states.get(node), logs, ends)).toList());
     }
 
@@ -43,9 +44,18 @@ public record RaftTable(List<String> indexes, List<Row> rows) {
 
     private static Row row(String node, ServerState state, Logs logs, List<Long> ends) {
         List<Long> own = ends.stream().filter(end -> end <= state.lastIndex()).toList();
-        List<String> terms = own.stream().map(end -> logs.at(state.last(), end))
-                .map(entry -> entry.equals(Position.NONE) ? "?" : Long.toString(entry.term())).toList();
-        return new Row(node, state.role(), state.term(), state.vote(), state.commit(), terms,
+        List<String> terms =
+                own.stream()
+                        .map(end -> logs.at(state.last(), end))
+                        .map(entry -> entry.equals(Position.NONE) ? "?" : Long.toString(entry.term()))
+                        .toList();
+        return new Row(
+                node,
+                state.role(),
+                state.term(),
+                state.vote(),
+                state.commit(),
+                terms,
                 (int) own.stream().filter(end -> end <= state.commit()).count());
     }
 }

@@ -17,15 +17,18 @@ final class Replication {
     private final Breaches breaches;
     private final Map<Long, Term> terms = new HashMap<>();
     private final Map<Position, Entry> entries = new HashMap<>();
+
     /** By index, as a leader has announced it. */
     private final Map<Long, Commit> commits = new HashMap<>();
+
     private final IndexBaseDetector indexBase;
+
     /** The highest index that any leader so far could commit. A later one may inherit it without hearing of it. */
     private long committable;
 
-    private record Entry(JsonNode json, long termBefore, Send send, List<Op> lastOperation) { }
+    private record Entry(JsonNode json, long termBefore, Send send, List<Op> lastOperation) {}
 
-    private record Commit(long entryTerm, long leaderTerm, Send send) { }
+    private record Commit(long entryTerm, long leaderTerm, Send send) {}
 
     Replication(int clusterSize, Logs logs, IndexBaseDetector indexBase, Breaches breaches) {
         this.clusterSize = clusterSize;
@@ -45,7 +48,10 @@ final class Replication {
 
     /** The requests of clients that the last entries of a log's last two terms have followed. */
     Stream<Op> operationsBehind(Position last) {
-        return logs.endsOfTerms(last).stream().limit(2).map(entries::get).filter(Objects::nonNull)
+        return logs.endsOfTerms(last).stream()
+                .limit(2)
+                .map(entries::get)
+                .filter(Objects::nonNull)
                 .flatMap(entry -> entry.lastOperation.stream());
     }
 
@@ -78,10 +84,16 @@ final class Replication {
         boolean hasSameContents = first.json.equals((a, b) -> isSameValue(a, b) ? 0 : 1, entry.json);
         if (!hasSamePast || !hasSameContents) {
             String leader = entry.send.src();
-            breaches.add(RaftRule.LOG_MATCHING, entry.send, List.of(first.send),
-                    "%s sends %s %s than %s has sent before.".formatted(leader, position,
-                            hasSamePast ? "with other contents" : "after another entry",
-                            first.send.src().equals(leader) ? "it" : first.send.src()));
+            breaches.add(
+                    RaftRule.LOG_MATCHING,
+                    entry.send,
+                    List.of(first.send),
+                    "%s sends %s %s than %s has sent before."
+                            .formatted(
+                                    leader,
+                                    position,
+                                    hasSamePast ? "with other contents" : "after another entry",
+                                    first.send.src().equals(leader) ? "it" : first.send.src()));
         }
     }
 
@@ -102,9 +114,17 @@ final class Replication {
         boolean hasOtherEntry = commit.entryTerm != position.term();
         boolean leadsSinceCommit = term.number >= commit.leaderTerm;
         if (hasOtherEntry && leadsSinceCommit) {
-            breaches.add(RaftRule.LEADER_COMPLETENESS, send, List.of(commit.send),
-                    "%s leads term %d with %s, but %s has committed %s.".formatted(send.src(), term.number, position,
-                            commit.send.src(), new Position(commit.entryTerm, position.index())));
+            breaches.add(
+                    RaftRule.LEADER_COMPLETENESS,
+                    send,
+                    List.of(commit.send),
+                    "%s leads term %d with %s, but %s has committed %s."
+                            .formatted(
+                                    send.src(),
+                                    term.number,
+                                    position,
+                                    commit.send.src(),
+                                    new Position(commit.entryTerm, position.index())));
         }
     }
 
@@ -118,17 +138,23 @@ final class Replication {
      * </ol>
      */
     private void checkCommit(Term term, Send send, long index) {
-        term.commit(index).forEach(entry ->
-                commits.putIfAbsent(entry.index(), new Commit(entry.term(), term.number, send)));
+        term.commit(index)
+                .forEach(entry -> commits.putIfAbsent(entry.index(), new Commit(entry.term(), term.number, send)));
         long allowed = Math.max(committable, logs.baseIndex());
         if (index <= allowed) {
             return;
         }
         boolean isOnMajority = term.indexOn(clusterSize / 2 + 1) >= index;
         List<String> lines = new ArrayList<>();
-        lines.add("%s commits %s in term %d, although %s.".formatted(send.src(),
-                term.entryAt(index).map(Position::toString).orElse("index " + index), term.number,
-                isOnMajority ? "no entry of its own term is on a majority" : "no majority has acknowledged it"));
+        lines.add(
+                "%s commits %s in term %d, although %s."
+                        .formatted(
+                                send.src(),
+                                term.entryAt(index).map(Position::toString).orElse("index " + index),
+                                term.number,
+                                isOnMajority
+                                        ? "no entry of its own term is on a majority"
+                                        : "no majority has acknowledged it"));
         lines.add(describeAcks(term));
         if (index == allowed + 1 && indexBase.mayCommitByLength(term.entryAt(index).isPresent())) {
             lines.add("Is leader_commit a length? It must count like prev_log_index.");
@@ -136,7 +162,9 @@ final class Replication {
         if (!isOnMajority) {
             lines.add(adviceOnEarlyCommit(term, index));
         }
-        breaches.add(RaftRule.COMMITMENT, send,
+        breaches.add(
+                RaftRule.COMMITMENT,
+                send,
                 term.acks().values().stream().flatMap(ack -> ack.evidence().stream()).toList(),
                 String.join("\n", lines));
     }
@@ -153,8 +181,9 @@ final class Replication {
     }
 
     private static String describeAcks(Term term) {
-        StringJoiner acks = new StringJoiner(", ", "Acknowledgements of this term that have reached it: ", ".")
-                .setEmptyValue("No acknowledgement of this term has reached it.");
+        StringJoiner acks =
+                new StringJoiner(", ", "Acknowledgements of this term that have reached it: ", ".")
+                        .setEmptyValue("No acknowledgement of this term has reached it.");
         term.acks().forEach((follower, ack) -> acks.add(follower + " up to index " + ack.index()));
         return acks.toString();
     }
@@ -167,10 +196,11 @@ final class Replication {
 
     /** An acknowledgement has reached the leader of this term. */
     void count(long number, String follower, Term.Ack ack) {
-        term(number).ifPresent(term -> {
-            term.acknowledge(follower, ack);
-            committable = Math.max(committable, term.committable(clusterSize));
-        });
+        term(number)
+                .ifPresent(term -> {
+                    term.acknowledge(follower, ack);
+                    committable = Math.max(committable, term.committable(clusterSize));
+                });
     }
 
     // ---- Followers ----
@@ -178,7 +208,10 @@ final class Replication {
     void accept(Server follower, Send send, Delivery asked) {
         follower.acknowledge(asked, send);
         if (asked.request() instanceof AppendEntries(_, Position previous, _, _) && !follower.mayHave(previous)) {
-            breaches.add(RaftRule.CONSISTENCY_CHECK, send, List.of(asked.send()),
+            breaches.add(
+                    RaftRule.CONSISTENCY_CHECK,
+                    send,
+                    List.of(asked.send()),
                     "%s accepts a request that continues after %s, which it has never received."
                             .formatted(follower.id, previous));
         } else {
@@ -188,12 +221,23 @@ final class Replication {
 
     void refuse(Server follower, Send send, Reply reply, Delivery asked) {
         AcknowledgedPrefix acknowledgedPrefix = asked.acknowledgedPrefix();
-        if (asked.request() instanceof AppendEntries request && showsLostEntry(follower, acknowledgedPrefix, request, reply)) {
-            String lateRequest = acknowledgedPrefix.lateRequest().isEmpty() ? ""
-                    : " A late request with fewer entries has come since, but only a conflict may truncate a log.";
-            breaches.add(RaftRule.PERSISTENT_LOG, send, Breaches.concat(acknowledgedPrefix.evidence(), asked.send()),
-                    "%s no longer has %s, which it has acknowledged to %s.%s%s".formatted(follower.id,
-                            request.previous(), send.dest(), follower.restartSince(acknowledgedPrefix.evidence()), lateRequest));
+        if (asked.request() instanceof AppendEntries request
+                && showsLostEntry(follower, acknowledgedPrefix, request, reply)) {
+            String lateRequest =
+                    acknowledgedPrefix.lateRequest().isEmpty()
+                            ? ""
+                            : " A late request with fewer entries has come since, but only a conflict may truncate a log.";
+            breaches.add(
+                    RaftRule.PERSISTENT_LOG,
+                    send,
+                    Breaches.concat(acknowledgedPrefix.evidence(), asked.send()),
+                    "%s no longer has %s, which it has acknowledged to %s.%s%s"
+                            .formatted(
+                                    follower.id,
+                                    request.previous(),
+                                    send.dest(),
+                                    follower.restartSince(acknowledgedPrefix.evidence()),
+                                    lateRequest));
             follower.forgetAfter(logs.at(acknowledgedPrefix.position(), request.previous().index() - 1));
         }
         follower.refuse(asked.request());
@@ -210,7 +254,8 @@ final class Replication {
      *
      * @param acknowledgedPrefix the follower's when the request arrived
      */
-    private static boolean showsLostEntry(Server follower, AcknowledgedPrefix acknowledgedPrefix, AppendEntries request, Reply refusal) {
+    private static boolean showsLostEntry(
+            Server follower, AcknowledgedPrefix acknowledgedPrefix, AppendEntries request, Reply refusal) {
         Position previous = request.previous();
         boolean acceptsTerm = refusal.term() == request.term();
         boolean isFromSameLeader = request.term() == acknowledgedPrefix.leaderTerm();

@@ -16,28 +16,40 @@ final class Server {
     final String id;
 
     private final Logs logs;
+
     /** By term. To ask for votes is to vote for oneself. */
     private final Map<Long, Vote> votes = new HashMap<>();
+
     /** The entries that it has received, or has named as a leader. */
     private final Set<Position> known = new HashSet<>();
+
     private final List<Delivery> unanswered = new ArrayList<>();
+
     /** The latest term in which it has asked for votes, led, or said yes. */
     private Promise promise = new Promise(0, List.of());
+
     /** The latest promise that must survive a kill. */
     private Promise saved = promise;
+
     private AcknowledgedPrefix acknowledgedPrefix = AcknowledgedPrefix.NONE;
+
     /** The end of the latest snapshot that it has got. */
     private long snapshotIndex;
+
     /** The highest commit index that it has heard of. It may have compacted its log up to there. */
     private long knownCommit;
+
     private long lastIdBeforeKill = -1;
+
     /** The highest term that it has sent. Messages of older terms do not move {@link #last}. */
     private long term;
+
     /**
      * Where its log ends, as far as the messages tell. Verdicts rest on it in one way: when the node becomes a leader,
      * {@link Logs} takes it for the position after which the new term begins, until an entry of that term says so.
      */
     private Position last = new Position(0, 0);
+
     /** Whether {@link #last} is what it has said as a candidate. */
     private boolean isLastClaimed;
 
@@ -46,14 +58,20 @@ final class Server {
     private Role role = Role.FOLLOWER;
     private long commitIndex = Position.NONE.index();
 
-    private enum Role { FOLLOWER, CANDIDATE, LEADER, DOWN }
+    private enum Role {
+        FOLLOWER,
+        CANDIDATE,
+        LEADER,
+        DOWN
+    }
 
-    record Vote(String candidate, List<Send> evidence) { }
+    record Vote(String candidate, List<Send> evidence) {}
 
-    record Promise(long term, List<Send> evidence) { }
+    record Promise(long term, List<Send> evidence) {}
 
     /** A request, and what bound its receiver when it arrived. Threads may send out of order, so nothing later does. */
-    record Delivery(Send send, Request request, JsonNode msgId, Promise promise, AcknowledgedPrefix acknowledgedPrefix) { }
+    record Delivery(
+            Send send, Request request, JsonNode msgId, Promise promise, AcknowledgedPrefix acknowledgedPrefix) {}
 
     Server(String id, Logs logs) {
         this.id = id;
@@ -68,8 +86,12 @@ final class Server {
         Vote first = votes.get(term);
         String second = secondVotes.containsKey(term) ? "," + secondVotes.get(term) : "";
         long base = logs.baseIndex();
-        return new ServerState(role.name().toLowerCase(Locale.ROOT), term,
-                first == null ? "" : first.candidate + second, Math.max(commitIndex, Math.min(base, 0)), last.term(),
+        return new ServerState(
+                role.name().toLowerCase(Locale.ROOT),
+                term,
+                first == null ? "" : first.candidate + second,
+                Math.max(commitIndex, Math.min(base, 0)),
+                last.term(),
                 last.term() > 0 ? last.index() : base);
     }
 
@@ -144,8 +166,12 @@ final class Server {
             last = end;
             isLastClaimed = false;
         }
-        commitIndex = Math.max(commitIndex,
-                accepted instanceof AppendEntries append ? Math.min(append.leaderCommit(), end.index()) : end.index());
+        commitIndex =
+                Math.max(
+                        commitIndex,
+                        accepted instanceof AppendEntries append
+                                ? Math.min(append.leaderCommit(), end.index())
+                                : end.index());
     }
 
     void refuse(Request request) {
@@ -160,7 +186,9 @@ final class Server {
     // ---- What happens to it ----
 
     void receive(Send send, Request request, JsonNode msgId) {
-        unanswered.add(new Delivery(send, request, msgId, promise, request instanceof RequestVote ? owed() : acknowledgedPrefix));
+        unanswered.add(
+                new Delivery(
+                        send, request, msgId, promise, request instanceof RequestVote ? owed() : acknowledgedPrefix));
         if (request instanceof AppendEntries append) {
             known.addAll(append.entries());
             knownCommit = Math.max(knownCommit, append.leaderCommit());
@@ -178,7 +206,8 @@ final class Server {
         lastIdBeforeKill = lastId;
         promise = saved;
         acknowledgedPrefix = owed();
-        if (acknowledgedPrefix.leaderTerm() > saved.term) { // it forgets that leader's term, so an earlier leader may come back
+        if (acknowledgedPrefix.leaderTerm()
+                > saved.term) { // it forgets that leader's term, so an earlier leader may come back
             acknowledgedPrefix = acknowledgedPrefix.withoutLeader();
         }
         unanswered.clear();
@@ -224,16 +253,19 @@ final class Server {
     /** A sentence to append if it was killed after it had sent one of these messages; otherwise nothing. */
     String restartSince(List<Send> evidence) {
         return evidence.stream().anyMatch(send -> send.src().equals(id) && send.id() <= lastIdBeforeKill)
-                ? " It has restarted in between." : "";
+                ? " It has restarted in between."
+                : "";
     }
 
     // ---- Replies ----
 
     /** The request of this sender that has this {@code msg_id}, if it has no answer yet. */
     Optional<Request> unanswered(String sender, JsonNode msgId) {
-        return unanswered.stream().filter(each -> each.send.src().equals(sender))
+        return unanswered.stream()
+                .filter(each -> each.send.src().equals(sender))
                 .filter(each -> !msgId.isMissingNode() && each.msgId.equals(msgId))
-                .map(Delivery::request).findFirst();
+                .map(Delivery::request)
+                .findFirst();
     }
 
     /**
@@ -241,11 +273,16 @@ final class Server {
      * the term of a yes. Empty if that leaves none, or several that differ.
      */
     Optional<Delivery> answer(Send send, Reply reply, JsonNode inReplyTo) {
-        List<Delivery> open = unanswered.stream().filter(each -> each.send.src().equals(send.dest()))
-                .filter(each -> (each.request instanceof RequestVote) == reply.isVote()).toList();
-        List<Delivery> named = open.stream()
-                .filter(each -> inReplyTo.isMissingNode() ? hasCaused(each.send, send) : each.msgId.equals(inReplyTo))
-                .toList();
+        List<Delivery> open =
+                unanswered.stream()
+                        .filter(each -> each.send.src().equals(send.dest()))
+                        .filter(each -> (each.request instanceof RequestVote) == reply.isVote())
+                        .toList();
+        List<Delivery> named =
+                open.stream()
+                        .filter(each ->
+                                inReplyTo.isMissingNode() ? hasCaused(each.send, send) : each.msgId.equals(inReplyTo))
+                        .toList();
         List<Delivery> fitting = named.isEmpty() && inReplyTo.isMissingNode() ? open : named;
         if (named.size() != 1 && reply.isYes() && reply.term() > 0) { // a restarted node uses its msg_ids again
             fitting = fitting.stream().filter(each -> each.request.term() == reply.term()).toList();

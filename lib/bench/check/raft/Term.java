@@ -7,18 +7,22 @@ import bench.history.Event.Send;
 final class Term {
 
     final long number;
+
     /** Its first {@code append_entries}. */
     final Send first;
 
     /** By index, the terms of the entries that it has named. */
     private final NavigableMap<Long, Long> log = new TreeMap<>();
+
     /** By follower, the highest index whose acknowledgement has reached the leader. */
     private final Map<String, Ack> acks = new TreeMap<>();
+
     /** The highest index that it had named when the latest acknowledgement reached it. */
     private long lastIndexAtLatestAck = Long.MIN_VALUE;
+
     private long leaderCommit;
 
-    record Ack(long index, List<Send> evidence) { }
+    record Ack(long index, List<Send> evidence) {}
 
     Term(long number, Send first) {
         this.number = number;
@@ -43,8 +47,10 @@ final class Term {
 
     /** Raises its commit index. Returns the entries that this commits, as far as it has named them. */
     List<Position> commit(long index) {
-        List<Position> committed = log.subMap(leaderCommit, false, index, true).entrySet().stream()
-                .map(entry -> new Position(entry.getValue(), entry.getKey())).toList();
+        List<Position> committed =
+                log.subMap(leaderCommit, false, index, true).entrySet().stream()
+                        .map(entry -> new Position(entry.getValue(), entry.getKey()))
+                        .toList();
         leaderCommit = index;
         return committed;
     }
@@ -68,7 +74,11 @@ final class Term {
 
     /** The highest index that this many nodes are known to have, the leader included. */
     long indexOn(int nodes) {
-        return acks.values().stream().map(Ack::index).sorted(Comparator.reverseOrder()).skip(nodes - 2).findFirst()
+        return acks.values().stream()
+                .map(Ack::index)
+                .sorted(Comparator.reverseOrder())
+                .skip(nodes - 2)
+                .findFirst()
                 .orElse(0L);
     }
 

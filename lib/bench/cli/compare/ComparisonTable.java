@@ -18,8 +18,19 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ComparisonTable {
 
     private static final JsonMapper JSON = JsonMapper.shared();
-    private static final List<String> COLUMNS = List.of("node", "test", "Maelstrom", "bench, same history", "engine",
-            "bench, own runs", "bench, replays", "only the bench looks for", "msgs-per-op", "median ms", "max ms");
+    private static final List<String> COLUMNS =
+            List.of(
+                    "node",
+                    "test",
+                    "Maelstrom",
+                    "bench, same history",
+                    "engine",
+                    "bench, own runs",
+                    "bench, replays",
+                    "only the bench looks for",
+                    "msgs-per-op",
+                    "median ms",
+                    "max ms");
 
     private final Optional<Path> file;
     private final List<Comparison> all = new ArrayList<>();
@@ -28,8 +39,10 @@ public final class ComparisonTable {
     /** Reads what the file has, which need not exist. Without a file, comparisons are kept in memory only. */
     public ComparisonTable(Optional<Path> file) throws IOException {
         this.file = file;
-        String text = file.isPresent() && Files.exists(file.get())
-                ? LenientText.decodeUtf8(file.get(), Files.readAllBytes(file.get())) : "";
+        String text =
+                file.isPresent() && Files.exists(file.get())
+                        ? LenientText.decodeUtf8(file.get(), Files.readAllBytes(file.get()))
+                        : "";
         List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             if (!lines.get(i).isBlank()) {
@@ -64,8 +77,11 @@ public final class ComparisonTable {
         all.add(comparison);
         if (file.isPresent()) {
             ObjectNode line = JSON.valueToTree(comparison);
-            Files.writeString(file.get(), endOfLast + line.put(Version.FIELD, Version.FILES) + "\n",
-                    StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            Files.writeString(
+                    file.get(),
+                    endOfLast + line.put(Version.FIELD, Version.FILES) + "\n",
+                    StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
             endOfLast = "";
         }
     }
@@ -82,24 +98,32 @@ public final class ComparisonTable {
     public void print(PrintStream out) {
         List<Comparison> disputed = those(comparison -> !comparison.isAgreed());
         if (!disputed.isEmpty()) {
-            disputed.forEach(comparison -> comparison.disagreements().forEach(line ->
-                    out.println("- " + comparison.node() + ": " + line)));
+            disputed.forEach(comparison ->
+                    comparison.disagreements().forEach(line -> out.println("- " + comparison.node() + ": " + line)));
             out.println();
         }
         out.println(row(COLUMNS.stream()));
         out.println(row(COLUMNS.stream().map(_ -> "---")));
-        all.stream().sorted(Comparator.comparing(Comparison::isAgreed).thenComparing(each -> !each.hasRun()))
+        all.stream()
+                .sorted(Comparator.comparing(Comparison::isAgreed).thenComparing(each -> !each.hasRun()))
                 .forEach(comparison -> out.println(row(cells(comparison))));
         out.println("\n" + summary(disputed.size()));
     }
 
     private static Stream<String> cells(Comparison comparison) {
         Comparison.Judgement sameHistory = comparison.sameHistory();
-        return Stream.of(comparison.node(), "`" + comparison.options() + "`", comparison.judge().toString(),
-                sameHistory == null ? "" : sameHistory.toString(), comparison.engine(),
-                Comparison.verdicts(comparison.runs()), Comparison.verdicts(comparison.replays()),
-                comparison.beyond(), pair(comparison, Figures::msgsPerOp),
-                pair(comparison, Figures::medianMillis), pair(comparison, Figures::maxMillis));
+        return Stream.of(
+                comparison.node(),
+                "`" + comparison.options() + "`",
+                comparison.judge().toString(),
+                sameHistory == null ? "" : sameHistory.toString(),
+                comparison.engine(),
+                Comparison.verdicts(comparison.runs()),
+                Comparison.verdicts(comparison.replays()),
+                comparison.beyond(),
+                pair(comparison, Figures::msgsPerOp),
+                pair(comparison, Figures::medianMillis),
+                pair(comparison, Figures::maxMillis));
     }
 
     /** Maelstrom's figure, and the median of the bench's. */
@@ -115,17 +139,25 @@ public final class ComparisonTable {
 
     private String summary(int disputed) {
         int compared = those(Comparison::hasRun).size();
-        String unrun = compared == all.size() ? ""
-                : "; Maelstrom cannot run " + (all.size() - compared) + " more";
-        return "%s compared, %s%s. Dates: %s. Load average during Maelstrom's runs: %s.".formatted(
-                Nouns.count(compared, "node"), Nouns.count(disputed, "disagreement"), unrun,
-                range(all.stream().map(Comparison::date).sorted()),
-                range(all.stream().map(Comparison::load).filter(load -> load >= 0).sorted().map(Figures::digits)));
+        String unrun = compared == all.size() ? "" : "; Maelstrom cannot run " + (all.size() - compared) + " more";
+        return "%s compared, %s%s. Dates: %s. Load average during Maelstrom's runs: %s."
+                .formatted(
+                        Nouns.count(compared, "node"),
+                        Nouns.count(disputed, "disagreement"),
+                        unrun,
+                        range(all.stream().map(Comparison::date).sorted()),
+                        range(
+                                all.stream()
+                                        .map(Comparison::load)
+                                        .filter(load -> load >= 0)
+                                        .sorted()
+                                        .map(Figures::digits)));
     }
 
     private static String range(Stream<String> sorted) {
         List<String> range = sorted.distinct().toList();
-        return range.isEmpty() ? "unknown"
+        return range.isEmpty()
+                ? "unknown"
                 : range.size() == 1 ? range.getFirst() : range.getFirst() + " to " + range.getLast();
     }
 

@@ -19,11 +19,13 @@ public record HintPrinter(Context context) {
         int shown = progress.read().hints().getOrDefault(lesson.name(), 0);
         List<String> hints = lesson.hints();
         if (shown < hints.size()) {
-            print("Hint %d of %d for %s, %s:".formatted(shown + 1, hints.size(), level, lesson.title()),
+            print(
+                    "Hint %d of %d for %s, %s:".formatted(shown + 1, hints.size(), level, lesson.title()),
                     hints.subList(shown, shown + 1));
             progress.update(before -> before.withHint(lesson.name(), shown + 1));
         } else {
-            print("All hints for %s, %s:".formatted(level, lesson.title()),
+            print(
+                    "All hints for %s, %s:".formatted(level, lesson.title()),
                     hints.stream().map(hint -> "- " + hint.indent(2).strip()).toList());
         }
         if (shown + 1 >= hints.size()) {

@@ -14,8 +14,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom init}: makes the folder in which a participant of a workshop solves the levels. */
-@Command(name = "init", description = {"Creates a workshop folder with a starter for each challenge.",
-    "It needs no network. In an existing folder it adds the missing files, and overwrites none."})
+@Command(
+        name = "init",
+        description = {
+            "Creates a workshop folder with a starter for each challenge.",
+            "It needs no network. In an existing folder it adds the missing files, and overwrites none."
+        })
 public final class InitCommand extends Subcommand {
 
     private static final List<String> LANGUAGES = List.of("java", "go", "py", "js");
@@ -30,20 +34,25 @@ public final class InitCommand extends Subcommand {
     @Parameters(paramLabel = "DIR", description = "The folder to create.")
     private Path folder;
 
-    @Option(names = "--language", paramLabel = "NAME", completionCandidates = Offered.class,
+    @Option(
+            names = "--language",
+            paramLabel = "NAME",
+            completionCandidates = Offered.class,
             description = "The language of the starters: ${COMPLETION-CANDIDATES}. Default: java.")
     private String language = "java";
 
     @Override
     public Integer call() throws IOException {
-        require(LANGUAGES.contains(language),
+        require(
+                LANGUAGES.contains(language),
                 "--language " + language + ": there are starters in " + String.join(", ", new Offered()));
         if (!language.equals("java")) {
             require(Capability.OTHER_LANGUAGES, "--language " + language);
         }
         if (Files.exists(folder)) {
             require(Files.isDirectory(folder), context().shown(folder) + " is a file, not a folder");
-            require(!Files.isSameFile(folder, context().home()),
+            require(
+                    !Files.isSameFile(folder, context().home()),
                     "That folder holds the solutions. Name a new one, as in: maelstrom init ~/glomers");
         }
         WorkshopFolder workshop = new WorkshopFolder(context(), folder, language);

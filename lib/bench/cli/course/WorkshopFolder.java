@@ -69,7 +69,8 @@ public final class WorkshopFolder {
         for (Catalogue.Challenge challenge : Catalogue.challenges()) {
             if (scripts.add(challenge.script())) {
                 WorkloadPage page = WorkloadPage.of(challenge.workload()).orElseThrow();
-                add(challenge.script().replace(".java", "." + extension),
+                add(
+                        challenge.script().replace(".java", "." + extension),
                         file -> new NewCommand.Starter(file, page, helper).write(header));
             }
         }
@@ -78,17 +79,21 @@ public final class WorkshopFolder {
     private void addJavaFiles() throws IOException {
         addCopy(HELPER, context.home().resolve(HELPER));
         addText("tests/BroadcastTest.java", template("BroadcastTest.java.txt"));
-        addText(".vscode/settings.json", template("vscode_settings.json")
-                .replace("{version}", Integer.toString(Runtime.version().feature()))
-                .replace("{jdk}", Json.write(System.getProperty("java.home"))));
+        addText(
+                ".vscode/settings.json",
+                template("vscode_settings.json")
+                        .replace("{version}", Integer.toString(Runtime.version().feature()))
+                        .replace("{jdk}", Json.write(System.getProperty("java.home"))));
         addText(".editorconfig", template("editorconfig.txt"));
         addText(".idea/modules.xml", template("idea_modules.xml"));
         addText(".idea/workshop.iml", template("idea_workshop.xml"));
         // The IDEs get copies, because the cache deletes a build of the bench when a newer one replaces it.
         Path build = context.installation().build().orElseThrow();
         Path jars = Files.createDirectories(folder.resolve(".ide/jars"));
-        for (Path jar : Stream.concat(Stream.of(build.resolve("bench.jar")), FileTree.children(build.resolve("lib")))
-                .filter(jar -> !jar.endsWith("helper.jar")).toList()) {
+        for (Path jar :
+                Stream.concat(Stream.of(build.resolve("bench.jar")), FileTree.children(build.resolve("lib")))
+                        .filter(jar -> !jar.endsWith("helper.jar"))
+                        .toList()) {
             Path copy = jars.resolve(jar.getFileName());
             if (Files.notExists(copy) || Files.mismatch(jar, copy) >= 0) { // init renews those of earlier versions
                 AtomicFile.write(copy, Files.readAllBytes(jar));

@@ -30,19 +30,23 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
     public void print() {
         Optional<String> whyNoLibrary = whyNoLibrary();
         java(whyNoLibrary.isEmpty());
-        Capability.OTHER_LANGUAGES.refusal("testing them").ifPresentOrElse(
-                refusal -> limited("Other languages", refusal, "only JBang scripts can be nodes"),
-                () -> otherLanguages(whyNoLibrary));
+        Capability.OTHER_LANGUAGES
+                .refusal("testing them")
+                .ifPresentOrElse(
+                        refusal -> limited("Other languages", refusal, "only JBang scripts can be nodes"),
+                        () -> otherLanguages(whyNoLibrary));
         upstream();
     }
 
     private void otherLanguages(Optional<String> whyNoLibrary) {
         go(whyNoLibrary.isEmpty());
         whyNoLibrary.ifPresentOrElse(
-                why -> limited("Other languages", "run in real time, because a program " + why,
-                        WITHOUT_SIMULATOR),
-                () -> works("Other languages", "simulated with the preloaded library "
-                        + new ShimBuild(context(), builder.cache()).library().origin()));
+                why -> limited("Other languages", "run in real time, because a program " + why, WITHOUT_SIMULATOR),
+                () ->
+                        works(
+                                "Other languages",
+                                "simulated with the preloaded library "
+                                        + new ShimBuild(context(), builder.cache()).library().origin()));
     }
 
     private Optional<String> whyNoLibrary() {
@@ -56,14 +60,20 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
 
     private void java(boolean hasLibrary) {
         if (ModuleFinder.ofSystem().find("jdk.compiler").isEmpty()) {
-            limited("Java", "this Java has no compiler. Set JAVA_HOME to a JDK " + Runtime.version().feature(),
+            limited(
+                    "Java",
+                    "this Java has no compiler. Set JAVA_HOME to a JDK " + Runtime.version().feature(),
                     "scripts cannot be built with this Java");
         } else if (hasLibrary) {
             works("Java", "programs are simulated in-process, or as separate processes if necessary");
         } else {
-            String why = Capability.PRELOADED_LIBRARY.isAvailable() ? "there is no preloaded library (see below)"
-                    : "the preloaded library needs Linux";
-            limited("Java", "programs are simulated in-process only, because " + why,
+            String why =
+                    Capability.PRELOADED_LIBRARY.isAvailable()
+                            ? "there is no preloaded library (see below)"
+                            : "the preloaded library needs Linux";
+            limited(
+                    "Java",
+                    "programs are simulated in-process only, because " + why,
                     "a program that needs its own JVM, as for sockets or an agent, runs in real time");
         }
     }
@@ -75,7 +85,9 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
             races();
         } catch (GoPatchException e) {
             String unpatched = hasLibrary ? WITHOUT_GO_RUNTIME : WITHOUT_SIMULATOR;
-            limited("Go", "no patched runtime, because " + e.getMessage(),
+            limited(
+                    "Go",
+                    "no patched runtime, because " + e.getMessage(),
                     context().onPath("go").isPresent() ? unpatched : "Go source cannot be built");
         }
     }
@@ -84,8 +96,11 @@ public record CapabilitiesPrinter(Builder builder, Optional<Path> maelstrom) {
         String name = "Data races in Go";
         try {
             boolean isCompiled = new RaceBuild(context(), builder.cache()).check(context().absoluteFolder());
-            works(name, isCompiled ? "checked with Go's race detector"
-                    : "checked once the first search, or maelstrom prefetch, has built Go's library with -race");
+            works(
+                    name,
+                    isCompiled
+                            ? "checked with Go's race detector"
+                            : "checked once the first search, or maelstrom prefetch, has built Go's library with -race");
         } catch (GoPatchException | IOException e) {
             limited(name, "not checked: " + e.getMessage(), WITHOUT_RACE_DETECTOR);
         }

@@ -8,7 +8,6 @@ import picocli.CommandLine;
 
 /** The sections in which {@code maelstrom --help} lists the commands. */
 public enum CommandGroup {
-
     LEARN("Learn", "init", "watch", "new", "hint", "help", "docs"),
     TEST("Test", "challenge", "test", "junit", "scorecard", "soak", "seeds"),
     INSPECT("Inspect runs", "why", "report", "serve", "runs", "clean"),
@@ -29,8 +28,16 @@ public enum CommandGroup {
     /** Replaces the flat list in the help of a command line that has all subcommands. */
     public static void install(CommandLine root) {
         root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> help.subcommands().isEmpty()
-                ? "" : Stream.of(values()).map(group -> group.render(help)).collect(Collectors.joining()) + refused());
+        root.getHelpSectionMap()
+                .put(
+                        UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
+                        help ->
+                                help.subcommands().isEmpty()
+                                        ? ""
+                                        : Stream.of(values())
+                                                        .map(group -> group.render(help))
+                                                        .collect(Collectors.joining())
+                                                + refused());
     }
 
     private static boolean worksHere(String command) {
@@ -39,9 +46,10 @@ public enum CommandGroup {
 
     /** A line with the commands that do not work on this system, if there are any. */
     private static String refused() {
-        List<String> names = Stream.of(values()).flatMap(group -> group.commands.stream())
-                .filter(name -> !worksHere(name)).toList();
-        return names.isEmpty() ? ""
+        List<String> names =
+                Stream.of(values()).flatMap(group -> group.commands.stream()).filter(name -> !worksHere(name)).toList();
+        return names.isEmpty()
+                ? ""
                 : "\nNot on this system (see lib/docs/install.md): " + String.join(", ", names) + "\n";
     }
 
@@ -50,10 +58,14 @@ public enum CommandGroup {
         if (names.isEmpty()) {
             return "";
         }
-        Help.TextTable table = Help.TextTable.forColumns(help.colorScheme(),
-                new Help.Column(NAME_COLUMNS, 2, Help.Column.Overflow.SPAN),
-                new Help.Column(help.commandSpec().usageMessage().width() - NAME_COLUMNS, 0,
-                        Help.Column.Overflow.WRAP));
+        Help.TextTable table =
+                Help.TextTable.forColumns(
+                        help.colorScheme(),
+                        new Help.Column(NAME_COLUMNS, 2, Help.Column.Overflow.SPAN),
+                        new Help.Column(
+                                help.commandSpec().usageMessage().width() - NAME_COLUMNS,
+                                0,
+                                Help.Column.Overflow.WRAP));
         for (String name : names) {
             table.addRowValues(name, help.subcommands().get(name).commandSpec().usageMessage().description()[0]);
         }

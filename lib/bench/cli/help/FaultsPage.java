@@ -13,18 +13,21 @@ final class FaultsPage {
     private static final int COLUMNS = 100;
     private static final int INDENT = 14;
 
-    private FaultsPage() {
-    }
+    private FaultsPage() {}
 
     static String text() {
         String faults = FaultType.OF_NEMESIS.stream().map(FaultsPage::entry).collect(Collectors.joining("\n"));
-        return Resource.text("bench/cli/help/faults.txt").replace("{faults}", faults)
+        return Resource.text("bench/cli/help/faults.txt")
+                .replace("{faults}", faults)
                 .replace("{recovery}", Long.toString(TimeUnit.NANOSECONDS.toSeconds(Faults.RECOVERY_NANOS)));
     }
 
     private static String entry(FaultType fault) {
-        String engines = List.of(EngineKind.values()).reversed().stream().filter(engine -> engine.injects(fault))
-                .map(EngineKind::toString).collect(Collectors.joining(", "));
+        String engines =
+                List.of(EngineKind.values()).reversed().stream()
+                        .filter(engine -> engine.injects(fault))
+                        .map(EngineKind::toString)
+                        .collect(Collectors.joining(", "));
         String name = ("  %-" + (INDENT - 2) + "s").formatted(fault);
         return LineWrapper.wrap(name + Faults.describe(fault) + " (" + engines + ")", INDENT, COLUMNS);
     }

@@ -19,8 +19,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom junit}: compiles a script with JUnit tests, and runs them in this JVM. */
-@Command(name = "junit", description = {"Runs your own JUnit tests of a node in the simulator.",
-    "lib/docs/junit.md has an example."})
+@Command(
+        name = "junit",
+        description = {"Runs your own JUnit tests of a node in the simulator.", "lib/docs/junit.md has an example."})
 public final class JUnitCommand extends Subcommand {
 
     @Parameters(paramLabel = "FILE", description = "A script with tests, such as BroadcastTest.java.")
@@ -31,7 +32,8 @@ public final class JUnitCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        require(script.toString().endsWith(".java") && Files.isRegularFile(script),
+        require(
+                script.toString().endsWith(".java") && Files.isRegularFile(script),
                 context().shown(script) + ": there is no such .java file");
         if (debug && !context().isDebugged()) {
             return new DebugLauncher(cli.context).run(typed().startingWith("junit"), script);
@@ -60,10 +62,13 @@ public final class JUnitCommand extends Subcommand {
         ClassLoader before = Thread.currentThread().getContextClassLoader();
         Thread.currentThread().setContextClassLoader(loader); // JUnit finds tests and extensions through it
         try {
-            LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
-                    .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
-                    .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
-                    .build(), printer);
+            LauncherFactory.create()
+                    .execute(
+                            LauncherDiscoveryRequestBuilder.request()
+                                    .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
+                                    .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
+                                    .build(),
+                            printer);
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }

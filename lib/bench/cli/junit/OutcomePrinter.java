@@ -10,8 +10,10 @@ import org.junit.platform.launcher.TestIdentifier;
 final class OutcomePrinter implements TestExecutionListener {
 
     private static final int INDENT = 4;
+
     /** Enough for a test and its helper methods. An endless recursion has a thousand. */
     private static final int MAX_FRAMES = 5;
+
     /** A long failure leaves room for this many lines, besides its report and the totals. */
     private static final int FEW_OUTCOMES = 3;
 
@@ -20,8 +22,10 @@ final class OutcomePrinter implements TestExecutionListener {
     private int passed;
     private int failed;
     private int skipped;
+
     /** What was printed for the last failure, and how many other outcomes have followed it. */
     private String lastFailure = "";
+
     private int laterOutcomes;
 
     /** @param classes the folder of the user's compiled tests */
@@ -54,14 +58,19 @@ final class OutcomePrinter implements TestExecutionListener {
     }
 
     private String describe(Throwable failure) {
-        boolean explainsItself = failure.getMessage() != null
-                && (failure instanceof AssertionError || failure.getClass().getName().startsWith("bench."));
-        StringBuilder text = new StringBuilder((explainsItself ? failure.getMessage() : failure.toString())
-                .indent(INDENT));
-        Stream.of(failure.getStackTrace()).filter(this::isInTests).limit(MAX_FRAMES).forEach(frame ->
-                text.append(("at " + frame.getFileName() + ":" + frame.getLineNumber()).indent(INDENT)));
+        boolean explainsItself =
+                failure.getMessage() != null
+                        && (failure instanceof AssertionError || failure.getClass().getName().startsWith("bench."));
+        StringBuilder text =
+                new StringBuilder((explainsItself ? failure.getMessage() : failure.toString()).indent(INDENT));
+        Stream.of(failure.getStackTrace())
+                .filter(this::isInTests)
+                .limit(MAX_FRAMES)
+                .forEach(frame ->
+                        text.append(("at " + frame.getFileName() + ":" + frame.getLineNumber()).indent(INDENT)));
         Stream.concat(Stream.ofNullable(failure.getCause()), Stream.of(failure.getSuppressed()))
-                .map(this::describe).forEach(text::append);
+                .map(this::describe)
+                .forEach(text::append);
         return text.toString();
     }
 
@@ -71,7 +80,8 @@ final class OutcomePrinter implements TestExecutionListener {
 
     /** Ends with the last failure again, if the tests after it have pushed it off the screen. */
     void printTotals() {
-        if (failed > 0 && laterOutcomes > FEW_OUTCOMES
+        if (failed > 0
+                && laterOutcomes > FEW_OUTCOMES
                 && lastFailure.lines().count() + laterOutcomes > LastScreen.ROWS + FEW_OUTCOMES) {
             out.print("\n" + lastFailure);
         }

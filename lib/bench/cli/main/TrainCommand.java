@@ -17,14 +17,15 @@ import picocli.CommandLine.ExitCode;
 public final class TrainCommand extends Subcommand {
 
     /** The level, the script, and options that make its test short. */
-    private static final List<String> TESTS = List.of(
-            "1 echo.java",
-            "2 unique_ids.java --time-limit 1",
-            "3d broadcast.java --time-limit 5",
-            "4 counter.java --time-limit 2",
-            "5c kafka.java --time-limit 2",
-            "6c txn.java --time-limit 2",
-            "3c lib/examples/flooding.java");
+    private static final List<String> TESTS =
+            List.of(
+                    "1 echo.java",
+                    "2 unique_ids.java --time-limit 1",
+                    "3d broadcast.java --time-limit 5",
+                    "4 counter.java --time-limit 2",
+                    "5c kafka.java --time-limit 2",
+                    "6c txn.java --time-limit 2",
+                    "3c lib/examples/flooding.java");
 
     @Override
     public Integer call() {

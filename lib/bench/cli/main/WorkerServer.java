@@ -57,8 +57,7 @@ public final class WorkerServer {
     /** Null until the first seed. All seeds use that build, even if the source is edited meanwhile. */
     private LoadedProgram program;
 
-    private record LoadedProgram(TestService service, TestPlan plan, Player player) {
-    }
+    private record LoadedProgram(TestService service, TestPlan plan, Player player) {}
 
     public WorkerServer(Context process) {
         this.process = process;
@@ -142,7 +141,7 @@ public final class WorkerServer {
                 yield test.run(jobContext(Optional.empty()), this::send).toJson();
             }
             case ReferenceJob ours -> ours.run(jobContext(Optional.empty()));
-            case BatchTest test -> test.run(jobContext(Optional.empty()), BuildMemo.NONE, () -> { }).toJson();
+            case BatchTest test -> test.run(jobContext(Optional.empty()), BuildMemo.NONE, () -> {}).toJson();
             case SeedJob seed -> runSeed(seed);
             default -> throw new IllegalArgumentException("unknown job: " + job);
         };
@@ -160,16 +159,22 @@ public final class WorkerServer {
             RunReport report = investigation.store(investigation.replay(test));
             return new SeedPool.Stored(report.folder(), report.run().reason()).toLine();
         }
-        Player player = run.spec().program().equals(job.program()) ? program.player
-                : service.engines().sim().player(run.request());
+        Player player =
+                run.spec().program().equals(job.program())
+                        ? program.player
+                        : service.engines().sim().player(run.request());
         LogHead log = new LogHead();
         return Tally.of(job.run(), player.play(test, log), log, job.origin()).toLine();
     }
 
     private LoadedProgram load(SeedJob job, TestOptions test) throws IOException, InterruptedException {
         TestService service = new TestService(jobContext(Optional.empty()));
-        TestPlan plan = service.prepare(TestSpec.of(job.program().bin(), test).withArgs(job.program().args())
-                .withDifference(job.program().difference()).withEngine(EngineKind.SIM));
+        TestPlan plan =
+                service.prepare(
+                        TestSpec.of(job.program().bin(), test)
+                                .withArgs(job.program().args())
+                                .withDifference(job.program().difference())
+                                .withEngine(EngineKind.SIM));
         SimEngine sim = service.engines().sim();
         Player player = sim.player(plan.request());
         String number = process.environment().get(SeedPool.WORKER_NUMBER);
@@ -184,8 +189,16 @@ public final class WorkerServer {
         TerminalStream stream = TerminalStream.of(forwarding(false), window.isPresent(), process.environment());
         TerminalStream out = window.map(stream::in).orElse(stream);
         TerminalStream err = out.redirectedTo(forwarding(true));
-        return new Context(process.folder(), process.environment(), InputStream.nullInputStream(), out, err,
-                process.installation(), process.processors(), process.limits(), new ActivityPrinter(err));
+        return new Context(
+                process.folder(),
+                process.environment(),
+                InputStream.nullInputStream(),
+                out,
+                err,
+                process.installation(),
+                process.processors(),
+                process.limits(),
+                new ActivityPrinter(err));
     }
 
     private OutputStream forwarding(boolean isStderr) {

@@ -38,7 +38,10 @@ public record ArgumentNotes(Validation validation) {
             return Optional.empty();
         }
         List<String> command = new Arguments(ShellWords.split(bin)).options();
-        return command.stream().skip(1).filter(argument -> isMeantForTest(argument, typed)).findFirst()
+        return command.stream()
+                .skip(1)
+                .filter(argument -> isMeantForTest(argument, typed))
+                .findFirst()
                 .map(option -> adviceToCloseQuote(command, option));
     }
 
@@ -52,7 +55,11 @@ public record ArgumentNotes(Validation validation) {
         int at = command.indexOf(option);
         String program = ShellWords.join(command.subList(0, at));
         String options = ShellWords.join(Passwords.mask(command.subList(at, command.size())));
-        return option + " is inside the quotes of --bin, so the nodes get it, and not the test. If it is for the test, "
-                + "close the quote before it: --bin " + ShellWords.join(List.of(program)) + " " + options;
+        return option
+                + " is inside the quotes of --bin, so the nodes get it, and not the test. If it is for the test, "
+                + "close the quote before it: --bin "
+                + ShellWords.join(List.of(program))
+                + " "
+                + options;
     }
 }

@@ -9,8 +9,7 @@ import bench.workload.Workloads;
 /** The values that a shell offers for options and parameters. */
 public final class Completions {
 
-    private Completions() {
-    }
+    private Completions() {}
 
     public static final class OfWorkloads extends ArrayList<String> {
         OfWorkloads() {
@@ -27,8 +26,7 @@ public final class Completions {
     public static final class OfLevels implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return Catalogue.levels().stream()
-                    .map(Challenge::level).iterator();
+            return Catalogue.levels().stream().map(Challenge::level).iterator();
         }
     }
 }

@@ -33,11 +33,12 @@ public final class IgnoredOptions {
     @Option(names = "--logging-json", description = "Logs are always text. For the result as JSON, use --json.")
     private Boolean loggingJson;
 
-    @Spec
-    private CommandSpec spec;
+    @Spec private CommandSpec spec;
 
     public List<String> given() {
-        return spec.options().stream().filter(option -> option.getValue() != null).map(OptionSpec::longestName)
+        return spec.options().stream()
+                .filter(option -> option.getValue() != null)
+                .map(OptionSpec::longestName)
                 .toList();
     }
 

@@ -24,9 +24,13 @@ public final class OutputOptions {
     @Option(names = "--log-net-recv", description = "Show messages as they are received.")
     private boolean logNetRecv;
 
-    @Option(names = "--let-nodes-end", description = OURS + "Closes stdin at the end, and kills only nodes that are "
-            + "still running 5 s later. This lets programs write leak reports, coverage or profiles when they exit "
-            + "(live).")
+    @Option(
+            names = "--let-nodes-end",
+            description =
+                    OURS
+                            + "Closes stdin at the end, and kills only nodes that are "
+                            + "still running 5 s later. This lets programs write leak reports, coverage or profiles when they exit "
+                            + "(live).")
     private boolean letNodesEnd;
 
     @Option(names = "--open", description = OURS + "Opens the report in a browser at the end.")
@@ -38,7 +42,10 @@ public final class OutputOptions {
     @Option(names = "--json", paramLabel = "FILE", description = OURS + "Also " + JsonFile.DESCRIPTION)
     private Path json;
 
-    @Option(names = "--store-to", paramLabel = "FILE", hidden = true,
+    @Option(
+            names = "--store-to",
+            paramLabel = "FILE",
+            hidden = true,
             description = OURS + "Writes the result to FILE, for commands that start this one.")
     private Path storeTo;
 
@@ -61,9 +68,18 @@ public final class OutputOptions {
     }
 
     public Set<RunFlag> flags() {
-        Map<RunFlag, Boolean> given = Map.of(RunFlag.LOG_STDERR, logStderr, RunFlag.LOG_NET_SEND, logNetSend,
-                RunFlag.LOG_NET_RECV, logNetRecv, RunFlag.LET_NODES_END, letNodesEnd,
-                RunFlag.JSON_RESULT, json != null);
+        Map<RunFlag, Boolean> given =
+                Map.of(
+                        RunFlag.LOG_STDERR,
+                        logStderr,
+                        RunFlag.LOG_NET_SEND,
+                        logNetSend,
+                        RunFlag.LOG_NET_RECV,
+                        logNetRecv,
+                        RunFlag.LET_NODES_END,
+                        letNodesEnd,
+                        RunFlag.JSON_RESULT,
+                        json != null);
         return given.keySet().stream().filter(given::get).collect(Collectors.toSet());
     }
 

@@ -12,21 +12,24 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class ParseErrors {
 
     /** Commands that only upstream Maelstrom has, with what to type here instead. */
-    private static final Map<String, String> UPSTREAM_COMMANDS = Map.of(
-            "doc", "maelstrom docs shows upstream Maelstrom's documentation",
-            "demo", Capability.SCORECARD.isAvailable()
-                    ? "maelstrom scorecard runs all challenges, and maelstrom test one of them"
-                    : "maelstrom challenge lists all challenges, and runs one of them");
+    private static final Map<String, String> UPSTREAM_COMMANDS =
+            Map.of(
+                    "doc",
+                    "maelstrom docs shows upstream Maelstrom's documentation",
+                    "demo",
+                    Capability.SCORECARD.isAvailable()
+                            ? "maelstrom scorecard runs all challenges, and maelstrom test one of them"
+                            : "maelstrom challenge lists all challenges, and runs one of them");
 
     /** A command line that begins with an option of {@code test}, or with a file. */
     private static final Pattern WITHOUT_COMMAND = Pattern.compile("(-w|--workload|--bin|\\S+\\.\\w+)\\b.*");
 
     /** An option that takes a list, and items with spaces between them. */
-    private static final Pattern LIST_WITH_SPACES = Pattern.compile(
-            "(--(?:nemesis|nodes|consistency-models|require|without)) (\\w[\\w-]*(?: \\w[\\w-]*)+)(?= -|$)");
+    private static final Pattern LIST_WITH_SPACES =
+            Pattern.compile(
+                    "(--(?:nemesis|nodes|consistency-models|require|without)) (\\w[\\w-]*(?: \\w[\\w-]*)+)(?= -|$)");
 
-    private ParseErrors() {
-    }
+    private ParseErrors() {}
 
     public static String explain(ParameterException error, String... arguments) {
         if (WITHOUT_COMMAND.matcher(String.join(" ", arguments)).matches()) {
@@ -47,16 +50,21 @@ public final class ParseErrors {
         if (UserShell.CURRENT != UserShell.POWERSHELL || !list.find()) {
             return Optional.empty();
         }
-        return Optional.of("PowerShell may remove the commas of a list, unless it is in quotes: %s '%s'"
-                .formatted(list.group(1), list.group(2).replace(' ', ',')));
+        return Optional.of(
+                "PowerShell may remove the commas of a list, unless it is in quotes: %s '%s'"
+                        .formatted(list.group(1), list.group(2).replace(' ', ',')));
     }
 
     private static String unknownCommand(String unknown, CommandLine root) {
         if (UPSTREAM_COMMANDS.containsKey(unknown)) {
             return "maelstrom " + unknown + ": " + UPSTREAM_COMMANDS.get(unknown);
         }
-        return "There is no command " + unknown + "; " + Misspelling.nearest(unknown, root.getSubcommands().keySet())
-                .map(nearest -> "did you mean " + nearest + "?").orElse(commandsOf(root));
+        return "There is no command "
+                + unknown
+                + "; "
+                + Misspelling.nearest(unknown, root.getSubcommands().keySet())
+                        .map(nearest -> "did you mean " + nearest + "?")
+                        .orElse(commandsOf(root));
     }
 
     private static String unknownOption(String unknown, ParameterException error, List<String> arguments) {
@@ -68,7 +76,8 @@ public final class ParseErrors {
         if (nearest.isPresent() && (program.isEmpty() || nearest.get().startsWith("--"))) {
             return error.getMessage() + "; did you mean " + nearest.get() + "?";
         } else if (program.isPresent()) {
-            return message(error) + "; if it belongs to --bin, quote all of it: --bin "
+            return message(error)
+                    + "; if it belongs to --bin, quote all of it: --bin "
                     + UserShell.CURRENT.quote(program.get());
         }
         return message(error);
@@ -79,8 +88,11 @@ public final class ParseErrors {
         if (!arguments.contains("--bin")) {
             return Optional.empty();
         }
-        List<String> program = arguments.stream().skip(arguments.indexOf("--bin") + 1)
-                .takeWhile(argument -> !options.contains(nameOf(argument))).toList();
+        List<String> program =
+                arguments.stream()
+                        .skip(arguments.indexOf("--bin") + 1)
+                        .takeWhile(argument -> !options.contains(nameOf(argument)))
+                        .toList();
         return program.indexOf(unknown) > 0 ? Optional.of(String.join(" ", program)) : Optional.empty();
     }
 
@@ -97,7 +109,8 @@ public final class ParseErrors {
     }
 
     private static String commandsOf(CommandLine root) {
-        return "the commands are " + String.join(", ", root.getSubcommands().keySet())
+        return "the commands are "
+                + String.join(", ", root.getSubcommands().keySet())
                 + " (maelstrom help explains them)";
     }
 

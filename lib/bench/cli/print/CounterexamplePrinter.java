@@ -34,13 +34,27 @@ public final class CounterexamplePrinter {
         TestOptions after = result.after();
         int mishaps = before.plan().mishaps().size();
         out.println();
-        new Summary(context).figure("Shrunk", List.of("operations %d to %d, nodes %d to %d, %s%sin %s".formatted(
-                result.operationsBefore(), result.operationsAfter(), before.settings().nodes().size(),
-                after.settings().nodes().size(),
-                faults(before) == 0 ? "" : "faults %d to %d, ".formatted(faults(before), faults(after)),
-                mishaps == 0 ? "" : "%s messages %d to %d, ".formatted(kindsOfMishaps(before.plan()), mishaps,
-                        after.plan().mishaps().size()),
-                Nouns.count(result.runs(), "run"))));
+        new Summary(context)
+                .figure(
+                        "Shrunk",
+                        List.of(
+                                "operations %d to %d, nodes %d to %d, %s%sin %s"
+                                        .formatted(
+                                                result.operationsBefore(),
+                                                result.operationsAfter(),
+                                                before.settings().nodes().size(),
+                                                after.settings().nodes().size(),
+                                                faults(before) == 0
+                                                        ? ""
+                                                        : "faults %d to %d, ".formatted(faults(before), faults(after)),
+                                                mishaps == 0
+                                                        ? ""
+                                                        : "%s messages %d to %d, "
+                                                                .formatted(
+                                                                        kindsOfMishaps(before.plan()),
+                                                                        mishaps,
+                                                                        after.plan().mishaps().size()),
+                                                Nouns.count(result.runs(), "run"))));
     }
 
     private static long faults(TestOptions scenario) {
@@ -48,11 +62,16 @@ public final class CounterexamplePrinter {
     }
 
     private static String kindsOfMishaps(Plan plan) {
-        return plan.mishaps().stream().map(mishap -> switch (mishap) {
-            case Mishap.Loss _ -> "lost";
-            case Mishap.Duplication _ -> "duplicated";
-            case Mishap.Delay _ -> "late";
-        }).distinct().sorted().collect(Collectors.joining(" or "));
+        return plan.mishaps().stream()
+                .map(mishap ->
+                        switch (mishap) {
+                            case Mishap.Loss _ -> "lost";
+                            case Mishap.Duplication _ -> "duplicated";
+                            case Mishap.Delay _ -> "late";
+                        })
+                .distinct()
+                .sorted()
+                .collect(Collectors.joining(" or "));
     }
 
     /** Prints a scenario, and a warning if its replay did not fail for the expected reason. */
@@ -68,8 +87,10 @@ public final class CounterexamplePrinter {
 
     /** No replay can show what no seed decides. */
     public void notRepeated(Object before, Object now) {
-        out.printf("%nThis run is not reproducible: it was %s, and is %s now. The node depends on something "
-                + "that changes, such as a file. --check-determinism shows where two runs diverge.%n", before, now);
+        out.printf(
+                "%nThis run is not reproducible: it was %s, and is %s now. The node depends on something "
+                        + "that changes, such as a file. --check-determinism shows where two runs diverge.%n",
+                before, now);
     }
 
     /**
@@ -78,28 +99,46 @@ public final class CounterexamplePrinter {
      */
     public void metrics(RunResult run, TestOptions.Limits official) {
         Map<?, ?> latencies = Judge.stableLatencies(run.verdicts().get("workload"));
-        new Summary(context).figure("Limits", Stream.of(
-                Stream.of("the randomized run lasted %d s, so its averages only estimate those of the official run:"
-                        .formatted(run.test().timeLimitSeconds())),
-                metric("%s server messages per operation", run.stats().serverMessagesPerOp(run.operations()),
-                        official.maxMsgsPerOp()),
-                metric("%s ms median stable latency", latencies.get(0.5), official.maxMedianMillis()),
-                metric("%s ms largest stable latency", latencies.get(1), official.maxLatencyMillis()))
-                .flatMap(lines -> lines).toList());
+        new Summary(context)
+                .figure(
+                        "Limits",
+                        Stream.of(
+                                        Stream.of(
+                                                "the randomized run lasted %d s, so its averages only estimate those of the official run:"
+                                                        .formatted(run.test().timeLimitSeconds())),
+                                        metric(
+                                                "%s server messages per operation",
+                                                run.stats().serverMessagesPerOp(run.operations()),
+                                                official.maxMsgsPerOp()),
+                                        metric(
+                                                "%s ms median stable latency",
+                                                latencies.get(0.5), official.maxMedianMillis()),
+                                        metric(
+                                                "%s ms largest stable latency",
+                                                latencies.get(1), official.maxLatencyMillis()))
+                                .flatMap(lines -> lines)
+                                .toList());
     }
 
     private static Stream<String> metric(String text, Object reached, Double limit) {
-        return limit == null || !(reached instanceof Number number) ? Stream.empty()
-                : Stream.of("%s (limit %s%s)".formatted(text.formatted(Figures.digits(number.doubleValue())),
-                        Figures.digits(limit), number.doubleValue() >= limit ? ", exceeded" : ""));
+        return limit == null || !(reached instanceof Number number)
+                ? Stream.empty()
+                : Stream.of(
+                        "%s (limit %s%s)"
+                                .formatted(
+                                        text.formatted(Figures.digits(number.doubleValue())),
+                                        Figures.digits(limit),
+                                        number.doubleValue() >= limit ? ", exceeded" : ""));
     }
 
     /** Gives no advice about locks: stalls also reorder messages, so they are no evidence of a race. */
     public void race(Race race) {
-        out.println("""
+        out.println(
+                """
                 Timing      This run fails when %s stall, as they may on a real machine, and passes when none
-                            does. The bug may be a race between them, or any mistake that needs this order of events."""
-                .formatted(race.tasks()));
+                            does. The bug may be a race between them, or any mistake that needs this order of events.\
+                """
+                        .formatted(race.tasks()));
         if (!race.lines().isEmpty()) {
             out.println("            Stalls at " + Printable.text(Nouns.list(race.lines())) + " trigger the failure.");
         }

@@ -15,15 +15,26 @@ public record DeterminismPrinter(Context context, TestOptions test) {
         PrintStream out = context.out();
         String seed = SeedText.of(test);
         if (check.firstDifference().isEmpty()) {
-            out.println("Deterministic: two runs of seed " + seed + " agree in all " + check.first().events().size()
-                    + " events.");
+            out.println(
+                    "Deterministic: two runs of seed "
+                            + seed
+                            + " agree in all "
+                            + check.first().events().size()
+                            + " events.");
             return;
         }
         int index = check.firstDifference().getAsInt();
-        out.println("Not deterministic: two runs of seed " + seed + " diverge at event " + index + ":\n  "
-                + event(check.first(), index) + "\n  " + event(check.second(), index)
-                + "\nDoes the script iterate over a Set.of, a Map.of, or a HashMap of objects without hashCode? Their "
-                + "order differs from JVM to JVM.\nDoes a program in another language read a file that changes?");
+        out.println(
+                "Not deterministic: two runs of seed "
+                        + seed
+                        + " diverge at event "
+                        + index
+                        + ":\n  "
+                        + event(check.first(), index)
+                        + "\n  "
+                        + event(check.second(), index)
+                        + "\nDoes the script iterate over a Set.of, a Map.of, or a HashMap of objects without hashCode? Their "
+                        + "order differs from JVM to JVM.\nDoes a program in another language read a file that changes?");
     }
 
     private static String event(DeterminismCheck.Run run, int index) {
@@ -41,16 +52,19 @@ public record DeterminismPrinter(Context context, TestOptions test) {
         Reason second = check.second().verdict().essential();
         Reason worse = Reason.worst(Stream.of(first, second));
         String runs = "both runs of seed " + SeedText.of(test);
-        String outcome = first.equals(second) ? runs + " are " + first
-                : "the first run is " + first + "; the second is " + second;
+        String outcome =
+                first.equals(second)
+                        ? runs + " are " + first
+                        : "the first run is " + first + "; the second is " + second;
         if (failingQuietRun.isPresent()) {
             context.out().println(summary.verdict(failingQuietRun.get()) + " (the quiet run; " + outcome + ")");
         } else {
             context.out().println(summary.verdict(worse) + " (" + (first.equals(second) ? runs : outcome) + ")");
         }
         if (failingQuietRun.isPresent() || !worse.isValid()) {
-            summary.note("the exit status says only whether the runs agree. For an explanation of the verdict, "
-                    + "run that seed without --check-determinism");
+            summary.note(
+                    "the exit status says only whether the runs agree. For an explanation of the verdict, "
+                            + "run that seed without --check-determinism");
         }
     }
 }

@@ -55,10 +55,14 @@ public final class FailurePrinter {
     /** Prints the verdict, the metrics, notes, and where the report is. */
     public void printVerdict() {
         out.println(verdict());
-        runs.search().stream().flatMap(each -> each.remembered().stream())
+        runs.search().stream()
+                .flatMap(each -> each.remembered().stream())
                 .filter(finding -> finding.is(Code.REMEMBERED_RUN_FAILS))
-                .forEach(finding -> summary.note(FindingText.of(finding).label() + ": "
-                        + context.shown(finding.detail(Detail.Remembered.class).orElseThrow().file())));
+                .forEach(finding ->
+                        summary.note(
+                                FindingText.of(finding).label()
+                                        + ": "
+                                        + context.shown(finding.detail(Detail.Remembered.class).orElseThrow().file())));
         runs.official().ifPresent(summary::messagesAndLatency);
         runs.shrunk().ifPresent(small -> new SearchPrinter(context, spec).printCaveats(small));
         result.findings().otherNotes().stream()
@@ -83,7 +87,8 @@ public final class FailurePrinter {
 
     /** Whether the findings are the whole explanation, without a profile or a data race. */
     public boolean needsOnlyFindings() {
-        return !hasFound(Code.MAP_RACE) && !hasFound(Code.HARMFUL_RACE)
+        return !hasFound(Code.MAP_RACE)
+                && !hasFound(Code.HARMFUL_RACE)
                 && runs.deciding().filter(report -> report.with(result.findings()).failsByCost()).isEmpty();
     }
 
@@ -97,7 +102,8 @@ public final class FailurePrinter {
         if (hasFound(Code.HARMFUL_RACE)) {
             new RacePrinter(context).printHarmful(runs.finder().orElseThrow().races().orElseThrow());
         }
-        return runs.deciding().filter(it -> it.run().ending().isFailure() || runs.shrunk().isPresent())
+        return runs.deciding()
+                .filter(it -> it.run().ending().isFailure() || runs.shrunk().isPresent())
                 .map(report -> findings.print(report.with(result.findings())))
                 .orElseGet(() -> findings.print(result.findings()));
     }
@@ -110,15 +116,23 @@ public final class FailurePrinter {
             return out.bad("✗ Invalid: a data race");
         }
         List<String> facts = new ArrayList<>(List.of(origin(run)));
-        runs.shrunk().flatMap(small -> small.counterexample().shrunk())
+        runs.shrunk()
+                .flatMap(small -> small.counterexample().shrunk())
                 .filter(small -> small.operationsAfter() < small.operationsBefore())
-                .map(FailurePrinter::sizes).ifPresent(facts::add);
+                .map(FailurePrinter::sizes)
+                .ifPresent(facts::add);
         if (run.cause().isOnlyLimits()) {
-            runs.search().filter(search -> !search.showsBug()).flatMap(SearchPrinter::noWrongAnswer)
+            runs.search()
+                    .filter(search -> !search.showsBug())
+                    .flatMap(SearchPrinter::noWrongAnswer)
                     .ifPresent(facts::add);
         }
-        String verdict = error.finding().is(Code.FLOOD) ? out.bad("✗ Invalid: limits")
-                : runs.finder().isPresent() && !run.isRunaway() ? summary.verdict(run.cause()) : summary.verdict(run);
+        String verdict =
+                error.finding().is(Code.FLOOD)
+                        ? out.bad("✗ Invalid: limits")
+                        : runs.finder().isPresent() && !run.isRunaway()
+                                ? summary.verdict(run.cause())
+                                : summary.verdict(run);
         return verdict + " (" + String.join("; ", facts) + ")";
     }
 
@@ -128,8 +142,10 @@ public final class FailurePrinter {
 
     private String origin(RunResult run) {
         if (runs.finder().isPresent()) {
-            return runs.finder().get().error().isEmpty() ? "a remembered failure"
-                    : foundBySearch() + ", --search-seed "
+            return runs.finder().get().error().isEmpty()
+                    ? "a remembered failure"
+                    : foundBySearch()
+                            + ", --search-seed "
                             + SeedText.ofSearch(runs.finder().get().seed(), spec.options());
         } else if (run.upstream().isPresent()) {
             return "the official run, on upstream Maelstrom";
@@ -155,7 +171,9 @@ public final class FailurePrinter {
 
     /** Present if the deciding run has tested the elections alone, because clients got error 10 in this one. */
     private Optional<RunResult> unfinishedRun() {
-        return result.wholeRun().flatMap(TestResult::run).filter(spec::testsElectionsAfter)
+        return result.wholeRun()
+                .flatMap(TestResult::run)
+                .filter(spec::testsElectionsAfter)
                 .filter(_ -> runs.shrunk().isEmpty());
     }
 
@@ -166,8 +184,11 @@ public final class FailurePrinter {
             return command(spec.options(), List.of("--search-seed", seed));
         }
         TestOptions test = unfinishedRun().orElseGet(this::original).test();
-        return command(test, result.ranOn(EngineKind.SIM) ? List.of("--seed", SeedText.of(test))
-                : List.of("--engine", result.engine()));
+        return command(
+                test,
+                result.ranOn(EngineKind.SIM)
+                        ? List.of("--seed", SeedText.of(test))
+                        : List.of("--engine", result.engine()));
     }
 
     /** @param choice the options that choose among the runs of this test */
@@ -175,8 +196,8 @@ public final class FailurePrinter {
         if (unfinishedRun().isPresent() || isTestOfLevel(test)) { // only a level tests the elections alone
             return new LevelCommand(context, Catalogue.require(spec.level().orElseThrow())).arguments(spec, choice);
         }
-        return CommandWriter.write(test, false, Stream.concat(choice.stream(), Stream.of("--bin", spec.bin())).toList(),
-                spec.args());
+        return CommandWriter.write(
+                test, false, Stream.concat(choice.stream(), Stream.of("--bin", spec.bin())).toList(), spec.args());
     }
 
     private boolean isTestOfLevel(TestOptions test) throws IOException {

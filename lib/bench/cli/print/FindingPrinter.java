@@ -24,8 +24,10 @@ import bench.report.explain.trace.print.LastScreen;
 public record FindingPrinter(TerminalStream out, Medium medium) {
 
     private static final int MAX_TITLES = 3;
+
     /** A wider table is hard to follow from a step to its source line. */
     private static final int MAX_COLUMNS = 120;
+
     /** Further in than the lines of a note, which begin below its first word. */
     private static final int NOTE_INDENT = 8;
 
@@ -65,8 +67,8 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         ByteArrayOutputStream text = new ByteArrayOutputStream();
         new ProfilePrinter(out.redirectedTo(text), report.profile().get()).printFailure(report.findings());
         out.writeBytes(text.toByteArray());
-        boolean isLong = medium == Medium.CONSOLE
-                && text.toString(StandardCharsets.UTF_8).lines().count() > LastScreen.ROWS;
+        boolean isLong =
+                medium == Medium.CONSOLE && text.toString(StandardCharsets.UTF_8).lines().count() > LastScreen.ROWS;
         if (isLong) {
             printTitle(report.findings().problems().getFirst());
         }
@@ -135,8 +137,10 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         if (finding.kind() == Kind.FALLBACK) {
             out.println(out.fitted(explanation.asNote(), NOTE_INDENT));
         } else if (finding.is(Code.FLOOD)) {
-            out.println("\n" + out.bad("✗ " + explanation.title())
-                    + "\nThe run can no longer meet the limit. To run it to its end, add --engine live.");
+            out.println(
+                    "\n"
+                            + out.bad("✗ " + explanation.title())
+                            + "\nThe run can no longer meet the limit. To run it to its end, add --engine live.");
         } else {
             out.println((finding.severity() == Severity.NOTE ? "Note        " : "\n") + explanation.title());
         }
@@ -173,8 +177,12 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
     }
 
     private List<String> titles(List<Explanation> rest) {
-        List<String> lines = new ArrayList<>(rest.stream().limit(MAX_TITLES)
-                .map(each -> fitted(prefixOf(each.finding()) + Printable.text(each.title()))).toList());
+        List<String> lines =
+                new ArrayList<>(
+                        rest.stream()
+                                .limit(MAX_TITLES)
+                                .map(each -> fitted(prefixOf(each.finding()) + Printable.text(each.title())))
+                                .toList());
         if (rest.size() > MAX_TITLES) {
             lines.set(MAX_TITLES - 1, "  The report has %d more findings.".formatted(rest.size() - MAX_TITLES + 1));
         }

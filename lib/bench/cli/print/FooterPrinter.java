@@ -31,7 +31,8 @@ public record FooterPrinter(Context context, Supplier<TraceFile> file) {
 
     /** Stores what is left out. The line that names the file is empty if nothing is. */
     public Optional<String> traceLine(Printed above) {
-        return above.layout().filter(ExplanationLayout::isAbridged)
+        return above.layout()
+                .filter(ExplanationLayout::isAbridged)
                 .map(layout -> "Trace       " + file.get().keep(layout.explanation(), context));
     }
 

@@ -27,7 +27,7 @@ final class InterruptPrinter implements TestListener {
     private Optional<Failure> failure = Optional.empty();
 
     /** @param test repeats the run, and has a seed only if it was simulated */
-    private record Failure(RunResult run, TestOptions test, Optional<TestEvent.FoundSmaller> smallest) { }
+    private record Failure(RunResult run, TestOptions test, Optional<TestEvent.FoundSmaller> smallest) {}
 
     InterruptPrinter(Context context) {
         this.context = context;
@@ -42,7 +42,7 @@ final class InterruptPrinter implements TestListener {
             case TestEvent.Searched searched -> searched.result().failure().ifPresent(run -> found(run.result(), true));
             case TestEvent.FoundSmaller smaller ->
                     failure = failure.map(known -> new Failure(known.run, known.test, Optional.of(smaller)));
-            default -> { }
+            default -> {}
         }
     }
 
@@ -63,9 +63,12 @@ final class InterruptPrinter implements TestListener {
         out.println("Interrupted. The nodes have been killed, but a run had already failed.");
         known.smallest.ifPresent(this::printSmallest);
         RunResult run = known.smallest.map(TestEvent.FoundSmaller::run).orElse(known.run);
-        run.failure().ifPresentOrElse(
-                broken -> out.println(out.bad("\n✗ Node " + broken.node() + " " + Printable.lines(broken.reason()))),
-                () -> new FindingPrinter(out).printWhole(RunReport.violations(run)));
+        run.failure()
+                .ifPresentOrElse(
+                        broken ->
+                                out.println(
+                                        out.bad("\n✗ Node " + broken.node() + " " + Printable.lines(broken.reason()))),
+                        () -> new FindingPrinter(out).printWhole(RunReport.violations(run)));
         if (!known.test.hasPlan()) {
             out.println("\nRepeat      " + new SearchPrinter(context, spec).command(known.test));
         }

@@ -38,7 +38,10 @@ public record JUnitFile(Path file) {
         } catch (IOException e) {
             throw new UsageException(option + ": " + Store.reason(e));
         }
-        require(Files.isWritable(Files.exists(file) && !Files.isRegularFile(file) ? file : folder), option, file,
+        require(
+                Files.isWritable(Files.exists(file) && !Files.isRegularFile(file) ? file : folder),
+                option,
+                file,
                 "Its folder is not writable");
     }
 
@@ -47,12 +50,17 @@ public record JUnitFile(Path file) {
      * fails, it is a note: no reason to lose a verdict.
      */
     public void write(List<TestResult> results, PrintStream err) {
-        Map<String, List<TestResult>> suites = results.stream()
-                .collect(Collectors.groupingBy(TestResult::program, LinkedHashMap::new, Collectors.toList()));
+        Map<String, List<TestResult>> suites =
+                results.stream()
+                        .collect(Collectors.groupingBy(TestResult::program, LinkedHashMap::new, Collectors.toList()));
         try {
-            AtomicFile.write(file, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
-                    + suites.entrySet().stream().map(suite -> suite(suite.getKey(), suite.getValue()))
-                            .collect(Collectors.joining()) + "</testsuites>\n");
+            AtomicFile.write(
+                    file,
+                    "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n"
+                            + suites.entrySet().stream()
+                                    .map(suite -> suite(suite.getKey(), suite.getValue()))
+                                    .collect(Collectors.joining())
+                            + "</testsuites>\n");
         } catch (IOException e) {
             err.println("--junit: the file could not be written: " + Store.reason(e));
         }
@@ -61,8 +69,14 @@ public record JUnitFile(Path file) {
     private static String suite(String program, List<TestResult> tests) {
         Duration time = tests.stream().map(TestResult::time).reduce(Duration.ZERO, Duration::plus);
         return "<testsuite name=\"%s\" tests=\"%d\" failures=\"%d\" errors=\"%d\" skipped=\"0\" time=\"%s\">\n"
-                .formatted(escape(program), tests.size(), count(tests, "failure"), count(tests, "error"), seconds(time))
-                + tests.stream().map(JUnitFile::element).collect(Collectors.joining()) + "</testsuite>\n";
+                        .formatted(
+                                escape(program),
+                                tests.size(),
+                                count(tests, "failure"),
+                                count(tests, "error"),
+                                seconds(time))
+                + tests.stream().map(JUnitFile::element).collect(Collectors.joining())
+                + "</testsuite>\n";
     }
 
     private static long count(List<TestResult> tests, String kind) {
@@ -76,21 +90,29 @@ public record JUnitFile(Path file) {
 
     /** GitLab drops a second test of the same name in a suite. */
     private static String element(TestResult test) {
-        String head = "<testcase classname=\"%s\" name=\"%s\" time=\"%s\"".formatted(escape(test.program()),
-                escape((Character.isDigit(test.test().charAt(0)) ? "level " : "") + test.test()), seconds(test.time()));
+        String head =
+                "<testcase classname=\"%s\" name=\"%s\" time=\"%s\""
+                        .formatted(
+                                escape(test.program()),
+                                escape((Character.isDigit(test.test().charAt(0)) ? "level " : "") + test.test()),
+                                seconds(test.time()));
         String first = test.story().isEmpty() ? "" : test.story().getFirst();
         if (test.isValid()) {
-            return head + (first.isEmpty() ? "/>\n" : "><system-out>%s</system-out></testcase>\n".formatted(
-                    escape("warning: " + first)));
+            return head
+                    + (first.isEmpty()
+                            ? "/>\n"
+                            : "><system-out>%s</system-out></testcase>\n".formatted(escape("warning: " + first)));
         }
-        return "%s>\n<%s message=\"%s\">%s</%2$s>\n</testcase>\n".formatted(head,
-                kind(test), escape(first), escape(String.join("\n", test.story()) + traceLine(test)));
+        return "%s>\n<%s message=\"%s\">%s</%2$s>\n</testcase>\n"
+                .formatted(head, kind(test), escape(first), escape(String.join("\n", test.story()) + traceLine(test)));
     }
 
     /** The sentences may name steps that the console leaves out. It prints them only after this file is written. */
     private static String traceLine(TestResult test) {
-        Optional<Explanation> longFailure = test.findings().errors().stream().findFirst()
-                .filter(error -> ExplanationLayout.ofFailure(error).isAbridged());
+        Optional<Explanation> longFailure =
+                test.findings().errors().stream()
+                        .findFirst()
+                        .filter(error -> ExplanationLayout.ofFailure(error).isAbridged());
         if (longFailure.isEmpty() || test.store().isEmpty()) {
             return "";
         }
@@ -109,7 +131,11 @@ public record JUnitFile(Path file) {
 
     /** Text stays text; XML has no place at all for most control characters, which are shown as in a terminal. */
     private static String escape(String text) {
-        return Printable.lines(text).replaceAll("[\uFFFE\uFFFF]", "?").replace("&", "&amp;").replace("<", "&lt;")
-                .replace(">", "&gt;").replace("\"", "&quot;");
+        return Printable.lines(text)
+                .replaceAll("[\uFFFE\uFFFF]", "?")
+                .replace("&", "&amp;")
+                .replace("<", "&lt;")
+                .replace(">", "&gt;")
+                .replace("\"", "&quot;");
     }
 }

@@ -30,14 +30,13 @@ public final class JournalPrinter implements Journal {
                 underWay.put(id, body);
                 print(sends, nanos, "send", src, dest, body);
             }
-            case Event.Recv(long id, String src, String dest) ->
-                    print(receipts, nanos, "recv", src, dest, body(id));
+            case Event.Recv(long id, String src, String dest) -> print(receipts, nanos, "recv", src, dest, body(id));
             case Event.Lost(long id, String src, String dest, Event.Loss why) ->
                     print(receipts, nanos, "lost (" + why.name().toLowerCase() + ")", src, dest, body(id));
             case Event.Log(String node, String line, _, _) when logs ->
-                    out.printf("%s s  %s: %s%n", Times.exact(nanos), node,
-                            Printable.text(HelperLine.withoutCodes(line)));
-            default -> { }
+                    out.printf(
+                            "%s s  %s: %s%n", Times.exact(nanos), node, Printable.text(HelperLine.withoutCodes(line)));
+            default -> {}
         }
     }
 

@@ -19,8 +19,9 @@ public record JsonFile(Path file) {
         try {
             AtomicFile.write(file, Json.print(result.toMap(JsonFile::storedFields)) + "\n");
         } catch (IOException | RuntimeException e) {
-            err.println("--json: the file could not be written: "
-                    + (e instanceof IOException io ? Store.reason(io) : e.getMessage()));
+            err.println(
+                    "--json: the file could not be written: "
+                            + (e instanceof IOException io ? Store.reason(io) : e.getMessage()));
         }
     }
 

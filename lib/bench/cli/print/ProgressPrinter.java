@@ -22,6 +22,7 @@ public final class ProgressPrinter implements TestListener {
     private final BooleanSupplier isOutputHeld;
     private VerdictSoFar verdictSoFar = VerdictSoFar.BEFORE_OFFICIAL_RUN;
     private OptionalLong nextLineNanos = OptionalLong.empty();
+
     /** Stands in for the status line while no run ends, and in a pipe. */
     private Optional<WaitNotice> notice = Optional.empty();
 
@@ -42,12 +43,13 @@ public final class ProgressPrinter implements TestListener {
         verdictSoFar = verdictSoFar.after(event);
         switch (event) {
             case TestEvent.Running running -> running(running);
-            case TestEvent.Profiling _ -> show(verdictSoFar.and("profiling the run"), verdictSoFar.and("profiling the run"));
+            case TestEvent.Profiling _ ->
+                    show(verdictSoFar.and("profiling the run"), verdictSoFar.and("profiling the run"));
             case TestEvent.Searching(long runs) -> searching(Nouns.count(runs, "randomized run"));
             case TestEvent.Shrinking(RunResult original, long operations, int runs) ->
                     shrinking(VerdictSoFar.describe(original), Nouns.count(operations, "operation"), runs);
             case TestEvent.Idle _ -> clear();
-            default -> { }
+            default -> {}
         }
     }
 
@@ -57,7 +59,8 @@ public final class ProgressPrinter implements TestListener {
     }
 
     private void shrinking(String failure, String operations, int runs) {
-        show("Failed: %s. Shrinking: %s left, %s".formatted(failure, operations, Nouns.count(runs, "run")),
+        show(
+                "Failed: %s. Shrinking: %s left, %s".formatted(failure, operations, Nouns.count(runs, "run")),
                 "a run has failed (%s); shrinking is at run %d, and the smallest failure has %s"
                         .formatted(failure, runs, operations));
     }

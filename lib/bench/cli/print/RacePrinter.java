@@ -28,8 +28,10 @@ public record RacePrinter(Context context) {
             return;
         }
         out.println(out.doubtful("! Warning: Go's race detector found " + Nouns.count(all.size(), "data race")));
-        print(result, MAX_SHOWN, "A race can lose an update, but no run has shown that it does, "
-                + "so the verdict stands.");
+        print(
+                result,
+                MAX_SHOWN,
+                "A race can lose an update, but no run has shown that it does, " + "so the verdict stands.");
     }
 
     /** Prints the first race on a map, which is enough to fail the test. */
@@ -46,9 +48,11 @@ public record RacePrinter(Context context) {
         TerminalStream out = context.out();
         List<DataRace> all = result.all();
         for (DataRace race : all.subList(0, Math.min(all.size(), maxShown))) {
-            out.println("\n    Two goroutines use the same %s without synchronization%s:".formatted(
-                    race.isFatal() ? "map" : "memory",
-                    result.races().contains(race) ? "" : " (seen with two clients per node)"));
+            out.println(
+                    "\n    Two goroutines use the same %s without synchronization%s:"
+                            .formatted(
+                                    race.isFatal() ? "map" : "memory",
+                                    result.races().contains(race) ? "" : " (seen with two clients per node)"));
             print(race.earlier());
             print(race.later());
         }
@@ -71,8 +75,11 @@ public record RacePrinter(Context context) {
     /** Empty if the file cannot be read, as after a build with {@code -trimpath}. */
     private Optional<String> source(DataRace.Access access) {
         try {
-            return LenientText.read(context.resolve(access.file())).lines().skip(Math.max(0, access.line() - 1))
-                    .findFirst().map(line -> Printable.brief(line.strip()));
+            return LenientText.read(context.resolve(access.file()))
+                    .lines()
+                    .skip(Math.max(0, access.line() - 1))
+                    .findFirst()
+                    .map(line -> Printable.brief(line.strip()));
         } catch (IOException e) {
             return Optional.empty();
         }

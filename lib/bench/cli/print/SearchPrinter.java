@@ -29,15 +29,23 @@ record SearchPrinter(Context context, TestSpec spec) {
         TerminalStream out = context.out();
         boolean isOverLimits = verdictSoFar == VerdictSoFar.OVER_LIMITS;
         if (result.swarm().isPresent()) {
-            out.println("Search      " + countOfRuns(result, isOverLimits).map(count -> count + "; ").orElse("")
-                    + "--search-seed " + SeedText.ofSearch(result.seed(), spec.options()) + " repeats it");
+            out.println(
+                    "Search      "
+                            + countOfRuns(result, isOverLimits).map(count -> count + "; ").orElse("")
+                            + "--search-seed "
+                            + SeedText.ofSearch(result.seed(), spec.options())
+                            + " repeats it");
             if (result.error().isPresent()) {
-                out.println(out.bad(switch (verdictSoFar) {
-                    case BEFORE_OFFICIAL_RUN -> "✗ Before the official run: ";
-                    case PASSED_OFFICIAL_RUN -> "✗ Passed the official run, but not the search: ";
-                    case FAILED -> "✗ The search fails, too: ";
-                    case OVER_LIMITS -> "✗ Fix this before the limits: ";
-                } + FindingText.of(result.error().get()).label()));
+                out.println(
+                        out.bad(
+                                switch (verdictSoFar) {
+                                            case BEFORE_OFFICIAL_RUN -> "✗ Before the official run: ";
+                                            case PASSED_OFFICIAL_RUN ->
+                                                    "✗ Passed the official run, but not the search: ";
+                                            case FAILED -> "✗ The search fails, too: ";
+                                            case OVER_LIMITS -> "✗ Fix this before the limits: ";
+                                        }
+                                        + FindingText.of(result.error().get()).label()));
             } else if (!isOverLimits && !result.swarm().get().showsBug()) {
                 passed(result.swarm().get(), verdictSoFar == VerdictSoFar.PASSED_OFFICIAL_RUN);
             }
@@ -76,26 +84,44 @@ record SearchPrinter(Context context, TestSpec spec) {
         if (!reached.isEmpty()) {
             new Summary(context).figure("Reached", List.of("up to " + reached));
         }
-        result.suspect().or(result::warning).map(suspect -> suspect.run().result()).or(result::excused)
+        result.suspect()
+                .or(result::warning)
+                .map(suspect -> suspect.run().result())
+                .or(result::excused)
                 .ifPresent(run -> out.println("Repeat      " + command(run.test())));
-        result.evidence().map(warning -> FindingText.of(warning).label()).ifPresentOrElse(
-                why -> out.println(out.doubtful(
-                        (afterOfficialRun ? "! Passed the official run, but may have a bug: " : "! ") + why)),
-                () -> out.println(out.good(afterOfficialRun
-                        ? "✓ Valid, also in " + Nouns.count(result.valid(), "randomized run")
-                        : "✓ Valid in " + Nouns.count(result.valid(), "simulated run"))));
+        result.evidence()
+                .map(warning -> FindingText.of(warning).label())
+                .ifPresentOrElse(
+                        why ->
+                                out.println(
+                                        out.doubtful(
+                                                (afterOfficialRun
+                                                                ? "! Passed the official run, but may have a bug: "
+                                                                : "! ")
+                                                        + why)),
+                        () ->
+                                out.println(
+                                        out.good(
+                                                afterOfficialRun
+                                                        ? "✓ Valid, also in "
+                                                                + Nouns.count(result.valid(), "randomized run")
+                                                        : "✓ Valid in "
+                                                                + Nouns.count(result.valid(), "simulated run"))));
         int tooShort = result.unjudged() - result.givenUp() - result.cutShort();
         if (tooShort > MANY * result.played()) {
-            out.println("Note        %s had no verdict, because the history gave the checker too little to check"
-                    .formatted(Nouns.count(tooShort, "more run")));
+            out.println(
+                    "Note        %s had no verdict, because the history gave the checker too little to check"
+                            .formatted(Nouns.count(tooShort, "more run")));
         }
         if (result.cutShort() > 0) {
-            out.println("Note        %s had no verdict, because the nodes sent more than the budget allows"
-                    .formatted(Nouns.count(result.cutShort(), "larger run")));
+            out.println(
+                    "Note        %s had no verdict, because the nodes sent more than the budget allows"
+                            .formatted(Nouns.count(result.cutShort(), "larger run")));
         }
         if (result.givenUp() > 0) {
-            out.println("Note        %s had no verdict, because a node's behaviour is unsupported by the simulator"
-                    .formatted(Nouns.count(result.givenUp(), "more run")));
+            out.println(
+                    "Note        %s had no verdict, because a node's behaviour is unsupported by the simulator"
+                            .formatted(Nouns.count(result.givenUp(), "more run")));
         }
     }
 
@@ -106,8 +132,8 @@ record SearchPrinter(Context context, TestSpec spec) {
         if (finding.is(Code.REMEMBERED_RUN_FAILS)) {
             out.println(out.bad("✗ " + label + ": ") + file.orElseThrow());
         } else if (finding.is(Code.REMEMBERED_SCENARIO_FAILS)) {
-            out.println(out.doubtful((hasFailed ? "! Also: " : "! Passed the official run, but may have a bug: ")
-                    + label));
+            out.println(
+                    out.doubtful((hasFailed ? "! Also: " : "! Passed the official run, but may have a bug: ") + label));
             new CounterexamplePrinter(context).stored(file.orElseThrow(), spec.bin());
         } else if (finding.is(Code.REMEMBERED_RUN_UNDECIDED)) {
             out.println(out.doubtful("! Maybe not fixed: " + label) + ". It stays in " + file.orElseThrow());
@@ -156,7 +182,8 @@ record SearchPrinter(Context context, TestSpec spec) {
 
     /** The command that repeats a run. */
     String command(TestOptions test) {
-        return SeedText.shorten("maelstrom "
-                + ShellWords.join(CommandWriter.write(test, true, List.of("--bin", spec.bin()), spec.args())));
+        return SeedText.shorten(
+                "maelstrom "
+                        + ShellWords.join(CommandWriter.write(test, true, List.of("--bin", spec.bin()), spec.args())));
     }
 }

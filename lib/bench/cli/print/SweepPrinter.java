@@ -38,16 +38,16 @@ public record SweepPrinter(Context context, boolean isShard) {
         stored.forEach((seed, folder) ->
                 out.println("Results     " + context.shown(folder) + " (seed " + tally.name(seed) + ")"));
         if (tally.failures().size() > stored.size()) {
-            out.println("Note        of " + tally.failures().size() + " failing runs, " + stored.size()
-                    + " are stored");
+            out.println(
+                    "Note        of " + tally.failures().size() + " failing runs, " + stored.size() + " are stored");
         }
         out.println("\n" + RunReport.closingLine(tally.worst().ending()));
     }
 
     /** The line that says how long the runs took. */
     public static String speed(SeriesRunner.Result result) {
-        return "Speed       %s in %.1f s, %.1f per second%n".formatted(Nouns.count(result.ran(), "run"),
-                result.seconds(), result.ran() / result.seconds());
+        return "Speed       %s in %.1f s, %.1f per second%n"
+                .formatted(Nouns.count(result.ran(), "run"), result.seconds(), result.ran() / result.seconds());
     }
 
     public void printInterrupted(Tally tally) {
@@ -55,8 +55,13 @@ public record SweepPrinter(Context context, boolean isShard) {
             context.out().println(tally.toLine());
         } else {
             print(tally, 0);
-            context.out().println("\nInterrupted after " + tally.ran() + " of "
-                    + Nouns.count(tally.seeds().count(), "seed") + ".");
+            context.out()
+                    .println(
+                            "\nInterrupted after "
+                                    + tally.ran()
+                                    + " of "
+                                    + Nouns.count(tally.seeds().count(), "seed")
+                                    + ".");
         }
     }
 
@@ -68,27 +73,42 @@ public record SweepPrinter(Context context, boolean isShard) {
     private void print(Tally tally, long unseen, Map<Long, Path> stored) {
         PrintStream out = context.out();
         String why = tally.failures().isEmpty() ? " (interrupted)" : " (--keep-going runs all)";
-        out.println("Seeds       " + tally.name(tally.seeds().range()) + ": " + tally.describe()
-                + (unseen > 0 ? ". Not run: " + unseen + why : ""));
-        tally.failures().stream().filter(failure -> !failure.cause().isEmpty()).findFirst().ifPresent(failure -> {
-            out.println("Reason      " + Printable.brief(failure.cause()) + " (seed " + tally.name(failure.seed())
-                    + ")");
-            Stream.ofNullable(stored.get(failure.seed())).flatMap(SweepPrinter::lastWords)
-                    .forEach(line -> out.println("    | " + Printable.brief(line)));
-        });
-        tally.failures().stream().filter(failure -> stored.containsKey(failure.seed()))
+        out.println(
+                "Seeds       "
+                        + tally.name(tally.seeds().range())
+                        + ": "
+                        + tally.describe()
+                        + (unseen > 0 ? ". Not run: " + unseen + why : ""));
+        tally.failures().stream()
+                .filter(failure -> !failure.cause().isEmpty())
+                .findFirst()
+                .ifPresent(failure -> {
+                    out.println(
+                            "Reason      "
+                                    + Printable.brief(failure.cause())
+                                    + " (seed "
+                                    + tally.name(failure.seed())
+                                    + ")");
+                    Stream.ofNullable(stored.get(failure.seed()))
+                            .flatMap(SweepPrinter::lastWords)
+                            .forEach(line -> out.println("    | " + Printable.brief(line)));
+                });
+        tally.failures().stream()
+                .filter(failure -> stored.containsKey(failure.seed()))
                 .forEach(failure -> printIfNotRepeated(out, failure, stored.get(failure.seed())));
         printStarvation(tally, stored);
-        tally.stricterChecks().forEach(note ->
-                    out.println("Note        " + String.join(" ", FindingText.of(note).text())));
+        tally.stricterChecks()
+                .forEach(note -> out.println("Note        " + String.join(" ", FindingText.of(note).text())));
         printCommand(tally);
     }
 
     /** The stored files of a failure are those of a replay. Says so if that replay does not show it. */
     private static void printIfNotRepeated(PrintStream out, Tally.Failure failure, Path replay) {
         if (new StoredRun(replay).ending().equals(Optional.of(Status.VALID))) {
-            Finding finding = Finding.of(Code.VALID_REPLAY).with("cause", failure.reason())
-                    .with("exception", failure.exception());
+            Finding finding =
+                    Finding.of(Code.VALID_REPLAY)
+                            .with("cause", failure.reason())
+                            .with("exception", failure.exception());
             out.println("Note        " + Printable.text(String.join(" ", FindingText.of(finding).text())));
         }
     }
@@ -109,15 +129,28 @@ public record SweepPrinter(Context context, boolean isShard) {
 
     /** Prints the command that repeats the first failure. */
     public void printCommand(Tally tally) {
-        tally.failures().stream().findFirst().ifPresent(first -> context.out().println("Repeat      "
-                + (first.test() != null ? SeedText.shorten(first.test()) : command(tally, first.seed()))));
+        tally.failures().stream()
+                .findFirst()
+                .ifPresent(first ->
+                        context.out()
+                                .println(
+                                        "Repeat      "
+                                                + (first.test() != null
+                                                        ? SeedText.shorten(first.test())
+                                                        : command(tally, first.seed()))));
     }
 
     private static String command(Tally tally, long seed) {
         boolean isScenario = tally.command().stream().anyMatch(word -> word.startsWith("--scenario"));
-        return ShellWords.join(new Arguments(tally.command()).without("--sim-version").startingWith("maelstrom")
-                .with(isScenario ? List.of("--seeds", tally.name(seed + ".." + seed))
-                        : List.of("--engine", "sim", "--seed", tally.name(seed))).all());
+        return ShellWords.join(
+                new Arguments(tally.command())
+                        .without("--sim-version")
+                        .startingWith("maelstrom")
+                        .with(
+                                isScenario
+                                        ? List.of("--seeds", tally.name(seed + ".." + seed))
+                                        : List.of("--engine", "sim", "--seed", tally.name(seed)))
+                        .all());
     }
 
     /** What the node that broke a stored run has logged at its end. */

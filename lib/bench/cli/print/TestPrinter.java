@@ -53,27 +53,37 @@ public final class TestPrinter implements TestListener {
     private final boolean isWatched;
     private final ProgressPrinter progress;
     private final InterruptPrinter interruption;
+
     /** Not the time of the last build, because a test that restarts is built again. */
     private final LocalDateTime began = LocalDateTime.now();
 
     private TestPlan test;
     private Journal journal = Journal.NOBODY;
     private int repetitions;
+
     /** Present if no official run has begun since the search. */
     private Optional<SearchResult> search = Optional.empty();
+
     /** Whether the run that is being shrunk has been printed with its verdict. */
     private boolean isVerdictPrinted;
+
     /** Whether the last run that was printed is a counterexample. */
     private boolean isShrunk;
+
     private boolean isInterrupted;
+
     /** The last run, until its errors are printed. */
     private Optional<RunReport> pending = Optional.empty();
+
     /** The line with the command that repeats that run, if it has been printed. */
     private Optional<String> repeatLine = Optional.empty();
+
     /** The findings among the held output that a failure shows, too. */
     private final List<Finding> heldNotes = new ArrayList<>();
+
     /** Each is printed once, also if planning and then a run tell it, or the test restarts. */
     private final Set<Finding> fallbacks = new HashSet<>();
+
     private boolean showsOnlyFailure;
 
     /**
@@ -127,8 +137,9 @@ public final class TestPrinter implements TestListener {
         }
         closingLine(result.ending(), result.run().flatMap(RunResult::upstream).isPresent());
         if (spec.testCount() > 1) {
-            out.printf("Runs        %d of %d ran, %d passed%n", repetitions + 1, spec.testCount(),
-                    result.isValid() ? repetitions + 1 : repetitions);
+            out.printf(
+                    "Runs        %d of %d ran, %d passed%n",
+                    repetitions + 1, spec.testCount(), result.isValid() ? repetitions + 1 : repetitions);
         }
         if (result.isValid()) {
             new Summary(context).warning(result.findings());
@@ -139,8 +150,10 @@ public final class TestPrinter implements TestListener {
     private boolean hasOneVerdict() {
         TestSpec spec = test.spec();
         boolean showsUpstream = test.engine() instanceof JepsenEngine && !JepsenEngine.isQuiet(spec.options());
-        return (spec.level().isPresent() || test.has(Step.Kind.SEARCH)) && !spec.asksForShrink()
-                && !test.request().isLogged() && !showsUpstream;
+        return (spec.level().isPresent() || test.has(Step.Kind.SEARCH))
+                && !spec.asksForShrink()
+                && !test.request().isLogged()
+                && !showsUpstream;
     }
 
     private void release() {
@@ -179,14 +192,19 @@ public final class TestPrinter implements TestListener {
         }
         RunResult run = result.run().orElseThrow();
         if (run.test().isQuietRun() && !run.test().hasPlan()) {
-            TestOptions repeated = result.ranOn(EngineKind.SIM) ? run.test()
-                    : run.test().reset(TestOption.SEED, TestOption.SIM_VERSION);
+            TestOptions repeated =
+                    result.ranOn(EngineKind.SIM)
+                            ? run.test()
+                            : run.test().reset(TestOption.SEED, TestOption.SIM_VERSION);
             repeatLine = Optional.of("Repeat      " + new SearchPrinter(context, test.spec()).command(repeated));
             out.println(repeatLine.get());
-        } else if (result.ranOn(EngineKind.SIM) && !run.test().hasPlan() && run.failure().isEmpty()
+        } else if (result.ranOn(EngineKind.SIM)
+                && !run.test().hasPlan()
+                && run.failure().isEmpty()
                 && !Judge.exceedsOnlyLimits(result.results())) {
-            out.println("Find the step that caused it:  "
-                    + ShellWords.join(why.with(List.of("--seed", SeedText.of(run.test()))).all()));
+            out.println(
+                    "Find the step that caused it:  "
+                            + ShellWords.join(why.with(List.of("--seed", SeedText.of(run.test()))).all()));
         }
     }
 
@@ -199,8 +217,10 @@ public final class TestPrinter implements TestListener {
                 || result.run().flatMap(RunResult::failure).filter(NodeFailure::isAboutTraffic).isPresent()) {
             commands.add("maelstrom report has the whole profile");
         } else if (endsWithTrace && !spec.asksForShrink()) { // --shrink has printed another run since
-            commands.add(result.findings().trace().extent() == Trace.Extent.WHOLE ? "maelstrom report draws these steps"
-                    : "maelstrom " + (result.ranOn(EngineKind.SIM) ? "why" : "report") + " shows more steps");
+            commands.add(
+                    result.findings().trace().extent() == Trace.Extent.WHOLE
+                            ? "maelstrom report draws these steps"
+                            : "maelstrom " + (result.ranOn(EngineKind.SIM) ? "why" : "report") + " shows more steps");
         }
         if (!result.hasFailedToStart()) {
             spec.level().ifPresent(level -> commands.add("maelstrom hint " + level + " gives a hint"));
@@ -212,8 +232,8 @@ public final class TestPrinter implements TestListener {
 
     /** Prints the errors of the last run with their trace or its profile, if it has any. */
     public void printFailure() {
-        pending.filter(report -> !report.findings().errors().isEmpty()).ifPresent(report ->
-                footer(report).printAfter(new FindingPrinter(out).print(report), repeatLine));
+        pending.filter(report -> !report.findings().errors().isEmpty())
+                .ifPresent(report -> footer(report).printAfter(new FindingPrinter(out).print(report), repeatLine));
         pending = Optional.empty();
         repeatLine = Optional.empty();
     }
@@ -243,7 +263,7 @@ public final class TestPrinter implements TestListener {
         switch (event) {
             case TestEvent.Recorded(long nanos, Event recorded) -> journal.record(nanos, recorded);
             case TestEvent.Explaining(RunResult run) -> announceLimit(run);
-            case TestEvent.Progress _ -> { }
+            case TestEvent.Progress _ -> {}
             case TestEvent.Built built -> built(built.plan());
             case TestEvent.RunBegan(Engine engine, Request request) -> runBegan(engine, request);
             case TestEvent.UpstreamOutput(byte[] bytes, boolean isError) ->
@@ -253,7 +273,8 @@ public final class TestPrinter implements TestListener {
                     held.hold();
                 }
                 new Summary(context).print(report, began, getsShrunk);
-                report.pass().map(new FindingPrinter(out)::printSteps)
+                report.pass()
+                        .map(new FindingPrinter(out)::printSteps)
                         .ifPresent(steps -> footer(report).printAfter(steps, Optional.empty()));
                 isVerdictPrinted = getsShrunk;
                 pending = Optional.of(report);
@@ -274,7 +295,7 @@ public final class TestPrinter implements TestListener {
                 }
                 isVerdictPrinted = true;
             }
-            case TestEvent.FoundSmaller _ -> { }
+            case TestEvent.FoundSmaller _ -> {}
             case TestEvent.Shrunk shrunk -> {
                 SearchPrinter printer = new SearchPrinter(context, test.spec());
                 printer.print(shrunk, isVerdictPrinted, began);
@@ -311,8 +332,12 @@ public final class TestPrinter implements TestListener {
         test = built;
         Request request = built.request();
         if (request.isLogged()) {
-            journal = new JournalPrinter(out, request.has(RunFlag.LOG_STDERR), request.has(RunFlag.LOG_NET_SEND),
-                    request.has(RunFlag.LOG_NET_RECV));
+            journal =
+                    new JournalPrinter(
+                            out,
+                            request.has(RunFlag.LOG_STDERR),
+                            request.has(RunFlag.LOG_NET_SEND),
+                            request.has(RunFlag.LOG_NET_RECV));
         }
         if (hasOneVerdict() && built.has(Step.Kind.SEARCH)) { // without a search, the official run is announced
             held.hold();
@@ -325,8 +350,9 @@ public final class TestPrinter implements TestListener {
             out.println();
         } else if (search.filter(result -> result.showsBug() || progress.verdictSoFar() == VerdictSoFar.OVER_LIMITS)
                 .isPresent()) {
-            out.println(out.doubtful(
-                    "\n! Warning: the node fails in simulated runs. Upstream Maelstrom may still accept it.\n"));
+            out.println(
+                    out.doubtful(
+                            "\n! Warning: the node fails in simulated runs. Upstream Maelstrom may still accept it.\n"));
         }
         search = Optional.empty();
         isShrunk = false;
@@ -337,14 +363,18 @@ public final class TestPrinter implements TestListener {
             new StatusLine(console).show(() -> "Engine: " + engine.name());
         }
         switch (engine) {
-            case SimEngine sim -> out.printf("Engine: sim (%svirtual time; --seed %s %s this run)%n",
-                    sim.sharesJvm(request) ? "in this JVM, " : "",
-                    SeedText.of(request.options()),
-                    sim.isDeterministic(request) ? "repeats" : "may not repeat");
-            case JepsenEngine jepsen -> jepsen.maelstrom().ifPresent(installed -> {
-                out.println("Engine: jepsen (upstream Maelstrom, " + installed + ")");
-                RealMaelstrom.needs(context).ifPresent(out::println);
-            });
+            case SimEngine sim ->
+                    out.printf(
+                            "Engine: sim (%svirtual time; --seed %s %s this run)%n",
+                            sim.sharesJvm(request) ? "in this JVM, " : "",
+                            SeedText.of(request.options()),
+                            sim.isDeterministic(request) ? "repeats" : "may not repeat");
+            case JepsenEngine jepsen ->
+                    jepsen.maelstrom()
+                            .ifPresent(installed -> {
+                                out.println("Engine: jepsen (upstream Maelstrom, " + installed + ")");
+                                RealMaelstrom.needs(context).ifPresent(out::println);
+                            });
             default -> out.println("Engine: live (processes, in real time)");
         }
     }
@@ -365,8 +395,10 @@ public final class TestPrinter implements TestListener {
                 release();
             }
             case PROCESSES -> startOver("The test restarts: its in-process runs do not count.");
-            case SERIAL -> startOver("A run failed only in parallel with another one: do the nodes use a fixed file or "
-                    + "port? The search restarts with one run at a time.");
+            case SERIAL ->
+                    startOver(
+                            "A run failed only in parallel with another one: do the nodes use a fixed file or "
+                                    + "port? The search restarts with one run at a time.");
         }
     }
 

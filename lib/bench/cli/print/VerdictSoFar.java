@@ -43,17 +43,23 @@ public enum VerdictSoFar {
     /** What is wrong with a run, in a few words such as {@code a value lost}. */
     public static String describe(RunResult failed) {
         List<String> anomalies = failed.cause().anomalies();
-        return Printable.text(failed.failure().map(VerdictSoFar::describe).orElseGet(() ->
-                anomalies.isEmpty() ? failed.cause().toString() : Anomaly.named(anomalies.getFirst()).inWords()));
+        return Printable.text(
+                failed.failure()
+                        .map(VerdictSoFar::describe)
+                        .orElseGet(() ->
+                                anomalies.isEmpty()
+                                        ? failed.cause().toString()
+                                        : Anomaly.named(anomalies.getFirst()).inWords()));
     }
 
     private static String describe(NodeFailure failure) {
-        return failure.node() + switch (failure.kind()) {
-            case CRASH -> " has crashed";
-            case LOOP, STUCK -> " hangs";
-            case STORM, TIMER_LEAK, MESSAGE_GROWTH, OVERLOAD -> " exceeds the work budget";
-            case PROTOCOL, NOT_SIMULATABLE -> " has aborted the test";
-        };
+        return failure.node()
+                + switch (failure.kind()) {
+                    case CRASH -> " has crashed";
+                    case LOOP, STUCK -> " hangs";
+                    case STORM, TIMER_LEAK, MESSAGE_GROWTH, OVERLOAD -> " exceeds the work budget";
+                    case PROTOCOL, NOT_SIMULATABLE -> " has aborted the test";
+                };
     }
 
     /** Such as {@code the official test passes; searching}. */

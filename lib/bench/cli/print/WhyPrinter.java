@@ -17,8 +17,7 @@ public final class WhyPrinter {
     private static final int ROWS = 5;
     private static final int COLUMN = 2;
 
-    private WhyPrinter() {
-    }
+    private WhyPrinter() {}
 
     public static void print(PrintStream out, NoReturn.Answer answer, Steps steps) {
         if (!answer.isCertainFromTheStart()) {
@@ -46,15 +45,22 @@ public final class WhyPrinter {
 
     /** Says that a run without clients may have failed for its elections, and which command tells. */
     public static void electionsNotJudged(PrintStream out, List<String> challenge) {
-        out.println("This run has no clients, and tests only the elections. Only challenge judges the items of their "
-                + "checklist,\nand explains the first that fails:\n\n    maelstrom " + ShellWords.join(challenge));
+        out.println(
+                "This run has no clients, and tests only the elections. Only challenge judges the items of their "
+                        + "checklist,\nand explains the first that fails:\n\n    maelstrom "
+                        + ShellWords.join(challenge));
     }
 
     /** Says how the run ended that is to be explained. */
     public static void replayed(PrintStream out, TestOptions test, Reason cause) {
         if (cause.isValid()) {
-            out.println("Seed " + SeedText.of(test) + " is valid: there is nothing to explain. "
-                    + "--seeds 1.." + SeedText.of(test.withSeed(1000)) + " looks for one that is not.");
+            out.println(
+                    "Seed "
+                            + SeedText.of(test)
+                            + " is valid: there is nothing to explain. "
+                            + "--seeds 1.."
+                            + SeedText.of(test.withSeed(1000))
+                            + " looks for one that is not.");
             return;
         }
         out.println((test.hasPlan() ? "The scenario is " : "Seed " + SeedText.of(test) + " is ") + cause);

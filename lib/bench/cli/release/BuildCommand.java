@@ -15,10 +15,14 @@ import picocli.CommandLine.Parameters;
  * works only on this machine. For somebody who has no JBang, {@code jbang export portable SCRIPT} makes a jar with its
  * libraries beside it.
  */
-@Command(name = "build", customSynopsis = "maelstrom build SCRIPT [-o FILE] [-- ARGUMENT...]",
-        description = {"Turns a JBang script into a fast executable for upstream Maelstrom's --bin.",
+@Command(
+        name = "build",
+        customSynopsis = "maelstrom build SCRIPT [-o FILE] [-- ARGUMENT...]",
+        description = {
+            "Turns a JBang script into a fast executable for upstream Maelstrom's --bin.",
             "The file works in any folder of this machine. After you edit the script or update the JDK, build it "
-                    + "again."})
+                    + "again."
+        })
 public final class BuildCommand extends Subcommand {
 
     private static final String EXTENSION = ".java";
@@ -29,16 +33,21 @@ public final class BuildCommand extends Subcommand {
     @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "Arguments that every node gets.")
     private List<String> arguments = new ArrayList<>();
 
-    @Option(names = {"-o", "--output"}, paramLabel = "FILE", defaultValue = ".",
-            description = "The file to write, or a folder for it. Default: the script's name without .java, "
-                    + "in the current folder.")
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            defaultValue = ".",
+            description =
+                    "The file to write, or a folder for it. Default: the script's name without .java, "
+                            + "in the current folder.")
     private Path output;
 
     @Override
     public Integer call() throws IOException {
         requireThat(script.toString().endsWith(EXTENSION), script, "only a .java script can be built");
         requireThat(Files.isRegularFile(script) && Files.isReadable(script), script, "there is no such readable file");
-        require(arguments.isEmpty() || spec.commandLine().getParseResult().originalArgs().contains("--"),
+        require(
+                arguments.isEmpty() || spec.commandLine().getParseResult().originalArgs().contains("--"),
                 "maelstrom build takes one script. Put -o before the file to write, and -- before a node's arguments");
         Path file = Files.isDirectory(output) ? output.resolve(defaultName()) : output;
         requireWritable(file);
@@ -55,7 +64,9 @@ public final class BuildCommand extends Subcommand {
     private void requireWritable(Path file) throws IOException {
         requireThat(!file.toString().endsWith(EXTENSION), file, "that is a name for a script; choose another with -o");
         boolean isEmpty = Files.isRegularFile(file) && Files.size(file) == 0; // as mktemp leaves it
-        requireThat(!Files.exists(file) || isEmpty || Snapshot.isLauncher(file), file,
+        requireThat(
+                !Files.exists(file) || isEmpty || Snapshot.isLauncher(file),
+                file,
                 "it exists, and maelstrom build did not write it; choose another name with -o");
         Path folder = file.toAbsolutePath().getParent();
         requireThat(Files.isDirectory(folder), file, "its folder does not exist");

@@ -9,32 +9,46 @@ import java.util.spi.ToolProvider;
 public final class BundledJdk {
 
     /** The bench needs some of them, the real Maelstrom and scripts others. The last one lets a debugger in. */
-    private static final List<String> MODULES = List.of("java.se", "jdk.compiler", "jdk.httpserver", "jdk.management",
-            "jdk.unsupported", "jdk.jdwp.agent");
+    private static final List<String> MODULES =
+            List.of("java.se", "jdk.compiler", "jdk.httpserver", "jdk.management", "jdk.unsupported", "jdk.jdwp.agent");
 
     /**
      * Not compressed, because an archive of it is then smaller, and Java starts faster. The JDK may be modified, for
      * example by a company's certificates, which then travel, too.
      */
-    private static final List<String> OPTIONS = List.of("--strip-debug", "--no-header-files", "--no-man-pages",
-            "--compress", "zip-0", "--ignore-modified-runtime");
+    private static final List<String> OPTIONS =
+            List.of(
+                    "--strip-debug",
+                    "--no-header-files",
+                    "--no-man-pages",
+                    "--compress",
+                    "zip-0",
+                    "--ignore-modified-runtime");
 
-    private BundledJdk() {
-    }
+    private BundledJdk() {}
 
     /** Makes it in a new folder. */
     public static void link(Path folder) {
         String jdk = "Java " + Runtime.version().feature() + " in " + System.getProperty("java.home");
-        ToolProvider jlink = ToolProvider.findFirst("jlink").orElseThrow(() -> new BuildException(
-                jdk + " has no jlink, which builds the small JDK: install a full JDK"));
+        ToolProvider jlink =
+                ToolProvider.findFirst("jlink")
+                        .orElseThrow(() ->
+                                new BuildException(
+                                        jdk + " has no jlink, which builds the small JDK: install a full JDK"));
         StringWriter said = new StringWriter();
         List<String> words = new ArrayList<>(OPTIONS);
         words.addAll(List.of("--add-modules", String.join(",", MODULES), "--output", folder.toString()));
         PrintWriter out = new PrintWriter(said);
         if (jlink.run(out, out, words.toArray(String[]::new)) != 0) {
-            throw new BuildException(jdk + " cannot be reduced with jlink: " + said.toString().lines()
-                    .filter(line -> line.startsWith("Error: ")).findFirst().orElse("jlink does not say why")
-                    + " (a JDK with the folder jmods can always be used)");
+            throw new BuildException(
+                    jdk
+                            + " cannot be reduced with jlink: "
+                            + said.toString()
+                                    .lines()
+                                    .filter(line -> line.startsWith("Error: "))
+                                    .findFirst()
+                                    .orElse("jlink does not say why")
+                            + " (a JDK with the folder jmods can always be used)");
         }
     }
 

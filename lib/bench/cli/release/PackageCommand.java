@@ -13,30 +13,42 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
 /** {@code maelstrom package}: everything compiled, in one archive that needs no network. */
-@Command(name = "package", description = {
-    "Packs the compiled bench, its commands, the helper, the scripts, the tests and the manual.",
-    "The archive can be unpacked anywhere and works offline. It needs a JDK unless you use --with-java."})
+@Command(
+        name = "package",
+        description = {
+            "Packs the compiled bench, its commands, the helper, the scripts, the tests and the manual.",
+            "The archive can be unpacked anywhere and works offline. It needs a JDK unless you use --with-java."
+        })
 public final class PackageCommand extends Subcommand {
 
     /** The project's own files. What an earlier packing has added to them is made again. */
-    private static final Pattern PARTS = Pattern.compile(
-            "[^/]+\\.java|README\\.md|devbox\\.json|\\.envrc|(\\.ci|\\.github|\\.jbang|tests)/.*"
-            + "|lib/(?!java/|bench/(lib/|[^/]+\\.(jar|so|html)$)).*");
+    private static final Pattern PARTS =
+            Pattern.compile(
+                    "[^/]+\\.java|README\\.md|devbox\\.json|\\.envrc|(\\.ci|\\.github|\\.jbang|tests)/.*"
+                            + "|lib/(?!java/|bench/(lib/|[^/]+\\.(jar|so|html)$)).*");
 
-    @Option(names = "--to", paramLabel = "FOLDER", description = "The folder for the archive. Default: the current "
-            + "folder.")
+    @Option(
+            names = "--to",
+            paramLabel = "FOLDER",
+            description = "The folder for the archive. Default: the current " + "folder.")
     private Path target = Path.of("");
 
-    @Option(names = "--with-java", description = "Includes a small JDK, for machines that have none. They must have "
-            + "the same operating system and processor architecture as this one.")
+    @Option(
+            names = "--with-java",
+            description =
+                    "Includes a small JDK, for machines that have none. They must have "
+                            + "the same operating system and processor architecture as this one.")
     private boolean withJava;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         String name = "gossip-glomers-" + Version.PROJECT;
-        Path archive = Files.createDirectories(context().absoluteFolder().resolve(target))
-                .resolve(name + (withJava ? "-" + BundledJdk.platform() : "")
-                        + (Platform.IS_WINDOWS ? ".zip" : ".tar.gz"));
+        Path archive =
+                Files.createDirectories(context().absoluteFolder().resolve(target))
+                        .resolve(
+                                name
+                                        + (withJava ? "-" + BundledJdk.platform() : "")
+                                        + (Platform.IS_WINDOWS ? ".zip" : ".tar.gz"));
         try (TemporaryFolder temporary = TemporaryFolder.create("package-")) {
             Path work = temporary.path();
             if (withJava) {
@@ -46,11 +58,16 @@ public final class PackageCommand extends Subcommand {
             copy(context().home(), work.resolve(name), PARTS);
             copy(bench, work.resolve(name).resolve("lib/bench"), Pattern.compile("bench\\.jar|lib/[^/]+\\.jar"));
             Report.writeTemplate(work.resolve(name).resolve("lib/bench"));
-            List<String> processors = new ShimBuild(context(), cli.engines.builder().cache()).pack(work.resolve(name)
-                    .resolve("lib/bench"));
-            context().err().println("Virtual time for programs without a C compiler: "
-                    + (processors.isEmpty() ? "none, because building it needs Linux and a C compiler"
-                            : String.join(", ", processors)));
+            List<String> processors =
+                    new ShimBuild(context(), cli.engines.builder().cache())
+                            .pack(work.resolve(name).resolve("lib/bench"));
+            context()
+                    .err()
+                    .println(
+                            "Virtual time for programs without a C compiler: "
+                                    + (processors.isEmpty()
+                                            ? "none, because building it needs Linux and a C compiler"
+                                            : String.join(", ", processors)));
             if (!(Platform.IS_WINDOWS ? zip(work, name, archive) : tar(work, name, archive))) {
                 Files.deleteIfExists(archive); // a part of it looks like the whole
                 throw new IOException("cannot write " + archive);
@@ -61,8 +78,19 @@ public final class PackageCommand extends Subcommand {
     }
 
     private boolean zip(Path work, String name, Path archive) {
-        return ToolProvider.findFirst("jar").orElseThrow().run(context().out(), context().err(), "--create",
-                "--no-manifest", "--file", archive.toString(), "-C", work.toString(), name) == 0;
+        return ToolProvider.findFirst("jar")
+                        .orElseThrow()
+                        .run(
+                                context().out(),
+                                context().err(),
+                                "--create",
+                                "--no-manifest",
+                                "--file",
+                                archive.toString(),
+                                "-C",
+                                work.toString(),
+                                name)
+                == 0;
     }
 
     private boolean tar(Path work, String name, Path archive) throws IOException, InterruptedException {
@@ -76,8 +104,8 @@ public final class PackageCommand extends Subcommand {
     private static void openToAll(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             for (Path file : all.toList()) {
-                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(
-                        Files.isExecutable(file) ? "rwxr-xr-x" : "rw-r--r--"));
+                Files.setPosixFilePermissions(
+                        file, PosixFilePermissions.fromString(Files.isExecutable(file) ? "rwxr-xr-x" : "rw-r--r--"));
             }
         }
     }
@@ -88,10 +116,13 @@ public final class PackageCommand extends Subcommand {
             return Optional.empty();
         }
         try {
-            Process git = Children.start(new ProcessBuilder("git", "-C", folder.toString(), "ls-files", "-z")
-                    .redirectError(ProcessBuilder.Redirect.DISCARD));
+            Process git =
+                    Children.start(
+                            new ProcessBuilder("git", "-C", folder.toString(), "ls-files", "-z")
+                                    .redirectError(ProcessBuilder.Redirect.DISCARD));
             String files = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return files.isEmpty() ? Optional.empty()
+            return files.isEmpty()
+                    ? Optional.empty()
                     : Optional.of(Stream.of(files.split("\0")).map(Path::of).collect(Collectors.toSet()));
         } catch (IOException e) {
             return Optional.empty(); // there is no Git here
@@ -102,9 +133,13 @@ public final class PackageCommand extends Subcommand {
         Optional<Set<Path>> known = knownToGit(folder);
         List<Path> files;
         try (Stream<Path> all = Files.walk(folder)) {
-            files = all.map(folder::relativize).filter(file -> wanted.matcher(Platform.portable(file)).matches()
-                    && Files.isRegularFile(folder.resolve(file)) && known.map(set -> set.contains(file)).orElse(true))
-                    .toList();
+            files =
+                    all.map(folder::relativize)
+                            .filter(file ->
+                                    wanted.matcher(Platform.portable(file)).matches()
+                                            && Files.isRegularFile(folder.resolve(file))
+                                            && known.map(set -> set.contains(file)).orElse(true))
+                            .toList();
         }
         for (Path file : files) {
             Files.createDirectories(to.resolve(file).getParent());

@@ -61,8 +61,12 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
             fetchMaelstrom();
         }
         if (!notBuilt.isEmpty()) {
-            out.println("Not built: " + notBuilt.stream().map(script -> script.getFileName().toString())
-                    .collect(Collectors.joining(", ")) + " (the reason is above). All other scripts are ready.");
+            out.println(
+                    "Not built: "
+                            + notBuilt.stream()
+                                    .map(script -> script.getFileName().toString())
+                                    .collect(Collectors.joining(", "))
+                            + " (the reason is above). All other scripts are ready.");
         }
         return notBuilt;
     }
@@ -73,8 +77,11 @@ public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
         Catalogue.Challenge first = Catalogue.levels().getFirst();
         context.out().println("testing " + first.script());
         TestResult result = ReferenceRun.of(context, Solution.of(first.level()), 1);
-        context.out().println(result.isValid() ? "This machine is ready, and needs no network from now on."
-                : "This machine is not ready: " + String.join("\n", result.story()));
+        context.out()
+                .println(
+                        result.isValid()
+                                ? "This machine is ready, and needs no network from now on."
+                                : "This machine is not ready: " + String.join("\n", result.story()));
         return result.ending();
     }
 

@@ -19,8 +19,19 @@ import picocli.CommandLine.Option;
 @Command(name = "runs", description = "Lists the runs in store/ with their verdicts and metrics, newest first.")
 public final class RunsCommand extends Subcommand {
 
-    private static final List<String> COLUMNS = List.of("began", "level", "workload", "script", "engine", "verdict",
-            "messages", "median", "max", "story", "folder");
+    private static final List<String> COLUMNS =
+            List.of(
+                    "began",
+                    "level",
+                    "workload",
+                    "script",
+                    "engine",
+                    "verdict",
+                    "messages",
+                    "median",
+                    "max",
+                    "story",
+                    "folder");
     private static final String ROW = "%-19s %-7s %-15s %-20s %-6s %-10s %8s %6s %6s";
 
     @Option(names = "--csv", description = "Prints them as CSV.")
@@ -34,8 +45,8 @@ public final class RunsCommand extends Subcommand {
         require(!csv || !json, "--csv and --json: choose one");
         Path store = context().absoluteFolder().resolve("store");
         List<RunSummary.Level> levels = ServeCommand.levels();
-        List<Map<Keyword, Object>> runs = StoredRun.allIn(store).stream()
-                .map(run -> new RunSummary(run).toMap(store, levels)).toList();
+        List<Map<Keyword, Object>> runs =
+                StoredRun.allIn(store).stream().map(run -> new RunSummary(run).toMap(store, levels)).toList();
         if (json) {
             context().out().println(Json.print(runs));
             return ExitCode.OK;
@@ -45,8 +56,12 @@ public final class RunsCommand extends Subcommand {
         if (csv) {
             context().out().print(Csv.write(rows));
         } else {
-            rows.forEach(row -> context().out().println(Printable.text(
-                    ROW.formatted(row.stream().map(RunsCommand::shown).toArray())).stripTrailing()));
+            rows.forEach(row ->
+                    context()
+                            .out()
+                            .println(
+                                    Printable.text(ROW.formatted(row.stream().map(RunsCommand::shown).toArray()))
+                                            .stripTrailing()));
         }
         return ExitCode.OK;
     }

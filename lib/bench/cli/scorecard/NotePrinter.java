@@ -25,8 +25,8 @@ class NotePrinter implements GradeListener {
 
     @Override
     public void graded(Grade grade) throws IOException {
-        List<String> notes = grade.result().findings().with(Finding.Kind.FALLBACK).stream().map(Explanation::asNote)
-                .toList();
+        List<String> notes =
+                grade.result().findings().with(Finding.Kind.FALLBACK).stream().map(Explanation::asNote).toList();
         String text = grade.result().program() + ":\n" + String.join("\n", notes);
         if (!notes.isEmpty() && printed.add(text)) {
             context.err().println(text);

@@ -36,8 +36,7 @@ import bench.verify.plan.TestPlan;
 record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments command) {
 
     /** What the seeds have shown, the folders of the first failing runs by seed, and the test of the very first. */
-    record Swept(Tally tally, SequencedMap<Long, Path> stored, Optional<TestPlan> failing) {
-    }
+    record Swept(Tally tally, SequencedMap<Long, Path> stored, Optional<TestPlan> failing) {}
 
     Status run() throws IOException, InterruptedException {
         TestOptions options = test.spec().options();
@@ -82,8 +81,10 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
             return Status.UNKNOWN;
         }
         ExhaustivePrinter coverage = new ExhaustivePrinter(cli.context);
-        ExhaustiveResult result = new TestService(cli.engines).investigate(test, TestListener.NONE)
-                .exhaust(bounds.messages(), bounds.time(), coverage::progress);
+        ExhaustiveResult result =
+                new TestService(cli.engines)
+                        .investigate(test, TestListener.NONE)
+                        .exhaust(bounds.messages(), bounds.time(), coverage::progress);
         coverage.print(result);
         if (result.counterexample().isPresent()) {
             var found = result.counterexample().get();
@@ -112,22 +113,26 @@ record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments co
         SweepPrinter printer = new SweepPrinter(context, search.isShard());
         SeriesRunner runner = new SeriesRunner(search.keepsGoing(), bar::update);
         try (SeedPool pool = pool(planner(test).seeds(seeds.first()))) {
-            try (ShutdownHook _ = ShutdownHook.onSignal(() -> {
-                Tally soFar = Tally.sum(command.all(), seeds, runner.interrupt().pieces());
-                bar.clear();
-                printer.printInterrupted(soFar);
-            })) {
-                runner.run(pool, seeds.stream().mapToObj(Seeds::only), UnaryOperator.identity(), _ -> { });
+            try (ShutdownHook _ =
+                    ShutdownHook.onSignal(() -> {
+                        Tally soFar = Tally.sum(command.all(), seeds, runner.interrupt().pieces());
+                        bar.clear();
+                        printer.printInterrupted(soFar);
+                    })) {
+                runner.run(pool, seeds.stream().mapToObj(Seeds::only), UnaryOperator.identity(), _ -> {});
             }
             SeriesRunner.Result result = runner.end();
             bar.clear();
             Tally tally = Tally.sum(command.all(), seeds, result.pieces());
             SequencedMap<Long, Path> stored = pool.storeFirst(tally.failures());
             printer.print(tally, result, stored);
-            Stream<Long> failed = Stream.concat(stored.keySet().stream(),
-                    tally.failures().stream().map(Tally.Failure::seed));
-            return new Swept(tally, stored, failed.findFirst()
-                    .map(seed -> new TestService(cli.engines).planOfRun(test, pool.shown(seed).test())));
+            Stream<Long> failed =
+                    Stream.concat(stored.keySet().stream(), tally.failures().stream().map(Tally.Failure::seed));
+            return new Swept(
+                    tally,
+                    stored,
+                    failed.findFirst()
+                            .map(seed -> new TestService(cli.engines).planOfRun(test, pool.shown(seed).test())));
         }
     }
 

@@ -24,40 +24,49 @@ import picocli.CommandLine.Spec;
 /** The options that {@code test}, {@code challenge} and {@code why} share. Only picocli sets them. */
 final class TestFlags {
 
-    @Option(names = "--bin", paramLabel = "FILE",
+    @Option(
+            names = "--bin",
+            paramLabel = "FILE",
             description = "The node: a script or any executable.%nFor example: broadcast.java, 'jbang broadcast.java'.")
     String bin;
 
-    @Mixin
-    TestArguments test;
+    @Mixin TestArguments test;
 
-    @Option(names = "--test-count", paramLabel = "NUMBER", defaultValue = "1",
+    @Option(
+            names = "--test-count",
+            paramLabel = "NUMBER",
+            defaultValue = "1",
             description = "How many times to run the test. Default: ${DEFAULT-VALUE}.")
     int testCount;
 
-    @Mixin
-    OutputOptions output;
+    @Mixin OutputOptions output;
 
-    @Option(names = "--watch", description = OURS + "Runs the test again on every save.%nFiles that the script "
-            + "includes count, too. It uses sim or live, unless --engine is given.")
+    @Option(
+            names = "--watch",
+            description =
+                    OURS
+                            + "Runs the test again on every save.%nFiles that the script "
+                            + "includes count, too. It uses sim or live, unless --engine is given.")
     boolean watch;
 
-    @Option(names = "--engine", paramLabel = "ENGINE", completionCandidates = Completions.OfEngines.class,
-            description = OURS + "What runs the nodes: sim, live or jepsen.%nThese are a deterministic simulator, "
-                    + "processes in real time, and upstream Maelstrom.")
+    @Option(
+            names = "--engine",
+            paramLabel = "ENGINE",
+            completionCandidates = Completions.OfEngines.class,
+            description =
+                    OURS
+                            + "What runs the nodes: sim, live or jepsen.%nThese are a deterministic simulator, "
+                            + "processes in real time, and upstream Maelstrom.")
     String engine;
 
-    @Mixin
-    HuntOptions search;
+    @Mixin HuntOptions search;
 
-    @Mixin
-    IgnoredOptions ignored;
+    @Mixin IgnoredOptions ignored;
 
     @Parameters(index = "0..*", paramLabel = "ARGS", description = "Arguments after -- are passed to every node.")
     List<String> args = new ArrayList<>();
 
-    @Spec
-    private CommandSpec spec;
+    @Spec private CommandSpec spec;
 
     CommandLine parser() {
         return new CommandLine(this).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
@@ -67,7 +76,8 @@ final class TestFlags {
     static TestFlags parse(String source, List<String> arguments, Context context) {
         TestFlags flags = new TestFlags();
         try {
-            flags.parser().registerConverter(Path.class, context::resolve)
+            flags.parser()
+                    .registerConverter(Path.class, context::resolve)
                     .parseArgs(SeedText.expand(arguments).toArray(String[]::new));
         } catch (ParameterException e) {
             throw new UsageException(source + ": " + ParseErrors.explain(e, "test"));
@@ -89,9 +99,18 @@ final class TestFlags {
 
     /** @param complaint what to say if there is neither {@code --bin} nor a script that belongs behind it */
     String requireBin(String command, String complaint, Context context) {
-        return Optional.ofNullable(bin).orElseThrow(() -> new UsageException(args.stream()
-                .filter(arg -> Files.isRegularFile(context.resolve(arg)) && !arg.endsWith(".scenario")).findFirst()
-                .map(script -> "The script needs --bin in front of it: maelstrom " + command + " --bin " + script)
-                .orElse(complaint)));
+        return Optional.ofNullable(bin)
+                .orElseThrow(() ->
+                        new UsageException(
+                                args.stream()
+                                        .filter(arg ->
+                                                Files.isRegularFile(context.resolve(arg)) && !arg.endsWith(".scenario"))
+                                        .findFirst()
+                                        .map(script ->
+                                                "The script needs --bin in front of it: maelstrom "
+                                                        + command
+                                                        + " --bin "
+                                                        + script)
+                                        .orElse(complaint)));
     }
 }

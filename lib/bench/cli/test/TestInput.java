@@ -29,11 +29,14 @@ final class TestInput {
 
     final TestFlags flags;
     final String bin;
+
     /** The arguments with which {@code maelstrom test} does the same, for the commands that the output suggests. */
     final Arguments typed;
+
     private final LevelHeader header;
     private TestOptions defaults;
     private List<String> nodeArgs;
+
     /** The options that a scenario or a test line gives, even with their default values. */
     private List<TestOption<?>> givenInFile = List.of();
 
@@ -41,8 +44,13 @@ final class TestInput {
         this(flags, bin, typed, TestOptions.DEFAULTS, LevelHeader.NONE, flags.args);
     }
 
-    TestInput(TestFlags flags, String bin, Arguments typed, TestOptions defaults, LevelHeader header,
-              List<String> nodeArgs) {
+    TestInput(
+            TestFlags flags,
+            String bin,
+            Arguments typed,
+            TestOptions defaults,
+            LevelHeader header,
+            List<String> nodeArgs) {
         this.flags = flags;
         this.bin = bin;
         this.typed = typed;
@@ -67,7 +75,9 @@ final class TestInput {
         Program program = BinParser.parse(bin, validation.context());
         String sources = addDefaults(program, validation);
         validation.context().err().print(noteOnBareSeed()); // scripts that have such seeds read the other stream
-        return notes + sources + flags.ignored.note()
+        return notes
+                + sources
+                + flags.ignored.note()
                 + StaleBinary.warning(program.file(), validation.context()).map("Note: %s\n"::formatted).orElse("");
     }
 
@@ -78,20 +88,29 @@ final class TestInput {
         if (scenario.isPresent()) {
             List<String> command = scenario.get().command();
             String note = addDefaults("the command of the scenario", command.subList(1, command.size()), context);
-            require(has(TestOption.WORKLOAD) || scenario.get().plan().hasOwnRequests(),
+            require(
+                    has(TestOption.WORKLOAD) || scenario.get().plan().hasOwnRequests(),
                     "the command of the scenario names no workload, as in: -w broadcast");
             return "Scenario: " + String.join(" ", command) + "\n" + note;
         } else if (has(TestOption.WORKLOAD)) {
             return "";
         }
-        OwnTest own = OwnTest.of(context.home(), program.files()).orElseThrow(() -> new UsageException(
-                new ArgumentNotes(validation).onQuotedOption(bin, typed).orElse("Which workload? Name it with -w, "
-                        + "one of " + String.join(", ", Workloads.names())
-                        + ", or in the script with a line such as: // test: -w broadcast --node-count 5")));
+        OwnTest own =
+                OwnTest.of(context.home(), program.files())
+                        .orElseThrow(() ->
+                                new UsageException(
+                                        new ArgumentNotes(validation)
+                                                .onQuotedOption(bin, typed)
+                                                .orElse(
+                                                        "Which workload? Name it with -w, "
+                                                                + "one of "
+                                                                + String.join(", ", Workloads.names())
+                                                                + ", or in the script with a line such as: // test: -w broadcast --node-count 5")));
         String note = addDefaults(own.source(), own.options(), context);
         require(has(TestOption.WORKLOAD), own.source() + " names no workload, as in: -w broadcast");
-        return "Workload: %s (no -w; %s says %s)\n".formatted(defaults.workload(), own.source(),
-                String.join(" ", own.options())) + note;
+        return "Workload: %s (no -w; %s says %s)\n"
+                        .formatted(defaults.workload(), own.source(), String.join(" ", own.options()))
+                + note;
     }
 
     private String addDefaults(String source, List<String> arguments, Context context) {
@@ -105,10 +124,18 @@ final class TestInput {
         }
         List<String> ofNodes = new Arguments(arguments).args();
         List<String> stray = file.args.subList(0, file.args.size() - ofNodes.size());
-        nodeArgs = Stream.of(stray, nodeArgs, typed.all().contains("--") ? List.<String>of() : ofNodes)
-                .flatMap(List::stream).toList();
-        return stray.isEmpty() ? "" : "Note: " + source + " has arguments that are not options. They are passed to "
-                + "the nodes: " + String.join(" ", stray) + "\n";
+        nodeArgs =
+                Stream.of(stray, nodeArgs, typed.all().contains("--") ? List.<String>of() : ofNodes)
+                        .flatMap(List::stream)
+                        .toList();
+        return stray.isEmpty()
+                ? ""
+                : "Note: "
+                        + source
+                        + " has arguments that are not options. They are passed to "
+                        + "the nodes: "
+                        + String.join(" ", stray)
+                        + "\n";
     }
 
     boolean has(TestOption<?> option) {
@@ -122,9 +149,11 @@ final class TestInput {
         }
         TestOptions test = flags.test.over(defaults);
         boolean limitsLatency = test.has(TestOption.MAX_MEDIAN) || test.has(TestOption.MAX_LATENCY);
-        return "Note: --seed %d means version 1 of the simulator%s. For the latest, write --seed %s.\n".formatted(
-                test.seed(), limitsLatency ? ", whose simultaneous starts can distort latencies" : "",
-                SeedText.of(test.withLatestSimVersion()));
+        return "Note: --seed %d means version 1 of the simulator%s. For the latest, write --seed %s.\n"
+                .formatted(
+                        test.seed(),
+                        limitsLatency ? ", whose simultaneous starts can distort latencies" : "",
+                        SeedText.of(test.withLatestSimVersion()));
     }
 
     private boolean namesSimVersion() {
@@ -160,8 +189,11 @@ final class TestInput {
         TestOptions options = flags.search.scenario(given).map(each -> given.withPlan(each.plan())).orElse(given);
         header.requireKillsForPowerLoss(options);
         options.requireKillsForPowerLoss();
-        TestSpec spec = TestSpec.of(bin, options).withArgs(nodeArgs).withTestCount(flags.testCount)
-                .withFlags(flags.output.flags());
+        TestSpec spec =
+                TestSpec.of(bin, options)
+                        .withArgs(nodeArgs)
+                        .withTestCount(flags.testCount)
+                        .withFlags(flags.output.flags());
         spec = flags.search.configure(spec, singleRun(simOnly), context);
         spec = has(TestOption.SEED) && spec.policy() == Policy.ONCE ? spec.with(Policy.SEEDED) : spec;
         spec = flags.watch || has(TestOption.SEED) ? spec.avoidingUpstream() : spec;
@@ -179,7 +211,10 @@ final class TestInput {
         if (spec.policy() != Policy.DEBUG) {
             simOnly.ifPresent(why -> require(kind == EngineKind.SIM, "--engine", kind, why + " needs --engine sim"));
             require(!needsLive || kind == EngineKind.LIVE, "--engine", kind, "--let-nodes-end needs --engine live");
-            require(!has(TestOption.SEED) || kind != EngineKind.JEPSEN, "--seed", spec.options().seed(),
+            require(
+                    !has(TestOption.SEED) || kind != EngineKind.JEPSEN,
+                    "--seed",
+                    spec.options().seed(),
                     "Upstream Maelstrom cannot replay a run; --engine sim can");
         }
         return Optional.of(kind);

@@ -60,8 +60,11 @@ final class TestInvocation {
 
     /** What was typed, as a name. It is the same in the next run, so a pipeline can compare the two. */
     String name() {
-        String arguments = ShellWords.join(input.typed
-                .without(Set.of("--bin", "--junit", "--json", "--search-seed"), validation::takesValue).all());
+        String arguments =
+                ShellWords.join(
+                        input.typed
+                                .without(Set.of("--bin", "--junit", "--json", "--search-seed"), validation::takesValue)
+                                .all());
         return arguments.isEmpty() ? "test" : arguments;
     }
 
@@ -118,12 +121,15 @@ final class TestInvocation {
         TestPlan test = service.prepareSeries(spec);
         test = search.seeds().isPresent() ? test : service.planOfRun(test, spec.options());
         if (awaitsDebugger(test)) {
-            require(cli.engines.sim().isDebuggable(test.request()), "why --debug needs in-process nodes: "
-                    + "other programs are debugged in real time, with maelstrom test --debug");
+            require(
+                    cli.engines.sim().isDebuggable(test.request()),
+                    "why --debug needs in-process nodes: "
+                            + "other programs are debugged in real time, with maelstrom test --debug");
             return debug("why", test);
         }
         announce(notes);
-        require(search.exhaustive().isEmpty(),
+        require(
+                search.exhaustive().isEmpty(),
                 "why explains one run: use test --exhaustive to find a failing run and save its scenario");
         ManyRuns many = manyRuns(search, test);
         Optional<ManyRuns.Swept> swept = search.seeds().isPresent() ? Optional.of(many.sweep()) : Optional.empty();
@@ -152,8 +158,9 @@ final class TestInvocation {
     }
 
     private void publish(TestSpec spec, TestResult result) throws IOException {
-        spec.level().ifPresent(level ->
-                Levels.conclude(context, level, BinParser.parse(spec.bin(), context).file(), result));
+        spec.level()
+                .ifPresent(
+                        level -> Levels.conclude(context, level, BinParser.parse(spec.bin(), context).file(), result));
         if (input.has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
             new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
         }
@@ -176,17 +183,24 @@ final class TestInvocation {
     /** Runs the test again and again; its status is the last run's. */
     private int watch(String notes, UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
         context.out().print(notes);
-        input.simOnly().ifPresent(option ->
-                require(option.equals("--scenario"), "--watch cannot be combined with " + option));
+        input.simOnly()
+                .ifPresent(option -> require(option.equals("--scenario"), "--watch cannot be combined with " + option));
         long firstSeed = spec(input.simOnly()).options().seed();
         Program program = BinParser.parse(input.bin, context);
         try (WatchRunner runner = new WatchRunner(context, cli.launcher)) {
-            return new RerunSession(context, program, firstSeed, seed -> {
-                TestSpec spec = grading.apply(spec(input.simOnly()));
-                TestResult result = runner.run(spec.withSeed(seed), Optional.of(whyCommand()), expectedVerdict());
-                publish(spec, result);
-                return result;
-            }).run().status();
+            return new RerunSession(
+                            context,
+                            program,
+                            firstSeed,
+                            seed -> {
+                                TestSpec spec = grading.apply(spec(input.simOnly()));
+                                TestResult result =
+                                        runner.run(spec.withSeed(seed), Optional.of(whyCommand()), expectedVerdict());
+                                publish(spec, result);
+                                return result;
+                            })
+                    .run()
+                    .status();
         }
     }
 

@@ -28,8 +28,10 @@ final class AppendingView implements CourseView {
     private final Pager pager;
     private Exercise exercise;
     private Progress progress;
+
     /** The first test of a level prints only its result, so that the statement stays in the window. */
     private boolean isBrief;
+
     private Optional<TestResult> last = Optional.empty();
     private boolean hasError;
 
@@ -93,7 +95,8 @@ final class AppendingView implements CourseView {
             out.println(out.fitted(Printable.text(result.story().getFirst()) + " (Press r for the details.)", 2));
             out.println(out.bad("✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level())));
         } else if (result.figures().msgsPerOp() != null) {
-            out.printf("%s server messages per operation. (Press r for the details.)%n",
+            out.printf(
+                    "%s server messages per operation. (Press r for the details.)%n",
                     Figures.digits(result.figures().msgsPerOp()));
         }
     }
@@ -101,8 +104,11 @@ final class AppendingView implements CourseView {
     @Override
     public void showError(String text) {
         hasError = true;
-        out.println(out.bad(out.isTerminal() && isBrief ? text.replaceFirst("(?s)\n.+", " (Press r for the details.)")
-                : text));
+        out.println(
+                out.bad(
+                        out.isTerminal() && isBrief
+                                ? text.replaceFirst("(?s)\n.+", " (Press r for the details.)")
+                                : text));
     }
 
     @Override
@@ -135,8 +141,10 @@ final class AppendingView implements CourseView {
     @Override
     public void prompt() {
         boolean fails = hasError || last.filter(result -> !result.isValid()).isPresent();
-        String standing = !progress.passed().containsKey(exercise.level()) ? ""
-                : fails ? " This save fails; an earlier one passed." : " Passed: n next level, s our solution";
+        String standing =
+                !progress.passed().containsKey(exercise.level())
+                        ? ""
+                        : fails ? " This save fails; an earlier one passed." : " Passed: n next level, s our solution";
         out.printf("Level %s, watching %s.%s%n", exercise.level(), exercise.fileName(), standing);
         out.println("Keys: h hint, w all steps, t task, l levels, p logs, o report, r rerun, q quit");
     }

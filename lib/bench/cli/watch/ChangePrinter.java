@@ -9,8 +9,7 @@ import bench.verify.TestResult;
 /** Prints how the anomalies and metrics of a test differ from those of the test before it. */
 final class ChangePrinter {
 
-    private ChangePrinter() {
-    }
+    private ChangePrinter() {}
 
     /** Prints nothing if either run broke, because such a run has no metrics. */
     static void print(TerminalStream out, TestResult before, TestResult after) {
@@ -38,8 +37,13 @@ final class ChangePrinter {
         List<String> parts = new ArrayList<>();
         TreeSet<String> anomalies = new TreeSet<>(before.cases().keySet());
         anomalies.addAll(after.cases().keySet());
-        anomalies.forEach(anomaly -> note(parts, anomaly + ":", before.cases().getOrDefault(anomaly, 0).doubleValue(),
-                after.cases().getOrDefault(anomaly, 0).doubleValue(), ""));
+        anomalies.forEach(anomaly ->
+                note(
+                        parts,
+                        anomaly + ":",
+                        before.cases().getOrDefault(anomaly, 0).doubleValue(),
+                        after.cases().getOrDefault(anomaly, 0).doubleValue(),
+                        ""));
         return parts;
     }
 

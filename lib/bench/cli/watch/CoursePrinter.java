@@ -29,8 +29,8 @@ record CoursePrinter(TerminalStream out) {
     private static final double CLEARLY_CHEAPER = 0.9;
 
     /** The lines that say how to build and test a script. They would fill its first page. */
-    private static final Pattern DIRECTIVES = Pattern.compile(
-            "(?m)^//(?:/usr|[A-Z]| test(?: \\d\\w?)?:| maelstrom (?:test|challenge)).*\\R");
+    private static final Pattern DIRECTIVES =
+            Pattern.compile("(?m)^//(?:/usr|[A-Z]| test(?: \\d\\w?)?:| maelstrom (?:test|challenge)).*\\R");
 
     void statement(Exercise exercise) {
         Lesson lesson = Lesson.of(exercise.level());
@@ -44,8 +44,10 @@ record CoursePrinter(TerminalStream out) {
     void passed(Exercise exercise, TestResult result) {
         String passed = "Level " + exercise.level() + " is passed";
         String warning = result.findings().warning();
-        out.println(warning.isEmpty() ? out.good("✓ " + passed + ".")
-                : out.doubtful("! " + passed + ", with a warning: " + Printable.text(warning)));
+        out.println(
+                warning.isEmpty()
+                        ? out.good("✓ " + passed + ".")
+                        : out.doubtful("! " + passed + ", with a warning: " + Printable.text(warning)));
     }
 
     void warnings(Explanations findings) {
@@ -56,9 +58,11 @@ record CoursePrinter(TerminalStream out) {
 
     /** Says how much {@code --invariants raft} has recognized. Returns false if the test did not have that option. */
     boolean raftNote(Explanations findings) {
-        Optional<Explanation> note = findings.ranked().stream()
-                .filter(each -> each.finding().is(Code.RAFT_RULES_HELD) || each.finding().is(Code.RAFT_ON_ONE_NODE))
-                .findFirst();
+        Optional<Explanation> note =
+                findings.ranked().stream()
+                        .filter(each ->
+                                each.finding().is(Code.RAFT_RULES_HELD) || each.finding().is(Code.RAFT_ON_ONE_NODE))
+                        .findFirst();
         note.ifPresent(each -> out.println(out.fitted("Note        " + each.title(), Summary.LABEL)));
         return note.isPresent();
     }
@@ -66,12 +70,14 @@ record CoursePrinter(TerminalStream out) {
     /** Compares the pass of a level with those of the levels that it is meant to make cheaper. */
     void earlierCosts(String level, Progress progress) {
         for (String earlier : Catalogue.COST_COMPARISONS.getOrDefault(level, List.of())) {
-            if (!earlier.equals(level) && messagesAt(level, progress) instanceof Double now
+            if (!earlier.equals(level)
+                    && messagesAt(level, progress) instanceof Double now
                     && messagesAt(earlier, progress) instanceof Double before) {
-                String verdict = now >= before ? "no cheaper"
-                        : now > CLEARLY_CHEAPER * before ? "hardly cheaper" : "cheaper";
-                out.printf("Compared    %s than your %s, with its %s messages per operation%n", verdict, earlier,
-                        Figures.digits(before));
+                String verdict =
+                        now >= before ? "no cheaper" : now > CLEARLY_CHEAPER * before ? "hardly cheaper" : "cheaper";
+                out.printf(
+                        "Compared    %s than your %s, with its %s messages per operation%n",
+                        verdict, earlier, Figures.digits(before));
             }
         }
     }
@@ -85,12 +91,18 @@ record CoursePrinter(TerminalStream out) {
         if (figures.msgsPerOp() != null && figures.msgsPerOp() > 0) {
             String size = bytes == 0 ? "" : " and " + Figures.digits(bytes) + " bytes";
             String ours = ourBytes == null || bytes == 0 ? "" : " (ours: " + Figures.digits(ourBytes) + " bytes)";
-            out.println("Cost        " + Figures.digits(figures.msgsPerOp()) + " messages" + size + " per operation"
-                    + ours);
+            out.println(
+                    "Cost        "
+                            + Figures.digits(figures.msgsPerOp())
+                            + " messages"
+                            + size
+                            + " per operation"
+                            + ours);
         }
         if (bytes > 0 && figures.maxMillis() != null) {
-            out.printf("Latency     median %s ms, at most %s ms%n", Figures.digits(figures.medianMillis()),
-                    Figures.digits(figures.maxMillis()));
+            out.printf(
+                    "Latency     median %s ms, at most %s ms%n",
+                    Figures.digits(figures.medianMillis()), Figures.digits(figures.maxMillis()));
         }
     }
 
@@ -98,8 +110,12 @@ record CoursePrinter(TerminalStream out) {
         if (exercise.level().equals(Catalogue.LAST_OF_FLY_IO)) {
             out.println("It was fly.io's last one.");
         }
-        exercise.next().ifPresentOrElse(next -> out.printf("Press n for level %s, %s.%n", next.level(),
-                Lesson.of(next.level()).title()), this::noNextLevel);
+        exercise.next()
+                .ifPresentOrElse(
+                        next ->
+                                out.printf(
+                                        "Press n for level %s, %s.%n", next.level(), Lesson.of(next.level()).title()),
+                        this::noNextLevel);
     }
 
     void otherLevel(Exercise saved) {
@@ -127,8 +143,12 @@ record CoursePrinter(TerminalStream out) {
     }
 
     void fixErrorFirst(Exercise exercise) {
-        out.println(out.fitted(exercise.fileName() + " could not be tested. Fix the first error, and save: the "
-                + "others often follow from it. Press r to see it again, or t for the task.", 0));
+        out.println(
+                out.fitted(
+                        exercise.fileName()
+                                + " could not be tested. Fix the first error, and save: the "
+                                + "others often follow from it. Press r to see it again, or t for the task.",
+                        0));
     }
 
     void earlierVersion(String name) {
@@ -136,7 +156,8 @@ record CoursePrinter(TerminalStream out) {
     }
 
     void keys() {
-        out.print("""
+        out.print(
+                """
                 w        the result of the last save, with all of its steps
                 r        test again, and show all details
                 h        the next hint
@@ -161,8 +182,11 @@ record CoursePrinter(TerminalStream out) {
             out.println("There is no failure to show.");
             return;
         }
-        result.store().filter(_ -> Judge.exceedsOnlyLimits(result.results())).flatMap(ProfileFile::read)
-                .ifPresentOrElse(profile -> new ProfilePrinter(out, profile).printFailure(result.findings()),
+        result.store()
+                .filter(_ -> Judge.exceedsOnlyLimits(result.results()))
+                .flatMap(ProfileFile::read)
+                .ifPresentOrElse(
+                        profile -> new ProfilePrinter(out, profile).printFailure(result.findings()),
                         () -> new FindingPrinter(out, FindingPrinter.Medium.PAGER).printWhole(result.findings()));
     }
 
@@ -171,8 +195,13 @@ record CoursePrinter(TerminalStream out) {
         for (Challenge each : Catalogue.levels()) {
             Progress.Pass pass = progress.passed().get(each.level());
             String sign = pass == null ? " " : pass.isClean() ? out.good(pass.sign()) : out.doubtful(pass.sign());
-            out.printf("%s %s %-3s %s%s%s%n", each.equals(current.challenge()) ? ">" : " ", sign, each.level(),
-                    Lesson.of(each.level()).title(), each.isFlyIos() ? "" : out.dim(" (beyond fly.io)"),
+            out.printf(
+                    "%s %s %-3s %s%s%s%n",
+                    each.equals(current.challenge()) ? ">" : " ",
+                    sign,
+                    each.level(),
+                    Lesson.of(each.level()).title(),
+                    each.isFlyIos() ? "" : out.dim(" (beyond fly.io)"),
                     pass != null && pass.lacksSearch() ? " (passed without a search)" : "");
         }
     }
@@ -187,13 +216,19 @@ record CoursePrinter(TerminalStream out) {
     }
 
     void otherSolutions(Solution solution) {
-        solution.buildsOn().ifPresent(level -> out.println("Press d for what has changed since level " + level
-                + (solution.full().isPresent() ? ", or f for the full solution." : ".")));
+        solution.buildsOn()
+                .ifPresent(level ->
+                        out.println(
+                                "Press d for what has changed since level "
+                                        + level
+                                        + (solution.full().isPresent() ? ", or f for the full solution." : ".")));
     }
 
     void changes(String earlierLevel, List<String> diff) {
-        out.println(diff.isEmpty() ? "The solution of level " + earlierLevel + " passes this level, too."
-                : String.join("\n", diff));
+        out.println(
+                diff.isEmpty()
+                        ? "The solution of level " + earlierLevel + " passes this level, too."
+                        : String.join("\n", diff));
     }
 
     void comparison(Progress.Pass own, TestResult ours) {

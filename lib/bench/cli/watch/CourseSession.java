@@ -29,15 +29,21 @@ final class CourseSession implements WatchLoop.Session {
     private final CoursePrinter printer;
     private final RunRetention retention;
     private final ProgressFiles progress;
+
     /** All tests use one seed, so that two results differ only because of the edit between them. */
     private final long seed;
+
     private Exercise exercise;
     private Optional<TestResult> last = Optional.empty();
+
     /** Whether the file could not be tested at all, so that the last result is of an earlier version. */
     private boolean hasError;
+
     private boolean isTesting;
+
     /** What has been typed of a level's number; empty unless the list of levels has asked for one. */
     private Optional<String> choice = Optional.empty();
+
     /** The solution that the last key has shown, until its metrics are printed. */
     private Optional<Solution> awaitingMetrics = Optional.empty();
 
@@ -48,8 +54,9 @@ final class CourseSession implements WatchLoop.Session {
         this.progress = Levels.progress(context);
         this.flags = flags;
         this.printer = new CoursePrinter(context.out());
-        Challenge first = asked.or(() -> Optional.ofNullable(progress.read().last()).flatMap(Catalogue::named))
-                .orElse(Catalogue.levels().getFirst());
+        Challenge first =
+                asked.or(() -> Optional.ofNullable(progress.read().last()).flatMap(Catalogue::named))
+                        .orElse(Catalogue.levels().getFirst());
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
         this.seed = first.test().seed();
         this.exercise = Exercise.of(context, first);
@@ -89,8 +96,8 @@ final class CourseSession implements WatchLoop.Session {
             return;
         }
         Set<String> passed = progress.read().passed().keySet();
-        Exercise suggested = others.stream().filter(each -> !passed.contains(each.level())).findFirst()
-                .orElse(others.getFirst());
+        Exercise suggested =
+                others.stream().filter(each -> !passed.contains(each.level())).findFirst().orElse(others.getFirst());
         if (Files.exists(suggested.file())) {
             view.clearAnswers();
             printer.otherLevel(suggested);
@@ -154,7 +161,7 @@ final class CourseSession implements WatchLoop.Session {
                 view.show(out -> new CoursePrinter(out).keys());
                 view.prompt();
             }
-            default -> { }
+            default -> {}
         }
     }
 
@@ -179,7 +186,8 @@ final class CourseSession implements WatchLoop.Session {
         } else {
             HintPrinter hints = new HintPrinter(context);
             last.filter(result -> !result.isValid())
-                    .flatMap(result -> result.findings().errors().stream().findFirst()).ifPresent(hints::advice);
+                    .flatMap(result -> result.findings().errors().stream().findFirst())
+                    .ifPresent(hints::advice);
             hints.next(exercise.lesson(), progress);
             view.setProgress(progress.read());
             if (progress.read().hasSeenAllHints(exercise.lesson())) {
@@ -197,17 +205,18 @@ final class CourseSession implements WatchLoop.Session {
     private void showNodeLogs() {
         noteEarlierVersion();
         List<String> nodes = exercise.challenge().test().settings().nodes();
-        last.flatMap(TestResult::store).ifPresentOrElse(
-                run -> view.show(out -> new NodeLogPrinter(context.printingTo(out)).print(run, nodes)),
-                () -> context.out().println("There is no run yet."));
+        last.flatMap(TestResult::store)
+                .ifPresentOrElse(
+                        run -> view.show(out -> new NodeLogPrinter(context.printingTo(out)).print(run, nodes)),
+                        () -> context.out().println("There is no run yet."));
         view.prompt();
     }
 
     /** Returns false if the key is no part of a level's number. No number begins with another, so none needs Enter. */
     private boolean continueChoice(char key) {
         Optional<String> typed = choice.map(prefix -> prefix + Character.toLowerCase(key));
-        List<Challenge> matches = Catalogue.levels().stream()
-                .filter(each -> typed.filter(each.level()::startsWith).isPresent()).toList();
+        List<Challenge> matches =
+                Catalogue.levels().stream().filter(each -> typed.filter(each.level()::startsWith).isPresent()).toList();
         choice = matches.size() > 1 ? typed : Optional.empty();
         if (matches.size() == 1) {
             enter(matches.getFirst());
@@ -260,12 +269,14 @@ final class CourseSession implements WatchLoop.Session {
 
     private void compare(Progress.Pass own, Solution solution) {
         awaitingMetrics = Optional.of(solution);
-        loop.submit(() -> view.runner().measure(solution), ours -> {
-            if (awaitingMetrics.equals(Optional.of(solution))) {
-                awaitingMetrics = Optional.empty();
-                printer.comparison(own, ours.test());
-            }
-        });
+        loop.submit(
+                () -> view.runner().measure(solution),
+                ours -> {
+                    if (awaitingMetrics.equals(Optional.of(solution))) {
+                        awaitingMetrics = Optional.empty();
+                        printer.comparison(own, ours.test());
+                    }
+                });
     }
 
     private void showChanges(Solution solution, String earlierLevel) throws IOException {

@@ -42,18 +42,15 @@ interface CourseView extends AutoCloseable {
     boolean takes(char key);
 
     /** Removes the answer to a key that was pressed during the test, if it is still in view. */
-    default void dropAnswer() {
-    }
+    default void dropAnswer() {}
 
     /** Removes all short answers, so that one that is printed again and again does not fill the screen. */
-    default void clearAnswers() {
-    }
+    default void clearAnswers() {}
 
     void setProgress(Progress progress);
 
     /** Reminds of the keys, unless they are always in view. */
-    default void prompt() {
-    }
+    default void prompt() {}
 
     @Override
     void close();

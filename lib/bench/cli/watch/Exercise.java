@@ -22,8 +22,11 @@ record Exercise(Context context, Challenge challenge, String fileName) {
 
     /** A missing file is expected in the language of the other files. */
     static Exercise of(Context context, Challenge challenge) {
-        String extension = extensions(context, challenge).findFirst().or(() -> anyExtension(context))
-                .orElse(EXTENSIONS.getFirst());
+        String extension =
+                extensions(context, challenge)
+                        .findFirst()
+                        .or(() -> anyExtension(context))
+                        .orElse(EXTENSIONS.getFirst());
         return new Exercise(context, challenge, stem(challenge) + extension);
     }
 
@@ -74,8 +77,10 @@ record Exercise(Context context, Challenge challenge, String fileName) {
     /** The levels whose files are no part of this level's program. */
     List<Exercise> withOtherFiles() {
         List<Path> own = ownFiles();
-        return Catalogue.levels().stream().map(each -> of(context, each))
-                .filter(each -> !own.contains(each.file()) && !stem(each.challenge).equals(stem(challenge))).toList();
+        return Catalogue.levels().stream()
+                .map(each -> of(context, each))
+                .filter(each -> !own.contains(each.file()) && !stem(each.challenge).equals(stem(challenge)))
+                .toList();
     }
 
     List<Path> filesOfCourse() {
@@ -93,14 +98,17 @@ record Exercise(Context context, Challenge challenge, String fileName) {
 
     /** The test that passes the level. */
     TestSpec spec(long seed, Set<RunFlag> flags) throws IOException {
-        UsageException.require(Files.exists(file()),
+        UsageException.require(
+                Files.exists(file()),
                 fileName + " is missing. Restore it in your editor, or press c to create a starter.");
         return challenge.benchSpec(context, fileName, seed).withFlags(flags);
     }
 
     /** The command that explains a run of the test, without the seed. */
     Arguments whyCommand() throws IOException {
-        return challenge.optionsWith(challenge.headerOf(file())).with(challenge.requireOption())
+        return challenge
+                .optionsWith(challenge.headerOf(file()))
+                .with(challenge.requireOption())
                 .startingWith("maelstrom", "why", "--bin", fileName);
     }
 }

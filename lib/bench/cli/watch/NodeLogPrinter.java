@@ -13,8 +13,12 @@ record NodeLogPrinter(Context context) {
     private static final int MAX_LINES = 30;
 
     void print(Path run, List<String> nodes) {
-        List<Path> logs = nodes.stream().map(node -> Store.nodeLog(run, node))
-                .filter(log -> log.toFile().length() > 0).limit(MAX_NODES).toList();
+        List<Path> logs =
+                nodes.stream()
+                        .map(node -> Store.nodeLog(run, node))
+                        .filter(log -> log.toFile().length() > 0)
+                        .limit(MAX_NODES)
+                        .toList();
         if (logs.isEmpty()) {
             context.out().println("The nodes printed nothing in the last run.");
         }

@@ -100,8 +100,13 @@ public final class RerunSession implements WatchLoop.Session {
 
     @Override
     public void onIdle() {
-        context.out().println("Watching %s. Keys: r rerun, n next seed (%d), w all steps, o report, q quit".formatted(
-                Nouns.list(files().stream().map(file -> context.shown(file).toString()).toList()), seed + 1));
+        context.out()
+                .println(
+                        "Watching %s. Keys: r rerun, n next seed (%d), w all steps, o report, q quit"
+                                .formatted(
+                                        Nouns.list(
+                                                files().stream().map(file -> context.shown(file).toString()).toList()),
+                                        seed + 1));
     }
 
     private void conclude(TestResult result) {
@@ -123,6 +128,7 @@ public final class RerunSession implements WatchLoop.Session {
         }
         LaunchSpec launch = new LaunchSpec(program.words(), context.absoluteFolder(), context.environment());
         return JavaStandIn.examine(launch).orElse(null) instanceof StartScript.OnlyJava script
-                ? script.command().files() : List.of();
+                ? script.command().files()
+                : List.of();
     }
 }

@@ -30,10 +30,10 @@ import bench.verify.TestSpec;
 public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage.Job {
 
     /** What the test knows and does at the moment. */
-    public record Status(String text) implements WorkerMessage.Update { }
+    public record Status(String text) implements WorkerMessage.Update {}
 
     /** The explanation of an exceeded limit, while the search goes on. */
-    public record OverLimit(String text) implements WorkerMessage.Update { }
+    public record OverLimit(String text) implements WorkerMessage.Update {}
 
     /**
      * What there is to read of a test that has ended.
@@ -42,7 +42,7 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
      * @param text     what follows them
      */
     public record Account(Explanations findings, String text, double bytesPerOperation)
-            implements WorkerMessage.Update { }
+            implements WorkerMessage.Update {}
 
     /** Runs the test in this JVM. */
     public TestResult run(Context context, Consumer<WorkerMessage.Update> updates)
@@ -51,12 +51,16 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
         Context printing = context.printingAllTo(TerminalStream.of(text, false, Map.of()).in(window));
         TestPrinter details = new TestPrinter(printing, "", true);
         Reporter reporter = new Reporter(updates);
-        TestResult result = new TestService(printing.with(reporter)).run(spec, event -> {
-            reporter.on(event);
-            if (!(event instanceof TestEvent.Progress)) {
-                details.on(event);
-            }
-        });
+        TestResult result =
+                new TestService(printing.with(reporter))
+                        .run(
+                                spec,
+                                event -> {
+                                    reporter.on(event);
+                                    if (!(event instanceof TestEvent.Progress)) {
+                                        details.on(event);
+                                    }
+                                });
         Explanations findings = Explanations.NONE;
         if (FailurePrinter.explains(result)) {
             text.reset();
@@ -73,8 +77,10 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
     private static Explanations printFailure(Context context, TestSpec tested, TestResult result) throws IOException {
         FailurePrinter failure = new FailurePrinter(context, tested, result);
         // The screen shows the same steps at any width, so these can be discarded.
-        TerminalStream out = failure.needsOnlyFindings() ? context.out().redirectedTo(OutputStream.nullOutputStream())
-                : context.out();
+        TerminalStream out =
+                failure.needsOnlyFindings()
+                        ? context.out().redirectedTo(OutputStream.nullOutputStream())
+                        : context.out();
         Printed explanation = failure.printExplanation(new FindingPrinter(out, Medium.SCREEN));
         context.out().println();
         failure.printVerdict();
@@ -91,8 +97,10 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
     /** Turns the events of the test into updates. */
     private final class Reporter implements TestListener, ActivityListener {
         private final Consumer<WorkerMessage.Update> updates;
+
         /** Those that are open. The latest of each is shown. */
         private final List<String> activities = new ArrayList<>();
+
         private final List<String> alerts = new ArrayList<>();
         private String phase = "building";
         private VerdictSoFar verdictSoFar = VerdictSoFar.BEFORE_OFFICIAL_RUN;
@@ -111,14 +119,19 @@ public record ScreenJob(TestSpec spec, Tty.Size window) implements WorkerMessage
                         tell(began.request().options().isQuietRun() ? "quiet run" : "official run");
                 case TestEvent.Profiling _ -> tell("profiling the run");
                 case TestEvent.Searching(long runs) -> tell("searching (" + Nouns.count(runs, "run") + ")");
-                case TestEvent.ShrinkingBegan(RunResult original) -> tell(VerdictSoFar.describe(original) + "; shrinking");
-                case TestEvent.Explaining(RunResult run) -> run.describeExceededLimit().ifPresentOrElse(limit -> {
-                    tell("counting the messages");
-                    updates.accept(new OverLimit("✗ " + limit));
-                }, () -> tell("explaining the run"));
+                case TestEvent.ShrinkingBegan(RunResult original) ->
+                        tell(VerdictSoFar.describe(original) + "; shrinking");
+                case TestEvent.Explaining(RunResult run) ->
+                        run.describeExceededLimit()
+                                .ifPresentOrElse(
+                                        limit -> {
+                                            tell("counting the messages");
+                                            updates.accept(new OverLimit("✗ " + limit));
+                                        },
+                                        () -> tell("explaining the run"));
                 case TestEvent.RunEnded(_, RunReport report, _) when report.run().cause().isOnlyLimits() ->
                         sendProfile(report);
-                default -> { }
+                default -> {}
             }
         }
 

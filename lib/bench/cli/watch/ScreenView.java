@@ -30,8 +30,10 @@ final class ScreenView implements CourseView {
     private final WatchLoop loop;
     private final Context context;
     private final WatchRunner runner;
+
     /** The bytes per operation of our solutions. */
     private final Map<Solution, Double> referenceBytes = new ConcurrentHashMap<>();
+
     /** Short answers stand above the page until the next key or save. */
     private final ByteArrayOutputStream answers = new ByteArrayOutputStream();
 
@@ -41,17 +43,25 @@ final class ScreenView implements CourseView {
     private State state = State.TESTING;
     private String activity = "";
     private Account account;
+
     /** What the last save has given so far, and what the reader has put in its place. */
-    private Screen.Page ofSave = _ -> { };
+    private Screen.Page ofSave = _ -> {};
+
     private Optional<Screen.Page> chosen = Optional.empty();
-    private Screen.Page lastResult = _ -> { };
+    private Screen.Page lastResult = _ -> {};
     private boolean showsAllSteps;
+
     /** Whether the screen has yet to go to the failing step. */
     private boolean isFailureNew;
+
     private boolean hasAnsweredKey;
 
     private enum State {
-        TESTING, PASSES, FAILS, NO_VERDICT, UNTESTABLE
+        TESTING,
+        PASSES,
+        FAILS,
+        NO_VERDICT,
+        UNTESTABLE
     }
 
     ScreenView(Context terminal, CommandLauncher launcher, Keys keys, WatchLoop loop) {
@@ -78,8 +88,10 @@ final class ScreenView implements CourseView {
             answers.reset();
             chosen = Optional.empty();
         }
-        ofSave = why == Trigger.KEY && state == State.PASSES ? pageOf(account)
-                : out -> new CoursePrinter(out).testing(tested.fileName());
+        ofSave =
+                why == Trigger.KEY && state == State.PASSES
+                        ? pageOf(account)
+                        : out -> new CoursePrinter(out).testing(tested.fileName());
         exercise = tested;
         trigger = why;
         state = State.TESTING;
@@ -121,7 +133,8 @@ final class ScreenView implements CourseView {
         Screen.Page whole = pageOf(account);
         isFailureNew = !result.isValid();
         if (!result.isValid()) {
-            conclude(result.ending().isFailure() ? State.FAILS : State.NO_VERDICT,
+            conclude(
+                    result.ending().isFailure() ? State.FAILS : State.NO_VERDICT,
                     whole.then(out -> before.ifPresent(earlier -> ChangePrinter.printMetrics(out, earlier, result))));
             return;
         }
@@ -129,19 +142,20 @@ final class ScreenView implements CourseView {
         Lesson lesson = tested.lesson();
         Solution solution = lesson.solution();
         double bytes = tested.countsBytes() ? account.bytesPerOperation() : 0;
-        Screen.Page summary = out -> {
-            new CoursePrinter(out).passed(tested, result);
-            new CoursePrinter(out).warnings(result.findings());
-            new CoursePrinter(out).cost(result.figures(), bytes, referenceBytes.get(solution));
-            new CoursePrinter(out).earlierCosts(tested.level(), progress);
-            before.ifPresent(earlier -> ChangePrinter.printMetrics(out, earlier, result));
-            new CoursePrinter(out).raftNote(result.findings());
-            new Summary(context.printingTo(out)).unchecked(result.findings());
-            result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
-            new HintPrinter(context.printingTo(out)).pointToGuide(lesson);
-            new CoursePrinter(out).next(tested);
-            out.println();
-        };
+        Screen.Page summary =
+                out -> {
+                    new CoursePrinter(out).passed(tested, result);
+                    new CoursePrinter(out).warnings(result.findings());
+                    new CoursePrinter(out).cost(result.figures(), bytes, referenceBytes.get(solution));
+                    new CoursePrinter(out).earlierCosts(tested.level(), progress);
+                    before.ifPresent(earlier -> ChangePrinter.printMetrics(out, earlier, result));
+                    new CoursePrinter(out).raftNote(result.findings());
+                    new Summary(context.printingTo(out)).unchecked(result.findings());
+                    result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
+                    new HintPrinter(context.printingTo(out)).pointToGuide(lesson);
+                    new CoursePrinter(out).next(tested);
+                    out.println();
+                };
         conclude(State.PASSES, trigger == Trigger.KEY ? summary.then(whole) : summary);
         if (trigger == Trigger.LEVEL && screen.isAtTop()) {
             chosen = chosen.map(summary::then);
@@ -214,8 +228,13 @@ final class ScreenView implements CourseView {
             isFailureNew = false;
         }
         screen.setBars(topLine(), keys() + "  q quit  ? keys");
-        String ending = "Level %s: %s".formatted(exercise.level(), state != State.TESTING ? describeState()
-                : "the last save has no verdict yet (" + activity + ")");
+        String ending =
+                "Level %s: %s"
+                        .formatted(
+                                exercise.level(),
+                                state != State.TESTING
+                                        ? describeState()
+                                        : "the last save has no verdict yet (" + activity + ")");
         screen.leaveBehind(lastResult.then(out -> out.println("\n" + ending)));
     }
 
@@ -237,8 +256,13 @@ final class ScreenView implements CourseView {
         return switch (state) {
             case TESTING -> activity;
             case PASSES -> "✓ " + file + " passes";
-            case FAILS -> "✗ " + file + " fails" + (wasPassed ? " now; an earlier save passed"
-                    : trigger == Trigger.LEVEL ? "; edit it and save" : "");
+            case FAILS ->
+                    "✗ "
+                            + file
+                            + " fails"
+                            + (wasPassed
+                                    ? " now; an earlier save passed"
+                                    : trigger == Trigger.LEVEL ? "; edit it and save" : "");
             case NO_VERDICT -> "? the test of " + file + " has no verdict";
             case UNTESTABLE -> "✗ " + file + " cannot be tested";
         };
@@ -248,7 +272,8 @@ final class ScreenView implements CourseView {
         if (state == State.PASSES) {
             return "n next  s solution  r details  " + (chosen.isPresent() ? "w result" : "l levels");
         }
-        return (chosen.isPresent() ? "w result" : "o report") + "  h hint  t task  "
+        return (chosen.isPresent() ? "w result" : "o report")
+                + "  h hint  t task  "
                 + (progress.hasSeenAllHints(exercise.lesson()) ? "s solution" : "l levels");
     }
 

@@ -27,14 +27,20 @@ public final class WarmUp {
     private Optional<Challenge> level = Optional.empty();
 
     public WarmUp(Context process) {
-        this.context = process.printingAllTo(process.out().redirectedTo(OutputStream.nullOutputStream()))
-                .with(ActivityListener.NONE);
+        this.context =
+                process.printingAllTo(process.out().redirectedTo(OutputStream.nullOutputStream()))
+                        .with(ActivityListener.NONE);
     }
 
     /** The next saves will probably get this test again. */
     public void expect(TestSpec test) {
-        level = test.level().flatMap(Catalogue::named).or(() -> Catalogue.levels().stream()
-                .filter(each -> each.workload().equals(test.options().workload())).findFirst());
+        level =
+                test.level()
+                        .flatMap(Catalogue::named)
+                        .or(() ->
+                                Catalogue.levels().stream()
+                                        .filter(each -> each.workload().equals(test.options().workload()))
+                                        .findFirst());
     }
 
     /**

@@ -14,11 +14,18 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code maelstrom watch}: the one command that a participant of a workshop needs. */
-@Command(name = "watch", description = {"Guides you through the levels, and tests your file on every save.",
-    "Run it in a folder that 'maelstrom init' has made. It never uses upstream Maelstrom."})
+@Command(
+        name = "watch",
+        description = {
+            "Guides you through the levels, and tests your file on every save.",
+            "Run it in a folder that 'maelstrom init' has made. It never uses upstream Maelstrom."
+        })
 public final class WatchCommand extends Subcommand {
 
-    @Parameters(arity = "0..1", paramLabel = "LEVEL", completionCandidates = Completions.OfLevels.class,
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "LEVEL",
+            completionCandidates = Completions.OfLevels.class,
             description = "The level to begin with. Default: the one at which you stopped.")
     private String level;
 
@@ -28,11 +35,13 @@ public final class WatchCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Optional<Challenge> first = Optional.ofNullable(level).map(Catalogue::require);
-        UsageException.require(Exercise.isWorkshop(context()),
+        UsageException.require(
+                Exercise.isWorkshop(context()),
                 "This is not a workshop folder. Make one: maelstrom init my-glomers; then run maelstrom watch in it");
         Set<RunFlag> flags = logsStderr ? Set.of(RunFlag.DISPOSABLE, RunFlag.LOG_STDERR) : Set.of(RunFlag.DISPOSABLE);
         WatchLoop loop = new WatchLoop(context());
-        try (Keys keys = new Keys(context().in()); CourseView view = open(keys, loop)) {
+        try (Keys keys = new Keys(context().in());
+                CourseView view = open(keys, loop)) {
             loop.run(new CourseSession(loop, view, first, flags), keys);
         }
         return ExitCode.OK;

@@ -22,8 +22,13 @@ import bench.verify.TestSpec;
  * @param expected   the verdict that its scenario expects
  * @param window     the terminal on which its output ends up, if any
  */
-public record WatchJob(TestSpec spec, PortableOptions options, Optional<List<String>> why, Optional<String> expected,
-                       Optional<Tty.Size> window) implements WorkerMessage.Job {
+public record WatchJob(
+        TestSpec spec,
+        PortableOptions options,
+        Optional<List<String>> why,
+        Optional<String> expected,
+        Optional<Tty.Size> window)
+        implements WorkerMessage.Job {
 
     /** Runs the test in this JVM. */
     public TestResult run(Context context) throws IOException, InterruptedException {
@@ -37,6 +42,6 @@ public record WatchJob(TestSpec spec, PortableOptions options, Optional<List<Str
                 progress.on(new TestEvent.Idle());
             }
         }
-        return new PrintedTest(service, test, new Arguments(why.get()), expected, true).run("", _ -> { });
+        return new PrintedTest(service, test, new Arguments(why.get()), expected, true).run("", _ -> {});
     }
 }

@@ -22,24 +22,35 @@ public final class WatchRunner implements AutoCloseable {
 
     public WatchRunner(Context context, CommandLauncher launcher) {
         this.context = context;
-        this.worker = new Worker(context, launcher, Worker.Purpose.WATCH,
-                output -> (output.isStderr() ? context.err() : context.out()).writeBytes(output.bytes()));
+        this.worker =
+                new Worker(
+                        context,
+                        launcher,
+                        Worker.Purpose.WATCH,
+                        output -> (output.isStderr() ? context.err() : context.out()).writeBytes(output.bytes()));
     }
 
     /** The parameters are those of {@link WatchJob}. Under a debugger, the test stays in the JVM that it can stop. */
     public TestResult run(TestSpec spec, Optional<Arguments> why, Optional<String> expected)
             throws IOException, InterruptedException {
         PortableOptions options = PortableOptions.of(spec.options());
-        WatchJob job = new WatchJob(spec.withOptions(options.withoutPlan()), options, why.map(Arguments::all), expected,
-                Optional.of(context.out()).filter(TerminalStream::isTerminal)
-                        .map(out -> new Tty.Size(out.rows(), out.columns())));
+        WatchJob job =
+                new WatchJob(
+                        spec.withOptions(options.withoutPlan()),
+                        options,
+                        why.map(Arguments::all),
+                        expected,
+                        Optional.of(context.out())
+                                .filter(TerminalStream::isTerminal)
+                                .map(out -> new Tty.Size(out.rows(), out.columns())));
         return context.isDebugged() ? job.run(context) : TestResult.fromJson(worker.run(job, Worker.NO_TIMEOUT));
     }
 
     /** @param updates gets those of the job, on any thread */
     TestResult run(ScreenJob job, Consumer<WorkerMessage.Update> updates) throws IOException, InterruptedException {
         worker.onUpdate(updates);
-        return context.isDebugged() ? job.run(context, updates)
+        return context.isDebugged()
+                ? job.run(context, updates)
                 : TestResult.fromJson(worker.run(job, Worker.NO_TIMEOUT));
     }
 

@@ -14,8 +14,11 @@ import bench.program.discover.ProgramFinder.Found;
 record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
 
     /** How a source reads its arguments, and how a program without a source here says that one is missing. */
-    private static final Pattern READS_ARGUMENTS = Pattern.compile("(?i)\\b(argv|argparse|os\\.args|flag\\.string"
-            + "|env::args|deno\\.args|args\\[0]|usage:|index ?out ?of|ArrayIndexOutOfBounds)");
+    private static final Pattern READS_ARGUMENTS =
+            Pattern.compile(
+                    "(?i)\\b(argv|argparse|os\\.args|flag\\.string"
+                            + "|env::args|deno\\.args|args\\[0]|usage:|index ?out ?of|ArrayIndexOutOfBounds)");
+
     private static final Pattern LITERAL = Pattern.compile("(?<=[\"'])[\\w-]{1,40}(?=[\"'])");
     private static final Pattern WORD = Pattern.compile("[\\w-]{2,40}");
 
@@ -24,6 +27,7 @@ record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
 
     /** A shorter beginning of a workload's name than {@code uniq} may be any word. */
     private static final int SHORTEST_ABBREVIATION = 4;
+
     private static final int SOURCE_BYTES = 1 << 20;
 
     /**
@@ -36,12 +40,19 @@ record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
         if (!READS_ARGUMENTS.matcher(source + usage).find()) {
             return Map.of();
         }
-        List<String> words = Stream.concat(LITERAL.matcher(source).results(), WORD.matcher(usage).results())
-                .map(MatchResult::group).toList();
+        List<String> words =
+                Stream.concat(LITERAL.matcher(source).results(), WORD.matcher(usage).results())
+                        .map(MatchResult::group)
+                        .toList();
         Map<String, String> workloads = workloadsByName(words);
-        List<List<String>> options = Stream.concat(words.stream().filter(OPTION.asMatchPredicate())
-                .map(word -> List.of(word.startsWith("-") ? word : "--" + word)), Stream.of(List.<String>of()))
-                .distinct().toList();
+        List<List<String>> options =
+                Stream.concat(
+                                words.stream()
+                                        .filter(OPTION.asMatchPredicate())
+                                        .map(word -> List.of(word.startsWith("-") ? word : "--" + word)),
+                                Stream.of(List.<String>of()))
+                        .distinct()
+                        .toList();
         for (List<String> option : options) {
             Map<Found, String> variants = tryEach(option, workloads);
             if (!variants.isEmpty()) {
@@ -66,8 +77,10 @@ record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
         Map<String, String> workloads = new LinkedHashMap<>();
         for (String word : Stream.concat(words.stream(), WorkloadProbe.WORKLOADS.stream()).distinct().toList()) {
             if (!word.startsWith("-") && !word.endsWith("_ok")) {
-                OwnTest.workloadInName(context.home(), Path.of(word)).or(() -> abbreviatedBy(word))
-                        .filter(WorkloadProbe.WORKLOADS::contains).ifPresent(workload -> workloads.put(word, workload));
+                OwnTest.workloadInName(context.home(), Path.of(word))
+                        .or(() -> abbreviatedBy(word))
+                        .filter(WorkloadProbe.WORKLOADS::contains)
+                        .ifPresent(workload -> workloads.put(word, workload));
             }
         }
         return workloads;
@@ -75,15 +88,24 @@ record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
 
     private static Optional<String> abbreviatedBy(String word) {
         return WorkloadProbe.WORKLOADS.stream()
-                .filter(workload -> word.length() >= SHORTEST_ABBREVIATION && workload.startsWith(word)).findFirst();
+                .filter(workload -> word.length() >= SHORTEST_ABBREVIATION && workload.startsWith(word))
+                .findFirst();
     }
 
     private Map<Found, String> tryEach(List<String> option, Map<String, String> workloads) throws InterruptedException {
-        List<List<String>> attempts = workloads.keySet().stream()
-                .map(name -> Stream.concat(option.stream(), Stream.of(name)).toList()).toList();
-        Iterator<Boolean> works = WorkloadProbe.inParallel(context, "trying arguments", attempts.stream()
-                .<Callable<Boolean>>map(each -> () -> probe.withArguments(each).serves(workloads.get(each.getLast())))
-                .toList()).iterator();
+        List<List<String>> attempts =
+                workloads.keySet().stream()
+                        .map(name -> Stream.concat(option.stream(), Stream.of(name)).toList())
+                        .toList();
+        Iterator<Boolean> works =
+                WorkloadProbe.inParallel(
+                                context,
+                                "trying arguments",
+                                attempts.stream()
+                                        .<Callable<Boolean>>map(each ->
+                                                () -> probe.withArguments(each).serves(workloads.get(each.getLast())))
+                                        .toList())
+                        .iterator();
         Map<Found, String> variants = new LinkedHashMap<>();
         Set<String> spellings = new HashSet<>();
         for (List<String> arguments : attempts) {

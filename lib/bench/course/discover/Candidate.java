@@ -16,25 +16,29 @@ import bench.program.discover.ProgramFinder.Sign;
 record Candidate(Found program, String workload, List<Challenge> levels, Evidence evidence, Path namedBy, int depth) {
 
     /** What ties a program to its levels, from the most specific to the least. */
-    enum Evidence { LEVEL_IN_NAME, WORKLOAD_IN_NAME, PROBE }
+    enum Evidence {
+        LEVEL_IN_NAME,
+        WORKLOAD_IN_NAME,
+        PROBE
+    }
 
     /** Such a program is named after its folder. If a folder has several, the first in this list is the program. */
-    private static final List<String> GENERIC_NAMES = List.of("main", "__main__", "index", "app", "program", "server",
-            "start", "run", "solution", "node", "cli");
+    private static final List<String> GENERIC_NAMES =
+            List.of("main", "__main__", "index", "app", "program", "server", "start", "run", "solution", "node", "cli");
 
     /** Sources lie beside what was built from them, and old attempts lie in deeper folders. */
-    private static final Comparator<Candidate> PREFERENCE = Comparator
-            .comparing((Candidate each) -> each.program.sign() == Sign.UNBUILT)
-            .thenComparing(Candidate::evidence)
-            .thenComparing(each -> each.program.sign())
-            .thenComparing(Candidate::depth);
+    private static final Comparator<Candidate> PREFERENCE =
+            Comparator.comparing((Candidate each) -> each.program.sign() == Sign.UNBUILT)
+                    .thenComparing(Candidate::evidence)
+                    .thenComparing(each -> each.program.sign())
+                    .thenComparing(Candidate::depth);
 
     /** Finds a program's workload in its test line, in its name, or else in the name of a folder around it. */
     static Optional<Candidate> byName(Path home, Path top, Found program) throws IOException {
         Path file = program.file();
         boolean hasFileName = program.name().equals(file.getFileName().toString());
-        Optional<String> own = hasFileName ? OwnTest.workload(home, file)
-                : OwnTest.workloadInName(home, Path.of(program.name()));
+        Optional<String> own =
+                hasFileName ? OwnTest.workload(home, file) : OwnTest.workloadInName(home, Path.of(program.name()));
         if (isPartOfChallenge(home, top, file) && own.equals(OwnTest.workloadInName(home, file))) {
             own = OwnTest.workloadInName(home, file.getParent());
         }
@@ -83,12 +87,17 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
 
     private static Candidate of(Path top, Found program, String workload, Evidence evidence, Path namedBy) {
         // The top folder's name may be "glomers-c". It counts only if it names the workload or a level's number.
-        Stream<String> folders = folders(top, program).stream()
-                .filter(folder -> !folder.equals(top) || namedBy.equals(top) || hasLevelNumber(folder))
-                .map(folder -> String.valueOf(folder.getFileName()));
+        Stream<String> folders =
+                folders(top, program).stream()
+                        .filter(folder -> !folder.equals(top) || namedBy.equals(top) || hasLevelNumber(folder))
+                        .map(folder -> String.valueOf(folder.getFileName()));
         List<Challenge> named = LevelNames.in(Stream.concat(Stream.of(program.name()), folders).toList(), workload);
-        return new Candidate(program, workload, named.isEmpty() ? LevelNames.allOf(workload) : named,
-                named.isEmpty() ? evidence : Evidence.LEVEL_IN_NAME, namedBy,
+        return new Candidate(
+                program,
+                workload,
+                named.isEmpty() ? LevelNames.allOf(workload) : named,
+                named.isEmpty() ? evidence : Evidence.LEVEL_IN_NAME,
+                namedBy,
                 program.file().getNameCount() - top.getNameCount());
     }
 
@@ -98,19 +107,26 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
 
     /** The folders around the program's source, from the inside out. */
     private static List<Path> folders(Path top, Found program) {
-        return Stream.iterate(program.source().getParent(), folder -> folder != null && folder.startsWith(top),
-                Path::getParent).toList();
+        return Stream.iterate(
+                        program.source().getParent(),
+                        folder -> folder != null && folder.startsWith(top),
+                        Path::getParent)
+                .toList();
     }
 
     /** Gives each level to the best candidates for it. Returns the levels of each program that gets any. */
     static Map<Found, List<Challenge>> assign(List<Candidate> candidates) {
         Map<Found, List<Challenge>> levels = new LinkedHashMap<>();
         for (Challenge level : Catalogue.challenges()) {
-            List<Candidate> rivals = candidates.stream().filter(each -> each.levels.contains(level))
-                    .filter(each -> !each.isSuperseded(level, levels.getOrDefault(each.program, List.of())))
-                    .sorted(PREFERENCE).toList();
+            List<Candidate> rivals =
+                    candidates.stream()
+                            .filter(each -> each.levels.contains(level))
+                            .filter(each -> !each.isSuperseded(level, levels.getOrDefault(each.program, List.of())))
+                            .sorted(PREFERENCE)
+                            .toList();
             Map<Object, Candidate> best = new LinkedHashMap<>();
-            rivals.stream().takeWhile(each -> PREFERENCE.compare(each, rivals.getFirst()) == 0)
+            rivals.stream()
+                    .takeWhile(each -> PREFERENCE.compare(each, rivals.getFirst()) == 0)
                     .forEach(each -> best.merge(each.identity(), each, Candidate::better));
             best.values().forEach(each -> levels.computeIfAbsent(each.program, _ -> new ArrayList<>()).add(level));
         }
@@ -119,22 +135,24 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
 
     /** A program named {@code broadcast} that got 3a, but lost 3b to {@code multi-broadcast}, is for one node only. */
     private boolean isSuperseded(Challenge level, List<Challenge> won) {
-        return evidence == Evidence.WORKLOAD_IN_NAME && levels.indexOf(level) > 1
+        return evidence == Evidence.WORKLOAD_IN_NAME
+                && levels.indexOf(level) > 1
                 && won.equals(List.of(levels.getFirst()));
     }
 
     /** Empty for a binary, a start script or a manifest, which may stand for a source in any language. */
     Optional<String> language() {
         String extension = program.source().getFileName().toString().replaceFirst("^[^.]*$|.*\\.", "");
-        return Optional.ofNullable(switch (program.isGo() ? "go" : extension) {
-            case "go" -> "Go";
-            case "rs" -> "Rust";
-            case "py" -> "Python";
-            case "rb" -> "Ruby";
-            case "java", "jar" -> "Java";
-            case "js", "mjs", "cjs", "ts" -> "JavaScript";
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (program.isGo() ? "go" : extension) {
+                    case "go" -> "Go";
+                    case "rs" -> "Rust";
+                    case "py" -> "Python";
+                    case "rb" -> "Ruby";
+                    case "java", "jar" -> "Java";
+                    case "js", "mjs", "cjs", "ts" -> "JavaScript";
+                    default -> null;
+                });
     }
 
     boolean competesWith(Candidate other) {
@@ -147,15 +165,17 @@ record Candidate(Found program, String workload, List<Challenge> levels, Evidenc
         if (namedBy.equals(file)) {
             return program.name();
         }
-        boolean standsForFolder = !Files.isDirectory(file)
-                && (rank(program) < GENERIC_NAMES.size() || file.getParent().equals(namedBy));
+        boolean standsForFolder =
+                !Files.isDirectory(file) && (rank(program) < GENERIC_NAMES.size() || file.getParent().equals(namedBy));
         return standsForFolder ? file.getParent() : namedBy.resolve(program.name());
     }
 
     /** Of two with the same identity, the one that is more likely to be the program, or else the newer build. */
     private static Candidate better(Candidate one, Candidate other) {
-        return BinaryOperator.minBy(Comparator.comparingInt((Candidate each) -> rank(each.program))
-                .thenComparingLong(each -> -each.program.file().toFile().lastModified())).apply(one, other);
+        return BinaryOperator.minBy(
+                        Comparator.comparingInt((Candidate each) -> rank(each.program))
+                                .thenComparingLong(each -> -each.program.file().toFile().lastModified()))
+                .apply(one, other);
     }
 
     private static int rank(Found program) {

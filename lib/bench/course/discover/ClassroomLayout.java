@@ -12,9 +12,35 @@ import bench.program.discover.ProgramFinder;
 public record ClassroomLayout(Context context) {
 
     /** What people call the folders within a project. Nobody has such a name. */
-    private static final Set<String> OF_PROJECTS = Set.of("src", "cmd", "bin", "exe", "app", "apps", "packages",
-            "crates", "services", "internal", "pkg", "nodes", "challenges", "solutions", "target", "build", "dist",
-            "out", "zig-out", "_build", "golang", "rust", "python", "java", "kotlin", "javascript", "typescript");
+    private static final Set<String> OF_PROJECTS =
+            Set.of(
+                    "src",
+                    "cmd",
+                    "bin",
+                    "exe",
+                    "app",
+                    "apps",
+                    "packages",
+                    "crates",
+                    "services",
+                    "internal",
+                    "pkg",
+                    "nodes",
+                    "challenges",
+                    "solutions",
+                    "target",
+                    "build",
+                    "dist",
+                    "out",
+                    "zig-out",
+                    "_build",
+                    "golang",
+                    "rust",
+                    "python",
+                    "java",
+                    "kotlin",
+                    "javascript",
+                    "typescript");
 
     /** The folder of each person, by the name to show; none if these folders are not those of people. */
     public Map<String, Path> people(List<Path> folders, boolean isTable) throws IOException {
@@ -33,15 +59,17 @@ public record ClassroomLayout(Context context) {
 
     /** Whether there is a project, a program, or a folder for a challenge. */
     private boolean isOnePersons(Path folder) throws IOException {
-        if (ProgramFinder.isProject(folder) || hasPrograms(folder, false)
+        if (ProgramFinder.isProject(folder)
+                || hasPrograms(folder, false)
                 || ProgramFinder.in(folder.toAbsolutePath().normalize(), false, context).stream()
-                        .anyMatch(program -> !Files.isDirectory(program.file())
-                                && NodeRecognizer.isLikelyNode(program))) {
+                        .anyMatch(program ->
+                                !Files.isDirectory(program.file()) && NodeRecognizer.isLikelyNode(program))) {
             return true;
         }
         for (Path part : foldersIn(folder)) {
-            boolean isPart = OF_PROJECTS.contains(part.getFileName().toString())
-                    || OwnTest.workloadInName(context.home(), part).isPresent();
+            boolean isPart =
+                    OF_PROJECTS.contains(part.getFileName().toString())
+                            || OwnTest.workloadInName(context.home(), part).isPresent();
             if (isPart && hasPrograms(part, true)) {
                 return true;
             }
@@ -61,9 +89,11 @@ public record ClassroomLayout(Context context) {
     /** The folders in this one that may be people's: not hidden ones, nor those that the bench itself makes. */
     private static List<Path> foldersIn(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(Files::isDirectory).filter(file ->
-                    !file.getFileName().toString().matches("\\..*|__MACOSX|store|lib"))
-                    .filter(file -> !isInstalledMaelstrom(file)).sorted().toList();
+            return files.filter(Files::isDirectory)
+                    .filter(file -> !file.getFileName().toString().matches("\\..*|__MACOSX|store|lib"))
+                    .filter(file -> !isInstalledMaelstrom(file))
+                    .sorted()
+                    .toList();
         }
     }
 

@@ -25,19 +25,21 @@ record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
     Map<Found, List<Challenge>> assign(List<Candidate> all) throws InterruptedException {
         Set<Found> best = Candidate.assign(all).keySet();
         checkStarts(best.stream());
-        List<Candidate> replaceable = all.stream()
-                .filter(each -> best.contains(each.program()) && isReplaceable(each.program())).toList();
-        checkStarts(all.stream().filter(each -> replaceable.stream().anyMatch(each::competesWith))
-                .map(Candidate::program));
+        List<Candidate> replaceable =
+                all.stream().filter(each -> best.contains(each.program()) && isReplaceable(each.program())).toList();
+        checkStarts(
+                all.stream().filter(each -> replaceable.stream().anyMatch(each::competesWith)).map(Candidate::program));
         List<Candidate> left = new ArrayList<>(all);
         for (Candidate candidate : replaceable) {
             List<Candidate> rivals = all.stream().filter(candidate::competesWith).toList();
             if (rivals.stream().map(Candidate::program).anyMatch(this::works)) {
                 left.remove(candidate);
-                left.removeIf(each -> rivals.contains(each) && !best.contains(each.program())
-                        && !works(each.program()));
-                notes.add(context.shown(candidate.program().file()) + " was not tested: it "
-                        + starts.known(candidate.program()).error().orElse(WHY_A_MODULE_IS_SKIPPED));
+                left.removeIf(
+                        each -> rivals.contains(each) && !best.contains(each.program()) && !works(each.program()));
+                notes.add(
+                        context.shown(candidate.program().file())
+                                + " was not tested: it "
+                                + starts.known(candidate.program()).error().orElse(WHY_A_MODULE_IS_SKIPPED));
             }
         }
         Map<Found, List<Challenge>> levels = Candidate.assign(left);
@@ -51,14 +53,16 @@ record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
      * A node in another language is a solution of its own, not an old attempt. Returns those in this language that
      * work, and get more levels without their rivals in other languages.
      */
-    private Map<Found, List<Challenge>> assignWithin(String language, List<Candidate> all,
-                                                     Map<Found, List<Challenge>> soFar) throws InterruptedException {
+    private Map<Found, List<Challenge>> assignWithin(
+            String language, List<Candidate> all, Map<Found, List<Challenge>> soFar) throws InterruptedException {
         List<Candidate> own = all.stream().filter(each -> each.language().equals(Optional.of(language))).toList();
-        Map<Found, List<Challenge>> levels = Candidate.assign(
-                all.stream().filter(each -> own.contains(each) || each.language().isEmpty()).toList());
+        Map<Found, List<Challenge>> levels =
+                Candidate.assign(all.stream().filter(each -> own.contains(each) || each.language().isEmpty()).toList());
         levels.keySet().retainAll(own.stream().map(Candidate::program).toList());
-        levels.entrySet().removeIf(each -> each.getValue().equals(soFar.get(each.getKey()))
-                || !NodeRecognizer.isLikelyNode(each.getKey()));
+        levels.entrySet()
+                .removeIf(each ->
+                        each.getValue().equals(soFar.get(each.getKey()))
+                                || !NodeRecognizer.isLikelyNode(each.getKey()));
         checkStarts(levels.keySet().stream());
         levels.keySet().removeIf(program -> !works(program));
         return levels;
@@ -66,10 +70,14 @@ record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
 
     private boolean isReplaceable(Found program) {
         StartChecker.Result start = starts.known(program);
-        boolean isStartScript = START_SCRIPT.matcher(program.file().getFileName().toString()).matches()
-                && !ExecDiagnostics.isNative(program.file());
-        return start.isLibrary() || !start.answers()
-                && start.error().filter(error -> isStartScript || MISSING_CLASS.matcher(error).find()).isPresent();
+        boolean isStartScript =
+                START_SCRIPT.matcher(program.file().getFileName().toString()).matches()
+                        && !ExecDiagnostics.isNative(program.file());
+        return start.isLibrary()
+                || !start.answers()
+                        && start.error()
+                                .filter(error -> isStartScript || MISSING_CLASS.matcher(error).find())
+                                .isPresent();
     }
 
     private boolean works(Found program) {
@@ -82,8 +90,12 @@ record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
     }
 
     private void checkStarts(Stream<Found> programs) throws InterruptedException {
-        WorkloadProbe.inParallel(context, "starting the programs", programs.distinct()
-                .filter(each -> each.sign() != Sign.UNBUILT && !isBuiltByBench(each))
-                .<Callable<StartChecker.Result>>map(each -> () -> starts.check(each)).toList());
+        WorkloadProbe.inParallel(
+                context,
+                "starting the programs",
+                programs.distinct()
+                        .filter(each -> each.sign() != Sign.UNBUILT && !isBuiltByBench(each))
+                        .<Callable<StartChecker.Result>>map(each -> () -> starts.check(each))
+                        .toList());
     }
 }

@@ -18,12 +18,10 @@ final class ProjectBuilds {
     private final List<Build> builds = new ArrayList<>();
     private final List<Failure> failures = new ArrayList<>();
 
-    private record Build(BuildTool tool, Path project) {
-    }
+    private record Build(BuildTool tool, Path project) {}
 
     /** @param affects which programs of the project may need the build */
-    private record Failure(Path project, Predicate<Found> affects, String error) {
-    }
+    private record Failure(Path project, Predicate<Found> affects, String error) {}
 
     ProjectBuilds(Context context, Path top, Consumer<String> notes) {
         this.context = context;
@@ -41,7 +39,8 @@ final class ProjectBuilds {
     private List<Found> programsInLib() throws IOException {
         Path lib = top.resolve("lib");
         return Files.isDirectory(lib) && Files.notExists(lib.resolve("Maelstrom.java"))
-                ? ProgramFinder.in(lib, false, context) : List.of();
+                ? ProgramFinder.in(lib, false, context)
+                : List.of();
     }
 
     /** Builds and returns the examples or demos. A library, or a copy of Maelstrom, has its solutions among them. */
@@ -49,8 +48,10 @@ final class ProjectBuilds {
         Path folder = ProgramFinder.upstreamDemos(top).orElse(top.resolve("examples"));
         List<Found> programs = Files.isDirectory(folder) ? programsIn(folder) : new ArrayList<>();
         if (!hasFailure()) {
-            List<Path> besideExamples = ProgramFinder.projectFiles(top).stream()
-                    .filter(file -> Files.isDirectory(file.resolveSibling("examples"))).toList();
+            List<Path> besideExamples =
+                    ProgramFinder.projectFiles(top).stream()
+                            .filter(file -> Files.isDirectory(file.resolveSibling("examples")))
+                            .toList();
             buildWithCargo(besideExamples, programs, "--examples");
         }
         return programs;
@@ -62,8 +63,10 @@ final class ProjectBuilds {
         buildWithTools(files, programs);
         if (!builds.isEmpty()) {
             programs = new ArrayList<>(ProgramFinder.below(top, folder, context));
-            programs.removeIf(each -> each.sign() == Sign.UNBUILT && hasBuilt(each)
-                    && !NodeRecognizer.isUnbuiltMain(each)); // only a part of a program
+            programs.removeIf(each ->
+                    each.sign() == Sign.UNBUILT
+                            && hasBuilt(each)
+                            && !NodeRecognizer.isUnbuiltMain(each)); // only a part of a program
         }
         buildWithCargo(files, programs);
         return programs;
@@ -71,16 +74,23 @@ final class ProjectBuilds {
 
     /** What the project's own compiler makes of a TypeScript file. It runs once, when the first file needs it. */
     synchronized Optional<Path> javaScriptOf(Path source) throws IOException, InterruptedException {
-        Path manifest = Stream.iterate(source, each -> !each.equals(top) && each.startsWith(top), Path::getParent)
-                .map(each -> each.resolveSibling("tsconfig.json")).filter(Files::exists).findFirst().orElse(null);
+        Path manifest =
+                Stream.iterate(source, each -> !each.equals(top) && each.startsWith(top), Path::getParent)
+                        .map(each -> each.resolveSibling("tsconfig.json"))
+                        .filter(Files::exists)
+                        .findFirst()
+                        .orElse(null);
         if (manifest == null) {
             return Optional.empty();
         }
         Build build = new Build(BuildTool.TYPESCRIPT, manifest.getParent());
         if (!builds.contains(build)) {
             builds.add(build);
-            build.tool.build(manifest, context).ifPresent(error -> // after a type error, it still writes the files
-                    notes.accept("tsc reports for %s: %s".formatted(context.shown(manifest), error)));
+            build.tool
+                    .build(manifest, context)
+                    .ifPresent(
+                            error -> // after a type error, it still writes the files
+                            notes.accept("tsc reports for %s: %s".formatted(context.shown(manifest), error)));
         }
         String name = build.project.relativize(source).toString().replaceFirst("ts$", "js");
         return Optional.of(build.project.resolve(BuildTool.TSC_OUTPUT).resolve(name)).filter(Files::exists);
@@ -92,8 +102,10 @@ final class ProjectBuilds {
 
     /** The error of the build that this program needs, if that build has failed. */
     Optional<String> errorOf(Found program) {
-        return failures.stream().filter(each -> program.file().startsWith(each.project) && each.affects.test(program))
-                .map(Failure::error).findFirst();
+        return failures.stream()
+                .filter(each -> program.file().startsWith(each.project) && each.affects.test(program))
+                .map(Failure::error)
+                .findFirst();
     }
 
     /** Whether a tool has built the project of this source file, or has tried to. */
@@ -105,8 +117,11 @@ final class ProjectBuilds {
         for (Path manifest : files.stream().filter(file -> BuildTool.of(file).isPresent()).toList()) {
             Path project = manifest.getParent();
             BuildTool tool = BuildTool.of(manifest).orElseThrow();
-            List<Found> mains = sources.stream().filter(source -> source.file().startsWith(project))
-                    .filter(NodeRecognizer::isUnbuiltMain).toList();
+            List<Found> mains =
+                    sources.stream()
+                            .filter(source -> source.file().startsWith(project))
+                            .filter(NodeRecognizer::isUnbuiltMain)
+                            .toList();
             if (builds.stream().noneMatch(outer -> project.startsWith(outer.project) && tool.isCoveredBy(outer.tool))
                     && tool.isNeededBy(manifest, mains)) {
                 builds.add(new Build(tool, project));
@@ -132,14 +147,21 @@ final class ProjectBuilds {
                 failed.add(project);
                 fail(manifest, isRust, build.error().get());
             } else {
-                programs.removeIf(each -> each.file().startsWith(project.resolve("target"))
-                        || each.file().startsWith(project) && isRust.test(each));
+                programs.removeIf(each ->
+                        each.file().startsWith(project.resolve("target"))
+                                || each.file().startsWith(project) && isRust.test(each));
             }
-            build.programs().forEach((executable, source) -> {
-                programs.removeIf(each -> each.file().equals(executable) || each.file().equals(source));
-                programs.add(new Found(executable.getFileName().toString(), executable,
-                        List.of(executable.toString()), Sign.CERTAIN, source));
-            });
+            build.programs()
+                    .forEach((executable, source) -> {
+                        programs.removeIf(each -> each.file().equals(executable) || each.file().equals(source));
+                        programs.add(
+                                new Found(
+                                        executable.getFileName().toString(),
+                                        executable,
+                                        List.of(executable.toString()),
+                                        Sign.CERTAIN,
+                                        source));
+                    });
         }
     }
 

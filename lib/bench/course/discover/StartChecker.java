@@ -23,6 +23,7 @@ import bench.run.log.SourceLocation;
  */
 final class StartChecker {
     private static final Pattern ERROR = Pattern.compile("(?i)\\w*(error|exception)\\b:? .*|npm err.*|panic: .*");
+
     /** Ruby prints the place first, and the class of the exception last. */
     private static final Pattern RUBY_ERROR = Pattern.compile("(?m)^.*:\\d+:in [`'].*?': (.* \\([A-Z][\\w:]*\\))$");
 
@@ -55,18 +56,25 @@ final class StartChecker {
 
         /** Why a command does not start it, as the rest of a sentence that begins with "it". */
         Optional<String> error() {
-            return exit.filter(early -> early.status() != 0).map(early -> "exits with status %d as it starts%s"
-                    .formatted(early.status(), mostTelling(early.log()).map(": "::concat).orElse(".")));
+            return exit.filter(early -> early.status() != 0)
+                    .map(early ->
+                            "exits with status %d as it starts%s"
+                                    .formatted(early.status(), mostTelling(early.log()).map(": "::concat).orElse(".")));
         }
 
         private static Optional<String> mostTelling(List<String> log) {
             String text = Printable.colourless(String.join("\n", log));
-            String place = SourceLocation.in(text)
-                    .map(found -> " (%s:%d)".formatted(found.file(), found.line())).orElse("");
+            String place =
+                    SourceLocation.in(text).map(found -> " (%s:%d)".formatted(found.file(), found.line())).orElse("");
             Stream<String> lines = RUST_PANIC.matcher(text).replaceAll("panic: ").lines();
-            return Stream.of(RUBY_ERROR.matcher(text).results().map(error -> error.group(1)),
-                            lines.filter(ERROR.asMatchPredicate()), log.reversed().stream()).flatMap(each -> each)
-                    .filter(line -> !line.isBlank()).findFirst().map(line -> Phrases.plain(line) + place);
+            return Stream.of(
+                            RUBY_ERROR.matcher(text).results().map(error -> error.group(1)),
+                            lines.filter(ERROR.asMatchPredicate()),
+                            log.reversed().stream())
+                    .flatMap(each -> each)
+                    .filter(line -> !line.isBlank())
+                    .findFirst()
+                    .map(line -> Phrases.plain(line) + place);
         }
     }
 
@@ -153,8 +161,8 @@ final class StartChecker {
         } else if (Files.exists(Path.of(file + ".dll"))) {
             return Optional.of(List.of("dotnet", file + ".dll"));
         }
-        Optional<List<String>> module = file.endsWith(".py") ? PythonPath.asModule(program.file(), builder.context())
-                : Optional.empty();
+        Optional<List<String>> module =
+                file.endsWith(".py") ? PythonPath.asModule(program.file(), builder.context()) : Optional.empty();
         if (module.isPresent()) {
             return module;
         }
@@ -171,13 +179,18 @@ final class StartChecker {
      * @throws BuildException if it does not build, or cannot be started at all
      */
     WorkloadProbe probe(Found program) {
-        return probes.computeIfAbsent(program, _ -> new WorkloadProbe(builder.context(),
-                Request.of(prepare(program), builder, List.of(), null).launch(builder)));
+        return probes.computeIfAbsent(
+                program,
+                _ ->
+                        new WorkloadProbe(
+                                builder.context(),
+                                Request.of(prepare(program), builder, List.of(), null).launch(builder)));
     }
 
     /** Restores the executable bit that a compiled program loses in many downloads, and returns its {@code --bin}. */
     static String prepare(Found program) {
-        if (program.words().size() == 1 && ExecDiagnostics.isNative(program.file())
+        if (program.words().size() == 1
+                && ExecDiagnostics.isNative(program.file())
                 && !Files.isExecutable(program.file())) {
             program.file().toFile().setExecutable(true); // if that is not allowed, the refusal says what is missing
         }

@@ -14,8 +14,8 @@ import bench.program.discover.ProgramFinder;
  * @param words   what starts it, with absolute paths
  * @param refusal why it cannot be run, if that is known before any test
  */
-public record Submission(String shown, Path file, List<String> words, List<Challenge> levels,
-                         Optional<String> refusal) {
+public record Submission(
+        String shown, Path file, List<String> words, List<Challenge> levels, Optional<String> refusal) {
 
     /** What to give {@code --bin} in any folder. */
     public String bin() {
@@ -29,15 +29,22 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
     /** What to give {@code --bin} in the person's folder. */
     public String binIn(Path folder) throws IOException {
         String top = folder.toRealPath().toString();
-        List<String> relative = words.stream().map(word -> word.equals(top) ? "."
-                : word.startsWith(top + "/") ? word.substring(top.length() + 1)
-                : word.replace('"' + top, "\".").replace("=" + top, "=.")).toList(); // behind python3 -c, or PYTHONPATH
+        List<String> relative =
+                words.stream()
+                        .map(word ->
+                                word.equals(top)
+                                        ? "."
+                                        : word.startsWith(top + "/")
+                                                ? word.substring(top.length() + 1)
+                                                : word.replace('"' + top, "\".").replace("=" + top, "=."))
+                        .toList(); // behind python3 -c, or PYTHONPATH
         return bin(relative);
     }
 
     /** The arguments of the command that tests it at a level, in the person's folder. */
     public List<String> challenge(Challenge level, Path folder) throws IOException {
-        return words.size() == 1 ? List.of("challenge", level.level(), binIn(folder))
+        return words.size() == 1
+                ? List.of("challenge", level.level(), binIn(folder))
                 : List.of("challenge", level.level(), "--bin", binIn(folder));
     }
 
@@ -54,11 +61,18 @@ public record Submission(String shown, Path file, List<String> words, List<Chall
         return of(top, Candidate.assign(candidates), _ -> Optional.empty());
     }
 
-    static List<Submission> of(Path top, Map<Found, List<Challenge>> levels,
-                               Function<Found, Optional<String>> refusal) {
-        return levels.keySet().stream().map(program -> new Submission(shown(top, program), program.file(),
-                        program.words(), levels.get(program), refusal.apply(program)))
-                .sorted(Comparator.comparing(Submission::shown)).toList();
+    static List<Submission> of(
+            Path top, Map<Found, List<Challenge>> levels, Function<Found, Optional<String>> refusal) {
+        return levels.keySet().stream()
+                .map(program ->
+                        new Submission(
+                                shown(top, program),
+                                program.file(),
+                                program.words(),
+                                levels.get(program),
+                                refusal.apply(program)))
+                .sorted(Comparator.comparing(Submission::shown))
+                .toList();
     }
 
     private static String shown(Path top, Found program) {

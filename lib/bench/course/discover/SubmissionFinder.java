@@ -96,7 +96,8 @@ public final class SubmissionFinder {
             byName.ifPresent(candidate -> named.put(program, candidate));
             // A repository often keeps the name of its first challenge, such as maelstrom-echo.
             if (byName.map(each -> each.namedBy().equals(top) && each.evidence() != Evidence.LEVEL_IN_NAME).orElse(true)
-                    && NodeRecognizer.isLikelyNode(program) && !isBuiltFromGoSourceHere(program)
+                    && NodeRecognizer.isLikelyNode(program)
+                    && !isBuiltFromGoSourceHere(program)
                     && programs.stream().noneMatch(other -> isStartedBy(program, other))) {
                 unclear.add(program);
             }
@@ -115,7 +116,8 @@ public final class SubmissionFinder {
         notePassedOver(candidates, levels.keySet());
         levels.keySet().forEach(program -> StaleBinary.warning(program.file(), context).ifPresent(notes::add));
         if (levels.keySet().stream().allMatch(program -> program.sign() == Sign.UNBUILT)) {
-            programs.stream().filter(program -> !levels.containsKey(program) && NodeRecognizer.isUnbuiltMain(program))
+            programs.stream()
+                    .filter(program -> !levels.containsKey(program) && NodeRecognizer.isUnbuiltMain(program))
                     .filter(program -> builds.errorOf(program).isEmpty())
                     .forEach(this::noteUnbuilt);
         }
@@ -134,10 +136,12 @@ public final class SubmissionFinder {
     private void renameCopies(Map<Found, Candidate> named) throws IOException, InterruptedException {
         Map<Found, Candidate> copies = new LinkedHashMap<>();
         for (Candidate each : named.values()) {
-            each.asCopy(context.home(), top).filter(copy -> NodeRecognizer.isLikelyNode(copy.program()))
+            each.asCopy(context.home(), top)
+                    .filter(copy -> NodeRecognizer.isLikelyNode(copy.program()))
                     .ifPresent(copy -> copies.put(copy.program(), copy));
         }
-        detector.probeEach(copies.keySet()).stream().filter(each -> copies.containsKey(each.program()))
+        detector.probeEach(copies.keySet()).stream()
+                .filter(each -> copies.containsKey(each.program()))
                 .filter(each -> each.workloads().contains(copies.get(each.program()).workload()))
                 .forEach(each -> named.put(each.program(), copies.get(each.program())));
     }
@@ -152,12 +156,17 @@ public final class SubmissionFinder {
         Map<String, List<Found>> byReason = new LinkedHashMap<>();
         for (Candidate candidate : candidates) {
             Found program = candidate.program();
-            if (!tested.contains(program) && NodeRecognizer.isLikelyNode(program)
+            if (!tested.contains(program)
+                    && NodeRecognizer.isLikelyNode(program)
                     && (candidate.language().isPresent() || candidate.evidence() == Evidence.PROBE)
                     && tested.stream().noneMatch(other -> isStartedBy(program, other))
                     && (program.sign() == Sign.CERTAIN || starts.check(program).answers())) {
-                byReason.computeIfAbsent(candidate.levels().isEmpty() ? "no challenge of fly.io has its workload."
-                        : "other programs were chosen for its levels.", _ -> new ArrayList<>()).add(program);
+                byReason.computeIfAbsent(
+                                candidate.levels().isEmpty()
+                                        ? "no challenge of fly.io has its workload."
+                                        : "other programs were chosen for its levels.",
+                                _ -> new ArrayList<>())
+                        .add(program);
             }
         }
         byReason.forEach((reason, same) -> note("was not tested: " + reason, same.stream().distinct().toList()));
@@ -167,9 +176,15 @@ public final class SubmissionFinder {
         Map<String, List<Found>> byReason = new LinkedHashMap<>();
         for (Found program : programs) {
             StartChecker.Result start = starts.known(program);
-            start.working().ifPresent(started -> start.error().ifPresent(error -> byReason.computeIfAbsent(
-                    "was started in another way, because its usual command " + error,
-                    _ -> new ArrayList<>()).add(program)));
+            start.working()
+                    .ifPresent(started ->
+                            start.error()
+                                    .ifPresent(error ->
+                                            byReason.computeIfAbsent(
+                                                            "was started in another way, because its usual command "
+                                                                    + error,
+                                                            _ -> new ArrayList<>())
+                                                    .add(program)));
         }
         byReason.forEach(this::note);
     }
@@ -177,20 +192,33 @@ public final class SubmissionFinder {
     /** One note for all programs to which it applies. */
     private void note(String predicate, List<Found> programs) {
         List<String> files = programs.stream().map(each -> each.shownAt(context.shown(each.file()))).toList();
-        notes.add(files.getFirst() + " " + predicate + (files.size() == 1 ? "" : (predicate.endsWith(".") ? "" : ".")
-                + " The same holds for " + String.join(", ", files.subList(1, files.size())) + "."));
+        notes.add(
+                files.getFirst()
+                        + " "
+                        + predicate
+                        + (files.size() == 1
+                                ? ""
+                                : (predicate.endsWith(".") ? "" : ".")
+                                        + " The same holds for "
+                                        + String.join(", ", files.subList(1, files.size()))
+                                        + "."));
     }
 
     private void noteUnbuilt(Found program) {
         hasUntestedNode = true;
-        notes.add(context.shown(program.file()) + " was not tested: " + (builds.hasBuilt(program)
-                ? "its project builds, but into no program that starts by itself, such as a jar with a main class."
-                : "build it first."));
+        notes.add(
+                context.shown(program.file())
+                        + " was not tested: "
+                        + (builds.hasBuilt(program)
+                                ? "its project builds, but into no program that starts by itself, such as a jar with a main class."
+                                : "build it first."));
     }
 
     /** The source of such a program is probed instead, because it is never out of date. */
     private boolean isBuiltFromGoSourceHere(Found program) throws IOException {
-        return GoBuildInfo.of(program.file()).map(GoBuildInfo::source).filter(source -> source.startsWith(top))
+        return GoBuildInfo.of(program.file())
+                .map(GoBuildInfo::source)
+                .filter(source -> source.startsWith(top))
                 .isPresent();
     }
 
@@ -200,7 +228,8 @@ public final class SubmissionFinder {
         Map<String, List<Found>> untested = new LinkedHashMap<>();
         for (Probed probed : detector.probeEach(programs)) {
             Candidate byName = named.get(probed.program());
-            probed.workloads().stream().filter(workload -> byName == null || !byName.workload().equals(workload))
+            probed.workloads().stream()
+                    .filter(workload -> byName == null || !byName.workload().equals(workload))
                     .forEach(workload -> candidates.add(Candidate.probed(top, probed.program(), workload)));
             if (byName == null && probed.problem().isPresent()) {
                 untested.computeIfAbsent(probed.problem().get(), _ -> new ArrayList<>()).add(probed.program());
@@ -216,7 +245,8 @@ public final class SubmissionFinder {
         Found program = candidate.program();
         boolean isServed = probed.stream().anyMatch(each -> each.workload().equals(candidate.workload()));
         if (program.isGo()) {
-            return !Files.isDirectory(program.file()) && !GoSource.hasMain(program.file())
+            return !Files.isDirectory(program.file())
+                    && !GoSource.hasMain(program.file())
                     && (isServed || servesOnlyOtherWorkloads(candidate));
         } else if (!isServed || program.sign() == Sign.CERTAIN) {
             return false;
@@ -225,8 +255,10 @@ public final class SubmissionFinder {
             if (starts.check(program).answers() || whyNoCommand(program).isPresent()) {
                 return false; // its test runs, or reports why it cannot
             }
-            notes.add(context.shown(program.file()) + " was not tested: it "
-                    + starts.known(program).error().orElse(LevelAssigner.WHY_A_MODULE_IS_SKIPPED));
+            notes.add(
+                    context.shown(program.file())
+                            + " was not tested: it "
+                            + starts.known(program).error().orElse(LevelAssigner.WHY_A_MODULE_IS_SKIPPED));
         }
         return true;
     }
@@ -235,27 +267,33 @@ public final class SubmissionFinder {
     private boolean servesOnlyOtherWorkloads(Candidate candidate) throws InterruptedException {
         Path folder = candidate.program().file().getParent();
         if (!servedByGoPackage.containsKey(folder)) {
-            servedByGoPackage.put(folder, detector.probeEach(List.of(candidate.program())).stream()
-                    .flatMap(each -> each.workloads().stream()).toList());
+            servedByGoPackage.put(
+                    folder,
+                    detector.probeEach(List.of(candidate.program())).stream()
+                            .flatMap(each -> each.workloads().stream())
+                            .toList());
         }
         List<String> workloads = servedByGoPackage.get(folder);
         boolean isUnused = !workloads.isEmpty() && !workloads.contains(candidate.workload());
         if (isUnused) {
-            note("was not tested: the program of its package does not answer requests of %s."
-                    .formatted(candidate.workload()), List.of(candidate.program()));
+            note(
+                    "was not tested: the program of its package does not answer requests of %s."
+                            .formatted(candidate.workload()),
+                    List.of(candidate.program()));
         }
         return isUnused;
     }
 
     /** Why a program cannot be started at all. Finding that out here saves a test for each of its levels. */
     private Optional<String> refusal(Found program) throws InterruptedException {
-        Optional<String> buildError = builds.errorOf(program)
-                .or(() -> ExecDiagnostics.foreign(program.file(), context));
+        Optional<String> buildError =
+                builds.errorOf(program).or(() -> ExecDiagnostics.foreign(program.file(), context));
         StartChecker.Result start = buildError.isPresent() ? starts.check(program) : starts.known(program);
         if (start.isLibrary() && program.sign() == Sign.SOURCE && !NodeRecognizer.isLikelyNode(program)) {
             return Optional.of("It ends without reading a message, so it may be a library.");
         }
-        return start.answers() ? Optional.empty() // an earlier or a foreign build may still work
+        return start.answers()
+                ? Optional.empty() // an earlier or a foreign build may still work
                 : buildError.or(() -> whyNoCommand(program)).or(() -> start.error().map("It "::concat));
     }
 

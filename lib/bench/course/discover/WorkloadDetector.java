@@ -24,9 +24,13 @@ record WorkloadDetector(Context context, StartChecker starts) {
 
     /** A program that chooses its workload by an argument gets a result for each such argument. */
     List<Probed> probeEach(Collection<Found> programs) throws InterruptedException {
-        return WorkloadProbe.inParallel(context, "asking programs which workloads they serve",
+        return WorkloadProbe.inParallel(
+                        context,
+                        "asking programs which workloads they serve",
                         programs.stream().<Callable<List<Probed>>>map(each -> () -> probe(each)).toList())
-                .stream().flatMap(List::stream).toList();
+                .stream()
+                .flatMap(List::stream)
+                .toList();
     }
 
     private List<Probed> probe(Found program) throws InterruptedException {
@@ -44,8 +48,10 @@ record WorkloadDetector(Context context, StartChecker starts) {
             List<Probed> variants = byArgument(program, start);
             return variants.isEmpty() ? List.of(byCode(program, start, code)) : variants;
         } catch (BuildException | IOException e) {
-            return List.of(Probed.untested(program,
-                    reason(e).replaceFirst("^" + Pattern.quote(context.shown(program.file()) + " "), "it ")));
+            return List.of(
+                    Probed.untested(
+                            program,
+                            reason(e).replaceFirst("^" + Pattern.quote(context.shown(program.file()) + " "), "it ")));
         }
     }
 
@@ -62,8 +68,10 @@ record WorkloadDetector(Context context, StartChecker starts) {
     private List<Probed> byArgument(Found program, StartChecker.Result start) throws IOException, InterruptedException {
         Found started = start.working().orElse(program);
         String usage = start.exit().map(exit -> String.join("\n", exit.log())).orElse("");
-        return new ArgumentProbe(context, started, starts.probe(started)).variants(usage).entrySet().stream()
-                .map(variant -> Probed.serving(variant.getKey(), Set.of(variant.getValue()))).toList();
+        return new ArgumentProbe(context, started, starts.probe(started))
+                .variants(usage).entrySet().stream()
+                        .map(variant -> Probed.serving(variant.getKey(), Set.of(variant.getValue())))
+                        .toList();
     }
 
     /**
@@ -76,9 +84,13 @@ record WorkloadDetector(Context context, StartChecker starts) {
         if (mentioned.size() == 1) {
             return Probed.serving(program, mentioned);
         }
-        return Probed.untested(program, start.answers()
-                ? "it answers init, but no request of any level. It may need an argument."
-                : "it " + start.error().orElse("does not answer init. It may be a library, or need an argument."));
+        return Probed.untested(
+                program,
+                start.answers()
+                        ? "it answers init, but no request of any level. It may need an argument."
+                        : "it "
+                                + start.error()
+                                        .orElse("does not answer init. It may be a library, or need an argument."));
     }
 
     /** Why a program cannot be built or started, without the prefix {@code --bin} or the name of a Go package. */

@@ -32,12 +32,15 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
      * only while the node is idle, so that a busy machine finds the same.
      */
     private static final Duration INIT_TIMEOUT = Duration.ofSeconds(10);
+
     private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(5);
 
     /** Each probe starts up to six processes. */
     private static final int MAX_PROBES = 12;
+
     /** A larger binary is mostly debug information, which comes last. */
     private static final int LARGEST_PROGRAM_BYTES = 16 << 20;
+
     private static final JsonMapper JSON = JsonMapper.shared();
 
     /**
@@ -45,8 +48,7 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
      *
      * @param log what it wrote to stderr
      */
-    record EarlyExit(int status, List<String> log) {
-    }
+    record EarlyExit(int status, List<String> log) {}
 
     /** A program may take seconds to stay silent, so probes overlap. */
     static <T> List<T> inParallel(Context context, String activity, List<Callable<T>> probes)
@@ -65,10 +67,14 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     Optional<EarlyExit> earlyExit() throws IOException, InterruptedException {
         try (TemporaryFolder work = TemporaryFolder.create("probe-")) {
             Path log = work.path().resolve("log");
-            Process node = Children.start(launch.builder(work.path()).redirectError(log.toFile())
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD));
+            Process node =
+                    Children.start(
+                            launch.builder(work.path())
+                                    .redirectError(log.toFile())
+                                    .redirectOutput(ProcessBuilder.Redirect.DISCARD));
             try {
-                return new ProcessTimeout(node, context.patience()).await(node::waitFor, REPLY_TIMEOUT)
+                return new ProcessTimeout(node, context.patience())
+                        .await(node::waitFor, REPLY_TIMEOUT)
                         .map(status -> new EarlyExit(status, LastWords.end(log).lines().toList()));
             } finally {
                 Children.kill(node);
@@ -77,9 +83,12 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     }
 
     WorkloadProbe withArguments(List<String> arguments) {
-        return new WorkloadProbe(context, new LaunchSpec(
-                Stream.concat(launch.words().stream(), arguments.stream()).toList(), launch.folder(),
-                launch.environment()));
+        return new WorkloadProbe(
+                context,
+                new LaunchSpec(
+                        Stream.concat(launch.words().stream(), arguments.stream()).toList(),
+                        launch.folder(),
+                        launch.environment()));
     }
 
     private static List<String> requests(String workload) {
@@ -124,8 +133,9 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     static Set<String> mentionedIn(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             String code = new String(in.readNBytes(LARGEST_PROGRAM_BYTES), StandardCharsets.ISO_8859_1);
-            return WORKLOADS.stream().filter(workload -> code.contains(
-                            JSON.readTree(requests(workload).getLast()).get("type").asString() + "_ok"))
+            return WORKLOADS.stream()
+                    .filter(workload ->
+                            code.contains(JSON.readTree(requests(workload).getLast()).get("type").asString() + "_ok"))
                     .collect(Collectors.toSet());
         }
     }
@@ -137,7 +147,8 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
     /** Empty unless a new process acknowledges {@code init} and all these requests. */
     private Optional<JsonNode> lastReply(List<String> requests) throws IOException, InterruptedException {
         try (TemporaryFolder disk = TemporaryFolder.create("probe-")) {
-            return lastReply(requests,
+            return lastReply(
+                    requests,
                     Children.start(launch.builder(disk.path()).redirectError(ProcessBuilder.Redirect.DISCARD)));
         }
     }
@@ -217,8 +228,14 @@ record WorkloadProbe(Context context, LaunchSpec launch) {
         }
 
         private void send(String source, ObjectNode body) throws IOException {
-            node.outputWriter().write(JSON.createObjectNode().put("id", lastId).put("src", source).put("dest", "n0")
-                    .set("body", body) + "\n");
+            node.outputWriter()
+                    .write(
+                            JSON.createObjectNode()
+                                            .put("id", lastId)
+                                            .put("src", source)
+                                            .put("dest", "n0")
+                                            .set("body", body)
+                                    + "\n");
             node.outputWriter().flush();
         }
     }

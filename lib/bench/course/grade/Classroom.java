@@ -24,9 +24,12 @@ public final class Classroom {
     private final List<Runnable> tests = new ArrayList<>();
 
     /** @param problems why programs of this student could not be found or graded */
-    private record Row(String name, List<Submission> programs, List<String> copies, List<Grade> grades,
-                       List<TestResult> problems) {
-    }
+    private record Row(
+            String name,
+            List<Submission> programs,
+            List<String> copies,
+            List<Grade> grades,
+            List<TestResult> problems) {}
 
     private Classroom(Grader grader, GradeListener listener) {
         this.grader = grader.in(Sources.lendingHelper(grader.context()));
@@ -101,36 +104,62 @@ public final class Classroom {
     }
 
     public List<TestResult> results() {
-        return rows.stream().flatMap(row ->
-                Stream.concat(row.grades.stream().map(Grade::result), row.problems.stream())).toList();
+        return rows.stream()
+                .flatMap(row -> Stream.concat(row.grades.stream().map(Grade::result), row.problems.stream()))
+                .toList();
     }
 
     public ClassroomTable table() {
-        return new ClassroomTable(Catalogue.challenges().stream().map(Challenge::level).toList(),
+        return new ClassroomTable(
+                Catalogue.challenges().stream().map(Challenge::level).toList(),
                 rows.stream().map(Classroom::person).toList());
     }
 
     private static ClassroomTable.Person person(Row row) {
         Scorecard card = new Scorecard(row.grades);
-        List<TestResult> best = Catalogue.challenges().stream().flatMap(level -> card.best(level).stream())
-                .map(Grade::result).toList();
+        List<TestResult> best =
+                Catalogue.challenges().stream().flatMap(level -> card.best(level).stream()).map(Grade::result).toList();
         Map<String, Status> endings = new LinkedHashMap<>();
         best.forEach(result -> endings.put(result.test(), result.ending()));
         Map<String, Figures> figures = best.stream().collect(Collectors.toMap(TestResult::test, TestResult::figures));
-        Set<String> open = row.programs.stream().flatMap(program -> program.levels().stream()).map(Challenge::level)
-                .filter(level -> !endings.containsKey(level) && row.problems.isEmpty())
-                .collect(Collectors.toCollection(TreeSet::new));
-        return Stream.concat(best.stream(), row.problems.stream()).filter(result -> !result.isValid()).findFirst()
-                .map(failure -> new ClassroomTable.Person(row.name, endings, figures,
-                        failure.ending() == Status.REFUSED ? "" : failure.test(),
-                        Printable.text(failure.story().getFirst()), failure.store(), open, row.copies))
-                .orElse(new ClassroomTable.Person(row.name, endings, figures, "", warning(card.results()),
-                        Optional.empty(), open, row.copies));
+        Set<String> open =
+                row.programs.stream()
+                        .flatMap(program -> program.levels().stream())
+                        .map(Challenge::level)
+                        .filter(level -> !endings.containsKey(level) && row.problems.isEmpty())
+                        .collect(Collectors.toCollection(TreeSet::new));
+        return Stream.concat(best.stream(), row.problems.stream())
+                .filter(result -> !result.isValid())
+                .findFirst()
+                .map(failure ->
+                        new ClassroomTable.Person(
+                                row.name,
+                                endings,
+                                figures,
+                                failure.ending() == Status.REFUSED ? "" : failure.test(),
+                                Printable.text(failure.story().getFirst()),
+                                failure.store(),
+                                open,
+                                row.copies))
+                .orElse(
+                        new ClassroomTable.Person(
+                                row.name,
+                                endings,
+                                figures,
+                                "",
+                                warning(card.results()),
+                                Optional.empty(),
+                                open,
+                                row.copies));
     }
 
     private static String warning(List<TestResult> own) {
-        return own.stream().filter(result -> result.isValid() && !result.story().isEmpty()).findFirst()
-                .map(result -> "Level %s passed with a warning: %s".formatted(result.test(),
-                        Printable.text(result.story().getFirst()))).orElse("");
+        return own.stream()
+                .filter(result -> result.isValid() && !result.story().isEmpty())
+                .findFirst()
+                .map(result ->
+                        "Level %s passed with a warning: %s"
+                                .formatted(result.test(), Printable.text(result.story().getFirst())))
+                .orElse("");
     }
 }

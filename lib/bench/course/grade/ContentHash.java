@@ -14,32 +14,38 @@ final class ContentHash {
     /** More than a project with its dependencies has. A link may lead to a whole disk. */
     private static final int MAX_FILES = 50_000;
 
-    private ContentHash() {
-    }
+    private ContentHash() {}
 
     /** The hash of a file, or of everything below a folder. Empty if there are too many files. */
     static Optional<String> ofTree(Path top) throws IOException {
         SortedSet<Path> files = new TreeSet<>();
-        Files.walkFileTree(top, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-                return LEFT_OUT.stream().anyMatch(folder::endsWith) || isStoredRun(folder.toRealPath())
-                        ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
-            }
+        Files.walkFileTree(
+                top,
+                Set.of(FileVisitOption.FOLLOW_LINKS),
+                Integer.MAX_VALUE,
+                new SimpleFileVisitor<>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes)
+                            throws IOException {
+                        return LEFT_OUT.stream().anyMatch(folder::endsWith) || isStoredRun(folder.toRealPath())
+                                ? FileVisitResult.SKIP_SUBTREE
+                                : FileVisitResult.CONTINUE;
+                    }
 
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (!FileTree.isFinderFile(file)) {
-                    files.add(file);
-                }
-                return files.size() > MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
-            }
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                        if (!FileTree.isFinderFile(file)) {
+                            files.add(file);
+                        }
+                        return files.size() > MAX_FILES ? FileVisitResult.TERMINATE : FileVisitResult.CONTINUE;
+                    }
 
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException why) {
-                return FileVisitResult.CONTINUE; // a cycle of links, or a folder that no program can read either
-            }
-        });
+                    @Override
+                    public FileVisitResult visitFileFailed(Path file, IOException why) {
+                        return FileVisitResult
+                                .CONTINUE; // a cycle of links, or a folder that no program can read either
+                    }
+                });
         return files.size() > MAX_FILES ? Optional.empty() : Optional.of(of(files));
     }
 

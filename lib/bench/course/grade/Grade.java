@@ -15,7 +15,9 @@ public record Grade(Challenge level, Submission submission, Challenge tested, Te
 
     /** From the best to the worst. */
     public enum Mark {
-        PASSED, PASSED_WITH_WARNING, FAILED,
+        PASSED,
+        PASSED_WITH_WARNING,
+        FAILED,
         /** The program could not be built or started, so it has not failed its level. */
         NOT_RUN
     }

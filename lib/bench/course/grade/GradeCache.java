@@ -23,15 +23,23 @@ record GradeCache(Path parent, String setup) {
         URL bench = GradeCache.class.getProtectionDomain().getCodeSource().getLocation();
         Map<String, String> variables = new TreeMap<>(context.environment());
         variables.keySet().removeIf(name -> !name.equals("PATH") && !name.startsWith("MAELSTROM_"));
-        return new GradeCache(context.absoluteFolder(), Cache.key(List.of(
-                ContentHash.ofTree(Path.of(URI.create(bench.toString()))).orElseThrow(), Runtime.version(), variables,
-                new TestService(context).engines().haveMaelstrom(), context.limits(), timeout)));
+        return new GradeCache(
+                context.absoluteFolder(),
+                Cache.key(
+                        List.of(
+                                ContentHash.ofTree(Path.of(URI.create(bench.toString()))).orElseThrow(),
+                                Runtime.version(),
+                                variables,
+                                new TestService(context).engines().haveMaelstrom(),
+                                context.limits(),
+                                timeout)));
     }
 
     Optional<String> read(List<?> name, String inputs) {
         try {
             String[] entry = Files.readString(file(name)).split("\n", 2);
-            return entry.length == 2 && entry[0].equals(hash(inputs, entry[1])) ? Optional.of(entry[1])
+            return entry.length == 2 && entry[0].equals(hash(inputs, entry[1]))
+                    ? Optional.of(entry[1])
                     : Optional.empty();
         } catch (IOException e) {
             return Optional.empty();

@@ -35,9 +35,13 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
         finder.notes().forEach(listener::noted);
         require(!found.isEmpty() || !finder.hasFailedBuild(), "Found no program in " + top + " that builds");
         require(!found.isEmpty() || !finder.hasUntestedNode(), "Found no program in " + top + " that can be tested");
-        require(!found.isEmpty(), "Found no program in " + top + " for any level. Put the level or its workload "
-                + "into the name of a program (my_broadcast.java) or of its folder (3a/main.py), or add a line such "
-                + "as: // test: -w broadcast");
+        require(
+                !found.isEmpty(),
+                "Found no program in "
+                        + top
+                        + " for any level. Put the level or its workload "
+                        + "into the name of a program (my_broadcast.java) or of its folder (3a/main.py), or add a line such "
+                        + "as: // test: -w broadcast");
         return in(context.in(top.toRealPath())).grade(new Author.User(), found, listener);
     }
 
@@ -45,26 +49,36 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
     public Scorecard gradeSolutions(GradeListener listener) throws IOException {
         Path home = context.home().toRealPath();
         List<Submission> scripts = new ArrayList<>();
-        Catalogue.challenges().stream().collect(Collectors.groupingBy(Challenge::script)).forEach((script, levels) ->
-                scripts.add(new Submission(script, home.resolve(script), List.of(script), levels, Optional.empty())));
+        Catalogue.challenges().stream()
+                .collect(Collectors.groupingBy(Challenge::script))
+                .forEach((script, levels) ->
+                        scripts.add(
+                                new Submission(
+                                        script, home.resolve(script), List.of(script), levels, Optional.empty())));
         return in(context.in(home)).grade(new Author.User(), scripts, listener);
     }
 
     Scorecard grade(Author author, List<Submission> programs, GradeListener listener) throws IOException {
         listener.found(programs);
-        ProgressFiles progress = new ProgressFiles(context.folder(), _ -> { }); // a table has no notes
+        ProgressFiles progress = new ProgressFiles(context.folder(), _ -> {}); // a table has no notes
         List<Grade> grades = new ArrayList<>();
-        try (Worker worker = new Worker(context, launcher, Worker.Purpose.TESTS, _ -> { });
+        try (Worker worker = new Worker(context, launcher, Worker.Purpose.TESTS, _ -> {});
                 LevelScheduler scheduler = new LevelScheduler(author instanceof Author.User ? testsAtOnce() : 1)) {
-            List<SubmissionRunner> runners = programs.stream()
-                    .map(program -> new SubmissionRunner(this, worker, author, program)).toList();
-            List<SubmissionRunner.Pending> tests = Catalogue.challenges().stream().flatMap(level -> runners.stream()
-                    .filter(runner -> runner.has(level)).map(runner -> runner.schedule(level, scheduler))).toList();
+            List<SubmissionRunner> runners =
+                    programs.stream().map(program -> new SubmissionRunner(this, worker, author, program)).toList();
+            List<SubmissionRunner.Pending> tests =
+                    Catalogue.challenges().stream()
+                            .flatMap(level ->
+                                    runners.stream()
+                                            .filter(runner -> runner.has(level))
+                                            .map(runner -> runner.schedule(level, scheduler)))
+                            .toList();
             for (SubmissionRunner.Pending test : tests) {
                 Grade grade = test.await(context);
                 if (author instanceof Author.User && grade.result().hasBegun()) {
-                    progress.update(before -> before.withResult(grade.level().level(),
-                            context.shown(grade.submission().file()), grade.result()));
+                    progress.update(before ->
+                            before.withResult(
+                                    grade.level().level(), context.shown(grade.submission().file()), grade.result()));
                 }
                 grades.add(grade);
                 listener.graded(grade);
@@ -76,8 +90,11 @@ public record Grader(Context context, CommandLauncher launcher, UnaryOperator<Te
     /** Tests in real time need the machine for themselves. */
     private int testsAtOnce() {
         Challenge any = Catalogue.challenges().getFirst();
-        boolean isSimulated = settings.apply(any.spec(any.script())).engine().map(EngineKind.SIM::equals)
-                .orElseGet(() -> !new TestService(context).engines().haveMaelstrom());
+        boolean isSimulated =
+                settings.apply(any.spec(any.script()))
+                        .engine()
+                        .map(EngineKind.SIM::equals)
+                        .orElseGet(() -> !new TestService(context).engines().haveMaelstrom());
         int max = Math.min(MAX_TESTS_AT_ONCE, context.processors() + 1);
         return isSimulated ? Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_TEST, 1, max) : 1;
     }

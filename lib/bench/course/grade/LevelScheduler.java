@@ -13,8 +13,10 @@ public final class LevelScheduler implements AutoCloseable {
     private static final int ALL_PERMITS = Integer.MAX_VALUE;
 
     private final int testsAtOnce;
+
     /** Finds out which tests are isolated. That builds their programs, ahead of the tests. */
     private final ExecutorService dispatcher = Executors.newSingleThreadExecutor();
+
     private final ExecutorService inTurn = Executors.newSingleThreadExecutor();
     private final ExecutorService sideBySide;
 
@@ -37,10 +39,11 @@ public final class LevelScheduler implements AutoCloseable {
     /** Tests that take turns do so in the order of these calls. */
     public Future<TestResult> submit(Test test) {
         FutureTask<Boolean> isolated = new FutureTask<>(() -> testsAtOnce > 1 && isIsolated(test));
-        FutureTask<TestResult> result = new FutureTask<>(() -> {
-            BackgroundTask.await(isolated); // throws what the dispatcher has met
-            return run(test);
-        });
+        FutureTask<TestResult> result =
+                new FutureTask<>(() -> {
+                    BackgroundTask.await(isolated); // throws what the dispatcher has met
+                    return run(test);
+                });
         dispatcher.execute(() -> {
             isolated.run();
             (isolated.state() == Future.State.SUCCESS && isolated.resultNow() ? sideBySide : inTurn).execute(result);

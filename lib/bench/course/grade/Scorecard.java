@@ -16,9 +16,13 @@ public record Scorecard(List<Grade> grades) {
      * messages, whichever test has ended first. Empty if the level has no program.
      */
     public Optional<Grade> best(Challenge level) {
-        return grades.stream().filter(grade -> grade.level().equals(level))
-                .min(Comparator.comparing(Grade::mark).thenComparing(grade -> grade.result().ending())
-                        .thenComparing(Scorecard::messagesOfPass, Comparator.nullsLast(Comparator.naturalOrder())));
+        return grades.stream()
+                .filter(grade -> grade.level().equals(level))
+                .min(
+                        Comparator.comparing(Grade::mark)
+                                .thenComparing(grade -> grade.result().ending())
+                                .thenComparing(
+                                        Scorecard::messagesOfPass, Comparator.nullsLast(Comparator.naturalOrder())));
     }
 
     private static Double messagesOfPass(Grade grade) {

@@ -9,8 +9,8 @@ import bench.program.Cache;
 public final class ShippedSolutions {
 
     /** A comment or white space, or else a literal (group 1), in which neither can begin. */
-    private static final Pattern LAYOUT = Pattern.compile(
-            "//[^\\r\\n]*|/\\*(?s:.*?)\\*/|\\s+|(\"(?:[^\"\\\\\\r\\n]|\\\\.)*+\"|'\\\\?.')");
+    private static final Pattern LAYOUT =
+            Pattern.compile("//[^\\r\\n]*|/\\*(?s:.*?)\\*/|\\s+|(\"(?:[^\"\\\\\\r\\n]|\\\\.)*+\"|'\\\\?.')");
 
     /** These are so short that somebody who fills in a starter can arrive at exactly our code. That is no copy. */
     private static final Pattern OBVIOUS = Pattern.compile("(echo|named_ids|one_\\w+)\\.java");
@@ -18,12 +18,14 @@ public final class ShippedSolutions {
     /** Far more than any solution has. */
     private static final int MAX_BYTES = 1 << 20;
 
-    private static final Map<String, String> SCRIPT_BY_FINGERPRINT = Resource.text("bench/course/shipped.txt").lines()
-            .filter(line -> !line.startsWith("#")).map(line -> line.split(" "))
-            .collect(Collectors.toMap(fields -> fields[0], fields -> fields[1]));
+    private static final Map<String, String> SCRIPT_BY_FINGERPRINT =
+            Resource.text("bench/course/shipped.txt")
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .map(line -> line.split(" "))
+                    .collect(Collectors.toMap(fields -> fields[0], fields -> fields[1]));
 
-    private ShippedSolutions() {
-    }
+    private ShippedSolutions() {}
 
     public static boolean isCopy(Path file) {
         if (!file.toString().endsWith(".java")) {

@@ -26,8 +26,7 @@ final class StudentFolder {
     private Optional<String> hash;
 
     /** @param copies the files that were left out, because they are this project's solutions */
-    record Contents(List<Submission> programs, List<String> copies, List<String> notes) {
-    }
+    record Contents(List<Submission> programs, List<String> copies, List<String> notes) {}
 
     StudentFolder(Grader grader, GradeCache cache, Path folder) throws IOException {
         this.grader = grader;
@@ -47,8 +46,10 @@ final class StudentFolder {
         Contents found = new Contents(finder.findOwn(ShippedSolutions::isCopy), finder.copies(), finder.notes());
         hash = ContentHash.ofTree(top);
         // A failure may come from a timeout, the network, or a tool that is installed by next time.
-        boolean isConclusive = !finder.hasFailedBuild() && !finder.hasUntestedNode()
-                && found.programs.stream().allMatch(program -> program.refusal().isEmpty());
+        boolean isConclusive =
+                !finder.hasFailedBuild()
+                        && !finder.hasUntestedNode()
+                        && found.programs.stream().allMatch(program -> program.refusal().isEmpty());
         if (isConclusive && sources.equals(ContentHash.of(WatchedFiles.sourcesIn(top)))) {
             hash.ifPresent(inputs -> cache.write(name, inputs, JsonMapper.shared().writeValueAsString(found)));
         }
@@ -62,18 +63,21 @@ final class StudentFolder {
         Optional<String> files = isScript ? hashOfScript(program) : hash;
         List<String> name = List.of(program.bin(), test.spec().name());
         Optional<String> inputs = files.map(each -> each + hashOf(test.spec()));
-        Optional<TestResult> known = inputs.flatMap(each -> cache.read(name, each)).map(TestResult::fromJson)
-                .filter(result -> result.store().map(Files::isDirectory).orElse(true));
+        Optional<TestResult> known =
+                inputs.flatMap(each -> cache.read(name, each))
+                        .map(TestResult::fromJson)
+                        .filter(result -> result.store().map(Files::isDirectory).orElse(true));
         if (known.isPresent()) {
             return known.get();
         }
         TestResult result = test.runIn(worker, timeout);
-        boolean isConclusive = switch (result.ending()) {
-            case VALID -> true;
-            case UNKNOWN, INVALID -> result.ranOn(EngineKind.SIM); // in real time, load can fail a correct node
-            case REFUSED -> isScript; // other builds depend on tools and downloads
-            case BROKEN -> false; // such as a timeout, which a busy machine can cause
-        };
+        boolean isConclusive =
+                switch (result.ending()) {
+                    case VALID -> true;
+                    case UNKNOWN, INVALID -> result.ranOn(EngineKind.SIM); // in real time, load can fail a correct node
+                    case REFUSED -> isScript; // other builds depend on tools and downloads
+                    case BROKEN -> false; // such as a timeout, which a busy machine can cause
+                };
         if (isConclusive && files.equals(isScript ? hashOfScript(program) : ContentHash.ofTree(top))) {
             inputs.ifPresent(each -> cache.write(name, each, result.toJson()));
         }
@@ -86,8 +90,16 @@ final class StudentFolder {
 
     /** Sets are sorted, because their order differs from one JVM to the next. */
     private static String hashOf(TestSpec spec) {
-        return Cache.key(List.of(Cache.key(CommandWriter.write(spec.options(), true, List.of(), spec.args())),
-                spec.engine(), spec.testCount(), spec.randomizedRuns(), spec.shrinkTime(),
-                new TreeSet<>(spec.flags()), spec.policy(), spec.isGraded(), spec.avoidsUpstream()));
+        return Cache.key(
+                List.of(
+                        Cache.key(CommandWriter.write(spec.options(), true, List.of(), spec.args())),
+                        spec.engine(),
+                        spec.testCount(),
+                        spec.randomizedRuns(),
+                        spec.shrinkTime(),
+                        new TreeSet<>(spec.flags()),
+                        spec.policy(),
+                        spec.isGraded(),
+                        spec.avoidsUpstream()));
     }
 }

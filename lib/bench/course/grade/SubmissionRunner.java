@@ -64,8 +64,8 @@ final class SubmissionRunner {
         this.author = author;
         this.submission = submission;
         this.name = (author instanceof Author.Student student ? student.name() + "/" : "") + submission.shown();
-        this.refusal = submission.refusal()
-                .map(why -> TestResult.unfinished("", name, Status.REFUSED, why, Duration.ZERO));
+        this.refusal =
+                submission.refusal().map(why -> TestResult.unfinished("", name, Status.REFUSED, why, Duration.ZERO));
     }
 
     boolean has(Challenge level) {
@@ -80,26 +80,30 @@ final class SubmissionRunner {
             if (same != null && !FailureMemory.hasAny(context.absoluteFolder(), level.level())) {
                 return new Pending(level, submission, same.level, same.test);
             }
-            Pending own = new Pending(level, submission, level,
-                    scheduler.submit(new LevelTest(key.header().addTo(spec(level)))));
+            Pending own =
+                    new Pending(
+                            level, submission, level, scheduler.submit(new LevelTest(key.header().addTo(spec(level)))));
             byOptions.putIfAbsent(key, own);
             return own;
         } catch (IOException | BuildException | LenientText.Unreadable e) {
-            return new Pending(level, submission, level,
+            return new Pending(
+                    level,
+                    submission,
+                    level,
                     CompletableFuture.completedFuture(TestResult.refused(level.level(), name, e)));
         }
     }
 
     private TestSpec spec(Challenge level) throws IOException {
-        TestSpec spec = switch (author) {
-            case Author.User _ -> level.spec(submission.binIn(context.folder()));
-            case Author.Student _ -> level.spec(submission.bin()).withSeed(CLASS_SEED).with(Policy.STATELESS);
-        };
+        TestSpec spec =
+                switch (author) {
+                    case Author.User _ -> level.spec(submission.binIn(context.folder()));
+                    case Author.Student _ -> level.spec(submission.bin()).withSeed(CLASS_SEED).with(Policy.STATELESS);
+                };
         return grader.settings().apply(spec.thorough());
     }
 
-    private record TestKey(TestOptions options, LevelHeader header) {
-    }
+    private record TestKey(TestOptions options, LevelHeader header) {}
 
     private final class LevelTest implements LevelScheduler.Test {
 
@@ -132,9 +136,11 @@ final class SubmissionRunner {
             return student.folder().test(submission, test, worker, student.timeout());
         }
         Path file = submission.file();
-        boolean isJava = file.toString().matches(".*\\.(java|jar)") || JavaCommand.isJava(file)
-                || NodeRecognizer.isGradleLauncher(file)
-                || ShellScripts.mayStartJava(List.of(file.toString()), context.absoluteFolder());
+        boolean isJava =
+                file.toString().matches(".*\\.(java|jar)")
+                        || JavaCommand.isJava(file)
+                        || NodeRecognizer.isGradleLauncher(file)
+                        || ShellScripts.mayStartJava(List.of(file.toString()), context.absoluteFolder());
         if (!isJava) { // a Java program could break the JVM that simulates it
             try {
                 return test.run(context, builds, becomeAlone);
@@ -152,8 +158,9 @@ final class SubmissionRunner {
             Context quiet = context.with(ActivityListener.NONE);
             Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
             try {
-                isIsolated = BinParser.parse(bin, quiet) instanceof Program.GoPackage source
-                        && !GoSideEffects.arePossible(PatchedGoBuild.onPath(quiet, cache).build(source));
+                isIsolated =
+                        BinParser.parse(bin, quiet) instanceof Program.GoPackage source
+                                && !GoSideEffects.arePossible(PatchedGoBuild.onPath(quiet, cache).build(source));
             } catch (BuildException | GoPatchException e) {
                 isIsolated = false; // its test reports the reason
             }

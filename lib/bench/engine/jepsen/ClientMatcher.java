@@ -29,6 +29,7 @@ final class ClientMatcher {
     private final Settings settings;
     private final Workload workload;
     private final Map<Integer, Match> matches = new HashMap<>();
+
     /** An estimate of {@link #historyNanos} that needs no matches. It is never too early. */
     private final long estimateNanos;
 
@@ -40,14 +41,14 @@ final class ClientMatcher {
                 return Optional.empty();
             }
             JsonNode body = Json.tree(message.body());
-            return NO_BEGINNING.contains(body.path("type").asString("")) ? Optional.empty()
+            return NO_BEGINNING.contains(body.path("type").asString(""))
+                    ? Optional.empty()
                     : Optional.of(new Request(nanos, message.src(), message.dest(), body));
         }
     }
 
     /** An operation, and the body that the bench's own client would send for it. */
-    private record Call(Op invocation, JsonNode body) {
-    }
+    private record Call(Op invocation, JsonNode body) {}
 
     /**
      * How well a client fits a session.
@@ -55,8 +56,7 @@ final class ClientMatcher {
      * @param unpaired the number of operations without a request, and of requests without an operation
      * @param offsets  for each pair, the time of the request minus that of the invocation
      */
-    private record Match(String client, int unpaired, List<Long> offsets) {
-    }
+    private record Match(String client, int unpaired, List<Long> offsets) {}
 
     ClientMatcher(History history, List<Request> requests, Settings settings, Workload workload) {
         this.history = history;
@@ -65,11 +65,13 @@ final class ClientMatcher {
         List<Call> calls = history.invocations().flatMap(op -> callOf(op).stream()).toList();
         this.estimateNanos = estimate(calls, requests);
         Map<String, List<Request>> unmatched = grouped(requests, Request::client);
-        grouped(calls, call -> sessionOf(call.invocation)).forEach((session, ofSession) ->
-                bestMatch(ofSession, unmatched.values()).ifPresent(match -> {
-                    matches.put(session, match);
-                    unmatched.remove(match.client);
-                }));
+        grouped(calls, call -> sessionOf(call.invocation))
+                .forEach((session, ofSession) ->
+                        bestMatch(ofSession, unmatched.values())
+                                .ifPresent(match -> {
+                                    matches.put(session, match);
+                                    unmatched.remove(match.client);
+                                }));
     }
 
     /** The name of an operation's client in the network; empty if that client never sent anything. */
@@ -86,8 +88,10 @@ final class ClientMatcher {
     private static long estimate(List<Call> calls, List<Request> requests) {
         long[] begun = calls.stream().mapToLong(call -> call.invocation.time()).sorted().toArray();
         long[] sent = requests.stream().mapToLong(Request::nanos).sorted().toArray();
-        return IntStream.range(0, Math.min(begun.length, sent.length)).mapToLong(i -> sent[i] - begun[i])
-                .min().orElse(0);
+        return IntStream.range(0, Math.min(begun.length, sent.length))
+                .mapToLong(i -> sent[i] - begun[i])
+                .min()
+                .orElse(0);
     }
 
     /** Some operations send nothing, such as a client's crash. */

@@ -17,12 +17,20 @@ final class ParityCache {
     private final Cache cache;
     private final String program;
 
-    record Result(Optional<ProcessDifference> difference) { }
+    record Result(Optional<ProcessDifference> difference) {}
 
     /** @param launchDetails what else decides how the process starts */
     ParityCache(Builder builder, Request request, JavaCommand command, List<?> launchDetails) throws IOException {
-        List<Object> parts = new ArrayList<>(List.of(builder.context().installation().build(), command.classpath(),
-                command.mainClass(), command.options(), command.args(), command.folder(), launchDetails));
+        List<Object> parts =
+                new ArrayList<>(
+                        List.of(
+                                builder.context().installation().build(),
+                                command.classpath(),
+                                command.mainClass(),
+                                command.options(),
+                                command.args(),
+                                command.folder(),
+                                launchDetails));
         Map<String, String> ownVariables = new TreeMap<>(command.environment());
         ownVariables.entrySet().removeAll(builder.context().environment().entrySet());
         parts.add(ownVariables);
@@ -39,8 +47,11 @@ final class ParityCache {
     Optional<Result> read(TestOptions trial) {
         try {
             String json = Files.readString(file(trial));
-            return Optional.of(new Result(json.isEmpty() ? Optional.empty()
-                    : Optional.of(JsonMapper.shared().readValue(json, ProcessDifference.class))));
+            return Optional.of(
+                    new Result(
+                            json.isEmpty()
+                                    ? Optional.empty()
+                                    : Optional.of(JsonMapper.shared().readValue(json, ProcessDifference.class))));
         } catch (IOException | JacksonException e) {
             return Optional.empty();
         }
@@ -55,7 +66,9 @@ final class ParityCache {
     }
 
     private Path file(TestOptions trial) throws IOException {
-        return cache.place("parity", Cache.key(
-                List.of(program, trial.workload(), trial.settings().nodes(), new TreeSet<>(trial.without()))));
+        return cache.place(
+                "parity",
+                Cache.key(
+                        List.of(program, trial.workload(), trial.settings().nodes(), new TreeSet<>(trial.without()))));
     }
 }

@@ -30,13 +30,15 @@ public final class ParityCheck implements AutoCloseable {
     private final SimEngine sim;
     private final Request request;
     private final Context context;
+
     /** If a start script hides the log of its process, a second setup starts Java directly. */
     private final List<Setup> ofOneNode = new ArrayList<>();
+
     private final Setup ofTwoNodes;
     private boolean isIncomplete;
 
     /** One way to start the program as a process. */
-    private record Start(Supplier<LaunchSpec> launch, boolean isScript, boolean hidesLog, ParityCache cache) { }
+    private record Start(Supplier<LaunchSpec> launch, boolean isScript, boolean hidesLog, ParityCache cache) {}
 
     /** Begins the check of a program whose nodes share the bench's JVM. */
     public ParityCheck(SimEngine sim, Request request) throws IOException {
@@ -47,16 +49,31 @@ public final class ParityCheck implements AutoCloseable {
         JavaCommand command = request.javaCommand(context).orElseThrow();
         if (request.startScript(context).orElse(null) instanceof OnlyJava script && script.whyNoStart().isEmpty()) {
             List<?> key = List.of(script.java().orElseThrow().toRealPath(), script.redirectsLog());
-            ofOneNode.add(new Setup(1, new Start(script::launch, true, script.redirectsLog(),
-                    new ParityCache(builder, request, command, key))));
+            ofOneNode.add(
+                    new Setup(
+                            1,
+                            new Start(
+                                    script::launch,
+                                    true,
+                                    script.redirectsLog(),
+                                    new ParityCache(builder, request, command, key))));
         }
         if (ofOneNode.isEmpty() || ofOneNode.getFirst().start.hidesLog) {
-            Supplier<LaunchSpec> java = new Lazy<>(() -> new LaunchSpec(Stream.concat(
-                    request.build().map(builder::command).orElseGet(command::startOnOurJdk).stream(),
-                    command.args().stream()).toList(), command.folder().orElse(request.workingFolder(context)),
-                    command.environment()));
-            ofOneNode.add(new Setup(1,
-                    new Start(java, false, false, new ParityCache(builder, request, command, List.of()))));
+            Supplier<LaunchSpec> java =
+                    new Lazy<>(() ->
+                            new LaunchSpec(
+                                    Stream.concat(
+                                                    request
+                                                            .build()
+                                                            .map(builder::command)
+                                                            .orElseGet(command::startOnOurJdk)
+                                                            .stream(),
+                                                    command.args().stream())
+                                            .toList(),
+                                    command.folder().orElse(request.workingFolder(context)),
+                                    command.environment()));
+            ofOneNode.add(
+                    new Setup(1, new Start(java, false, false, new ParityCache(builder, request, command, List.of()))));
         }
         this.ofTwoNodes = new Setup(2, ofOneNode.getLast().start);
         if (ofOneNode.getFirst().result.isEmpty() && !mayShareFiles(command)) {
@@ -66,7 +83,8 @@ public final class ParityCheck implements AutoCloseable {
 
     /** Such a process must wait for its turn: it could lock or overwrite a file of the test's node with its name. */
     private static boolean mayShareFiles(JavaCommand command) {
-        return command.classpath().stream().limit(1)
+        return command.classpath().stream()
+                .limit(1)
                 .anyMatch(own -> ClassFiles.usesFiles(own, name -> !RedirectTable.LIBRARY.has(name)));
     }
 
@@ -77,7 +95,8 @@ public final class ParityCheck implements AutoCloseable {
 
     /** Also covers the messages between nodes. That takes further processes only if simulated nodes throw there. */
     public Optional<ProcessDifference> ofCluster() {
-        if (ofOneNode().isEmpty() && ofTwoNodes.result.isEmpty()
+        if (ofOneNode().isEmpty()
+                && ofTwoNodes.result.isEmpty()
                 && !ofTwoNodes.firstSimulated.get().throwsMoreThan(ofOneNode.getLast().firstSimulated.get())) {
             ofTwoNodes.start.cache.write(ofTwoNodes.options, Optional.empty());
             return Optional.empty();
@@ -122,8 +141,11 @@ public final class ParityCheck implements AutoCloseable {
 
         private Setup(int nodes, Start start) {
             this.start = start;
-            options = TestOptions.minimal(request.options().workload(), nodes).withSeed(1)
-                    .withValueFrom(request.options(), TestOption.WITHOUT).with(TestOption.QUIET_RUN, true);
+            options =
+                    TestOptions.minimal(request.options().workload(), nodes)
+                            .withSeed(1)
+                            .withValueFrom(request.options(), TestOption.WITHOUT)
+                            .with(TestOption.QUIET_RUN, true);
             result = start.cache.read(options);
         }
 
@@ -153,10 +175,11 @@ public final class ParityCheck implements AutoCloseable {
                 isIncomplete = true;
                 return Optional.empty();
             }
-            Optional<ProcessDifference> difference = new TrialComparison(simulated, real)
-                    .findDifference(this::simulate, () -> tryProcess(start.launch.get()))
-                    .filter(problem -> real.has(problem) || !followsFromLeftovers(problem))
-                    .map(problem -> describe(problem, real.has(problem)));
+            Optional<ProcessDifference> difference =
+                    new TrialComparison(simulated, real)
+                            .findDifference(this::simulate, () -> tryProcess(start.launch.get()))
+                            .filter(problem -> real.has(problem) || !followsFromLeftovers(problem))
+                            .map(problem -> describe(problem, real.has(problem)));
             isIncomplete |= difference.isEmpty() && real.progress() < simulated.requiredProgress();
             // An exception of the process may have its cause outside the program, such as a file that is missing.
             boolean mayHaveThrown = real.problems().anyMatch(each -> start.hidesLog || !each.isOfRequest());
@@ -190,12 +213,13 @@ public final class ParityCheck implements AutoCloseable {
             String cause = LoggedNodeErrors.cause(problem.text()).filter(_ -> isReal).map(". "::concat).orElse("");
             boolean needsRealTime = false;
             if (sim.programs().runtime(request) instanceof Preloaded processes) { // they may differ from real ones, too
-                Trial trial = SimulatedTrial.FIRST
-                        .run(new Player(sim.programs().nodesOf(processes), context.patience()), options);
+                Trial trial =
+                        SimulatedTrial.FIRST.run(
+                                new Player(sim.programs().nodesOf(processes), context.patience()), options);
                 needsRealTime = isReal ? !trial.has(problem) : trial.hasFailed() && !trial.gotPast(problem);
             }
-            return new ProcessDifference((Printable.brief(problem.text()) + cause).replaceFirst("\\.$", ""), isReal,
-                    needsRealTime);
+            return new ProcessDifference(
+                    (Printable.brief(problem.text()) + cause).replaceFirst("\\.$", ""), isReal, needsRealTime);
         }
     }
 }

@@ -23,29 +23,37 @@ import bench.run.simulation.SimulatedLauncher;
 record SimulatedTrial(long seed, int paceMillis, int serviceMillis, IntPredicate slowThreads) {
 
     static final SimulatedTrial FIRST = new SimulatedTrial(1, 0, 0, _ -> false);
-    static final List<SimulatedTrial> OTHERS = List.of(
-            new SimulatedTrial(2, 10, 10, _ -> false),
-            new SimulatedTrial(3, 100, 200, _ -> false),
-            new SimulatedTrial(4, 300, 2_000, _ -> false),
-            new SimulatedTrial(5, 500, 0, _ -> false),
-            new SimulatedTrial(6, 0, 0, thread -> thread == 1),
-            new SimulatedTrial(7, 0, 0, thread -> thread != 1),
-            new SimulatedTrial(8, 0, 0, thread -> thread % 2 == 0),
-            new SimulatedTrial(9, 0, 0, thread -> thread % 2 == 1));
+    static final List<SimulatedTrial> OTHERS =
+            List.of(
+                    new SimulatedTrial(2, 10, 10, _ -> false),
+                    new SimulatedTrial(3, 100, 200, _ -> false),
+                    new SimulatedTrial(4, 300, 2_000, _ -> false),
+                    new SimulatedTrial(5, 500, 0, _ -> false),
+                    new SimulatedTrial(6, 0, 0, thread -> thread == 1),
+                    new SimulatedTrial(7, 0, 0, thread -> thread != 1),
+                    new SimulatedTrial(8, 0, 0, thread -> thread % 2 == 0),
+                    new SimulatedTrial(9, 0, 0, thread -> thread % 2 == 1));
 
     /** Most timers fire within a second. */
     static final Duration FOR_TIMERS = Duration.ofMillis(1_200);
 
     Trial run(Player player, TestOptions test) {
         TestOptions options = test.withSeed(seed).with(TestOption.SERVICE_LATENCY, serviceMillis);
-        NodeFactory nodes = player.nodes() instanceof ThreadedProgram program
-                ? program.stallingAt(StallPlaces.inThreads(slowThreads)) : player.nodes();
+        NodeFactory nodes =
+                player.nodes() instanceof ThreadedProgram program
+                        ? program.stallingAt(StallPlaces.inThreads(slowThreads))
+                        : player.nodes();
         TrialRecorder recorder = new TrialRecorder();
         try (NodeDisks disks = NodeDisks.temporary()) {
-            RunResult run = Simulator.runQuietly(options,
-                    new SimulatedLauncher(options, nodes, disks::of, recorder, player.patience(), List.of())
-                            .sharing(player.longTurns()), recorder,
-                    to -> new TrialClient(recorder, to, Duration.ofMillis(paceMillis)).run(options, FOR_TIMERS));
+            RunResult run =
+                    Simulator.runQuietly(
+                            options,
+                            new SimulatedLauncher(options, nodes, disks::of, recorder, player.patience(), List.of())
+                                    .sharing(player.longTurns()),
+                            recorder,
+                            to ->
+                                    new TrialClient(recorder, to, Duration.ofMillis(paceMillis))
+                                            .run(options, FOR_TIMERS));
             recorder.ended(run);
             if (!run.gaveUp() || player.fallback().isEmpty()) { // or else each run that gets there falls back by itself
                 recorder.recordUnanswered();

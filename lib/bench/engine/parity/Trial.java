@@ -12,7 +12,7 @@ import module java.base;
 record Trial(List<Outcome> outcomes, int progress, int requiredProgress, Set<Flag> flags) {
 
     /** What has gone wrong from one request to the next, and the names of the timeouts that were logged meanwhile. */
-    record Outcome(List<Problem> problems, Set<String> timeouts) { }
+    record Outcome(List<Problem> problems, Set<String> timeouts) {}
 
     enum Flag {
         /** All requests have got their expected replies. */
@@ -40,8 +40,9 @@ record Trial(List<Outcome> outcomes, int progress, int requiredProgress, Set<Fla
 
     /** Whether the nodes got past the point where another trial had this problem, and never had it themselves. */
     boolean gotPast(Problem problem) {
-        return !has(problem) && (progress > problem.progress()
-                || progress == problem.progress() && has(Flag.WAITED_FOR_TIMERS) && !problem.isOfRequest());
+        return !has(problem)
+                && (progress > problem.progress()
+                        || progress == problem.progress() && has(Flag.WAITED_FOR_TIMERS) && !problem.isOfRequest());
     }
 
     /** Whether it has a crash or an exception that the other trial does not have. */
@@ -56,8 +57,15 @@ record Trial(List<Outcome> outcomes, int progress, int requiredProgress, Set<Fla
     }
 
     Trial without(Problem.Type type) {
-        return new Trial(outcomes.stream().map(outcome -> new Outcome(
-                outcome.problems.stream().filter(problem -> problem.type() != type).toList(), outcome.timeouts))
-                .toList(), progress, requiredProgress, flags);
+        return new Trial(
+                outcomes.stream()
+                        .map(outcome ->
+                                new Outcome(
+                                        outcome.problems.stream().filter(problem -> problem.type() != type).toList(),
+                                        outcome.timeouts))
+                        .toList(),
+                progress,
+                requiredProgress,
+                flags);
     }
 }

@@ -12,8 +12,10 @@ final class TrialClient implements Transport {
 
     /** Each model has sent every type of request by then. */
     private static final int MAX_PROGRESS = 30;
+
     /** The pauses between this many tries add up to five seconds, which is enough for an election. */
     private static final int MAX_TRIES = 11;
+
     /** A node may refuse a request now and then, which the model does not allow. */
     private static final int MAX_REFUSALS = 3;
 
@@ -23,7 +25,7 @@ final class TrialClient implements Transport {
     private int tries;
     private Optional<Sent> last = Optional.empty();
 
-    private record Sent(Invocation request, Exchange exchange) { }
+    private record Sent(Invocation request, Exchange exchange) {}
 
     /** @param pace the pause before each request */
     TrialClient(TrialRecorder recorder, Transport nodes, Duration pace) {

@@ -13,6 +13,7 @@ final class TrialComparison {
 
     /** With the nine simulated trials, chance passes for a difference in one check of a thousand. */
     private static final int MAX_REAL_TRIALS = 3;
+
     /** A trial in which a node hangs takes seconds, and two are enough for a difference. */
     private static final int MAX_HUNG_TRIALS = 2;
 
@@ -49,16 +50,21 @@ final class TrialComparison {
 
     /** The problems of a side's first trial that the other side got past, and that no later trial contradicts. */
     private static Stream<Problem> onlyOn(List<Trial> side, List<Trial> otherSide) {
-        return side.getFirst().problems().filter(problem -> otherSide.getFirst().gotPast(problem)
-                && otherSide.stream().noneMatch(trial -> trial.has(problem))
-                && side.stream().noneMatch(trial -> trial.gotPast(problem)));
+        return side.getFirst()
+                .problems()
+                .filter(problem ->
+                        otherSide.getFirst().gotPast(problem)
+                                && otherSide.stream().noneMatch(trial -> trial.has(problem))
+                                && side.stream().noneMatch(trial -> trial.gotPast(problem)));
     }
 
     /** A request does not count if it had a timeout that the other side lacks: a slow machine may be the cause. */
     private static boolean occursTwice(Problem problem, List<Trial> side, List<Trial> otherSide) {
         List<String> usual = otherSide.getFirst().outcomes().stream().flatMap(it -> it.timeouts().stream()).toList();
-        Predicate<Trial.Outcome> counts = outcome -> usual.containsAll(outcome.timeouts())
-                && outcome.problems().stream().anyMatch(problem::isSameAs);
+        Predicate<Trial.Outcome> counts =
+                outcome ->
+                        usual.containsAll(outcome.timeouts())
+                                && outcome.problems().stream().anyMatch(problem::isSameAs);
         return side.stream().filter(trial -> trial.outcomes().stream().anyMatch(counts)).count() >= 2;
     }
 }

@@ -23,10 +23,18 @@ final class TrialRecorder implements Journal {
     /** What Java says if it cannot start on this machine, or with its options. */
     private static final Pattern NO_JVM =
             Pattern.compile("initialization of VM|insufficient memory|Could not create the Java Virtual Machine");
+
     /** The errors not-supported, malformed-request and crash. A correct node may reply with the others. */
     private static final Set<Integer> FAULTY_CODES = Set.of(10, 12, 13);
-    private static final Set<NodeError.Type> NO_REPLY = Set.of(NodeError.Type.NO_ANSWER, NodeError.Type.UNUSABLE_ANSWER,
-            NodeError.Type.UNFINISHED_ANSWER, NodeError.Type.NO_ANSWER_AFTER_REQUEST, NodeError.Type.NOT_STARTED);
+
+    private static final Set<NodeError.Type> NO_REPLY =
+            Set.of(
+                    NodeError.Type.NO_ANSWER,
+                    NodeError.Type.UNUSABLE_ANSWER,
+                    NodeError.Type.UNFINISHED_ANSWER,
+                    NodeError.Type.NO_ANSWER_AFTER_REQUEST,
+                    NodeError.Type.NOT_STARTED);
+
     /** A process must get as far as a simulated node gets in this time, and through each type of request. */
     private static final long QUICK_NANOS = 500_000_000;
 
@@ -34,8 +42,10 @@ final class TrialRecorder implements Journal {
     private final List<Outcome> outcomes = new ArrayList<>();
     private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
     private final Set<String> answeredTypes = new HashSet<>();
+
     /** These three are of the request in flight. */
     private final List<Problem> problems = new ArrayList<>();
+
     private final Set<String> timeouts = new HashSet<>();
     private String requestType = "init";
     private String hiddenException = "";
@@ -44,8 +54,12 @@ final class TrialRecorder implements Journal {
 
     /** All that has happened until now. The journal calls it a crash if the simulator stops a node. */
     synchronized Trial trial() {
-        Trial trial = new Trial(Stream.concat(outcomes.stream(), Stream.of(outcome())).toList(), progress,
-                Math.min(progress, requiredProgress), Set.copyOf(flags));
+        Trial trial =
+                new Trial(
+                        Stream.concat(outcomes.stream(), Stream.of(outcome())).toList(),
+                        progress,
+                        Math.min(progress, requiredProgress),
+                        Set.copyOf(flags));
         return trial.has(Flag.HUNG) ? trial.without(Type.CRASH) : trial;
     }
 
@@ -73,7 +87,9 @@ final class TrialRecorder implements Journal {
         } else if (TimeoutMatcher.STRICT.matches(thrown)) {
             timeouts.add(thrown.place() + thrown.type());
         } else if (!thrown.isRpcError()) {
-            add(Type.LOGGED_EXCEPTION, thrown.place() + thrown.type(),
+            add(
+                    Type.LOGGED_EXCEPTION,
+                    thrown.place() + thrown.type(),
                     "logs: " + (thrown.fate() == Thrown.Fate.PRINTED ? thrown.text() : line));
         }
     }
@@ -114,7 +130,8 @@ final class TrialRecorder implements Journal {
         if (last.isAnswered()) {
             add(Type.WRONG_REPLY, requestType, "wrongly " + text);
         } else if (last.end().error() instanceof OpError.Reply(int code, String why)
-                && FAULTY_CODES.contains(code) && !TimeoutMatcher.STRICT.matches(why)) {
+                && FAULTY_CODES.contains(code)
+                && !TimeoutMatcher.STRICT.matches(why)) {
             add(Type.ERROR_REPLY, requestType, text);
         }
     }

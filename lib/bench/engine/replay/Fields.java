@@ -16,12 +16,23 @@ public record Fields(Parts values, Map<Snapshot, Object> origins) {
     /** How they differ from an earlier copy. A change to a shared object is listed once, under its shortest name. */
     public Stream<Change> changesSince(Fields earlier, String node) {
         Map<Object, String> names = new IdentityHashMap<>();
-        List<Change> all = values.changesSince(earlier.values, node, (before, now, path) -> {
-            changedObject(earlier, before, now).ifPresent(object -> names.merge(object, path, SHORTER));
-            return true;
-        }).toList();
-        return all.size() < 2 ? all.stream() : values.changesSince(earlier.values, node, (before, now, path) ->
-                changedObject(earlier, before, now).map(names::get).orElse(path).equals(path));
+        List<Change> all =
+                values.changesSince(
+                                earlier.values,
+                                node,
+                                (before, now, path) -> {
+                                    changedObject(earlier, before, now)
+                                            .ifPresent(object -> names.merge(object, path, SHORTER));
+                                    return true;
+                                })
+                        .toList();
+        return all.size() < 2
+                ? all.stream()
+                : values.changesSince(
+                        earlier.values,
+                        node,
+                        (before, now, path) ->
+                                changedObject(earlier, before, now).map(names::get).orElse(path).equals(path));
     }
 
     /** Empty if a field has got another object. That is a change of this field, whoever else has the object. */

@@ -37,19 +37,28 @@ final class NodeReplay {
     private final RecordedStacks stacks;
     private final NodeDisks disks;
     private final Map<Cause, Event.Send> inputs = new HashMap<>();
+
     /** By the number of each task that waits. */
     private final Map<Long, Wait> waits = new HashMap<>();
+
     /** The message that the node is given at the moment. */
     private Optional<Cause> delivery = Optional.empty();
+
     /** What the node had when it was killed, until its next init. */
     private Optional<NodeState> beforeKill = Optional.empty();
+
     private boolean isRestarting;
     private Optional<SimulatedNode> node = Optional.empty();
     private boolean hasDiverged;
     private boolean isOver;
 
-    NodeReplay(String id, ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks,
-               Runnable onEnd) {
+    NodeReplay(
+            String id,
+            ReplayPlan plan,
+            SimulatedLauncher launcher,
+            NodeDisks disks,
+            RecordedStacks stacks,
+            Runnable onEnd) {
         this.id = id;
         this.plan = plan;
         this.remaining = new ArrayDeque<>(plan.steps.get(id));
@@ -72,7 +81,10 @@ final class NodeReplay {
 
     /** Applies the inputs that are due. */
     void advance() {
-        while (!isOver && !hasDiverged && !remaining.isEmpty() && !remaining.peek().isOwn()
+        while (!isOver
+                && !hasDiverged
+                && !remaining.isEmpty()
+                && !remaining.peek().isOwn()
                 && remaining.peek().nanos() <= launcher.loop.now()) {
             apply(remaining.remove().event());
         }
@@ -118,8 +130,12 @@ final class NodeReplay {
         if (blank.isEmpty()) {
             endTurn();
         }
-        Trigger trigger = new Trigger(cause, task, delivery.equals(Optional.of(cause)),
-                Optional.ofNullable(waits.remove(task.number())));
+        Trigger trigger =
+                new Trigger(
+                        cause,
+                        task,
+                        delivery.equals(Optional.of(cause)),
+                        Optional.ofNullable(waits.remove(task.number())));
         blank.ifPresentOrElse(recorder -> recorder.reassign(trigger), () -> beginTurn(trigger));
     }
 
@@ -132,18 +148,22 @@ final class NodeReplay {
 
     private void beginTurn(Trigger trigger) {
         Optional<Event.Send> input = Optional.ofNullable(inputs.get(trigger.cause()));
-        isRestarting = beforeKill.isPresent() && input.isPresent()
-                && Header.of(input.get().body()).type().equals("init");
+        isRestarting =
+                beforeKill.isPresent() && input.isPresent() && Header.of(input.get().body()).type().equals("init");
         TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger, plan.replayBudget());
-        boolean isWanted = !plan.isAfterTrace(launcher.loop.now())
-                && (input.isPresent() ? plan.watches(input.get()) : watchesTimer());
+        boolean isWanted =
+                !plan.isAfterTrace(launcher.loop.now())
+                        && (input.isPresent() ? plan.watches(input.get()) : watchesTimer());
         boolean isOnTrail = plan.isOnTrail(launcher.loop.now());
         boolean readsLines = (isWanted || isOnTrail) && (isMain(trigger) || plan.stateBudget().allowsTurn());
         if (!readsLines) {
             recorder.skipLines();
         }
         if (readsLines || isOnTrail && plan.stateBudget().allowsTrail()) {
-            recorder.watchState(this::state, plan.stateBudget(), isRestarting ? beforeKill : Optional.empty(),
+            recorder.watchState(
+                    this::state,
+                    plan.stateBudget(),
+                    isRestarting ? beforeKill : Optional.empty(),
                     plan.scope() != Scope.SAMPLE);
         }
         beforeKill = isRestarting ? Optional.empty() : beforeKill;
@@ -164,12 +184,16 @@ final class NodeReplay {
 
     /** Whether a turn gets, handles or sends one of the main messages of the trace. */
     private boolean isMain(Trigger trigger) {
-        return sendsNow(plan::isMain) || Stream.of(trigger.cause(), trigger.task().origin())
-                .filter(inputs::containsKey).map(inputs::get).anyMatch(plan::isMain);
+        return sendsNow(plan::isMain)
+                || Stream.of(trigger.cause(), trigger.task().origin())
+                        .filter(inputs::containsKey)
+                        .map(inputs::get)
+                        .anyMatch(plan::isMain);
     }
 
     private boolean sendsNow(Predicate<Event.Send> condition) {
-        return remaining.stream().takeWhile(step -> step.isOwn() && step.nanos() <= launcher.loop.now())
+        return remaining.stream()
+                .takeWhile(step -> step.isOwn() && step.nanos() <= launcher.loop.now())
                 .anyMatch(step -> step.event() instanceof Event.Send send && condition.test(send));
     }
 
@@ -188,8 +212,9 @@ final class NodeReplay {
 
     /** The journal lacks the line that made a node deaf. Its stack is looked up by the reason, which checks it. */
     private static boolean repeats(StdoutLine line, Step step) {
-        return step.isOwn() && (!(step.event() instanceof Event.Send send)
-                || send.dest().equals(line.dest()) && send.body().equals(line.body().text()));
+        return step.isOwn()
+                && (!(step.event() instanceof Event.Send send)
+                        || send.dest().equals(line.dest()) && send.body().equals(line.body().text()));
     }
 
     void skew(long leapNanos, int percent) {

@@ -14,20 +14,27 @@ import bench.node.SimulatedNode;
  * @param tasks     see {@link SnapshotReader#tasksOf}
  * @param files     those on its disk, by name; empty if they are not known
  */
-record NodeState(String node, Optional<Fields> fields, boolean isWhole, Set<Object> tasks,
-                 Optional<Map<String, FileState>> files) {
+record NodeState(
+        String node,
+        Optional<Fields> fields,
+        boolean isWhole,
+        Set<Object> tasks,
+        Optional<Map<String, FileState>> files) {
     private static final int MAX_FILES = 100;
+
     /** A state is read after each line, so of a larger file only the size counts. Such a file is mostly a log. */
     private static final int MAX_COMPARED_BYTES = 4096;
 
-    record FileState(long bytes, int hash) {
-    }
+    record FileState(long bytes, int hash) {}
 
     /** @param disk empty if the node has not used it */
     static NodeState of(String id, SimulatedNode node, Optional<Path> disk, StateBudget budget) {
         AtomicBoolean isWhole = new AtomicBoolean(node.state().isPresent());
-        Optional<Fields> fields = node.state()
-                .map(main -> SnapshotReader.fieldsOf(main, node.handlers(), () -> isWhole.set(false), budget::spend));
+        Optional<Fields> fields =
+                node.state()
+                        .map(main ->
+                                SnapshotReader.fieldsOf(
+                                        main, node.handlers(), () -> isWhole.set(false), budget::spend));
         Set<Object> tasks = SnapshotReader.tasksOf(node.handlers());
         Optional<Map<String, FileState>> files = disk.isEmpty() ? Optional.of(Map.of()) : filesOn(disk.get());
         boolean hasNoContent = files.isPresent() && files.get().values().stream().allMatch(file -> file.bytes == 0);
@@ -68,7 +75,8 @@ record NodeState(String node, Optional<Fields> fields, boolean isWhole, Set<Obje
     }
 
     Stream<Change> fieldChangesSince(NodeState before) {
-        return fields.isEmpty() || before.fields.isEmpty() ? Stream.empty()
+        return fields.isEmpty() || before.fields.isEmpty()
+                ? Stream.empty()
                 : fields.get().changesSince(before.fields.get(), node);
     }
 
@@ -76,10 +84,13 @@ record NodeState(String node, Optional<Fields> fields, boolean isWhole, Set<Obje
     Stream<Change> fileLossesSince(NodeState before) {
         Map<String, FileState> old = before.files.orElse(Map.of());
         Map<String, FileState> now = files.orElse(old);
-        return old.keySet().stream().sorted()
+        return old.keySet().stream()
+                .sorted()
                 .filter(name -> !now.containsKey(name) || now.get(name).bytes < old.get(name).bytes)
-                .map(name -> new Change("%s's file %s".formatted(node, Printable.text(name)),
-                        Nouns.count(old.get(name).bytes, "byte") + " → " + size(now.get(name))));
+                .map(name ->
+                        new Change(
+                                "%s's file %s".formatted(node, Printable.text(name)),
+                                Nouns.count(old.get(name).bytes, "byte") + " → " + size(now.get(name))));
     }
 
     private static String size(FileState file) {
@@ -89,8 +100,10 @@ record NodeState(String node, Optional<Fields> fields, boolean isWhole, Set<Obje
     Optional<Map<String, String>> fieldTexts() {
         return fields.map(all -> {
             Map<String, String> texts = new LinkedHashMap<>();
-            all.values().parts().forEach((name, value) ->
-                    texts.put(name, Printable.shortened(value.text(), Snapshot.MAX_FIELD_LENGTH)));
+            all.values()
+                    .parts()
+                    .forEach((name, value) ->
+                            texts.put(name, Printable.shortened(value.text(), Snapshot.MAX_FIELD_LENGTH)));
             return texts;
         });
     }

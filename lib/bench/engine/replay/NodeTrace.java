@@ -9,16 +9,20 @@ final class NodeTrace {
 
     /** A node that takes requests, and writes to no other server for this long, has fallen silent. */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     /** Recording its stack makes a message cost this many times as much. */
     private static final int STACK_FACTOR = 3;
 
     final List<Step> steps = new ArrayList<>();
+
     /** Whether the steps reach to the end of the run. */
     boolean isWhole = true;
+
     boolean isDeaf;
     boolean hasTimeout;
     long lastRequestNanos;
     OptionalLong lastServerMessageNanos = OptionalLong.empty();
+
     /** The number of steps up to the last one that an explanation refers to. */
     int decisiveSteps;
 
@@ -31,8 +35,7 @@ final class NodeTrace {
      * @param isOwn  whether the node did this, and did not have it done to it
      * @param millis the estimated cost of a replay up to here
      */
-    record Step(long nanos, Event event, boolean isOwn, double millis) {
-    }
+    record Step(long nanos, Event event, boolean isOwn, double millis) {}
 
     NodeTrace(CostModel costs, double budgetMillis) {
         this.budgetMillis = budgetMillis;

@@ -16,8 +16,10 @@ public final class RecordedStacks {
 
     private final Map<Content, Deque<Write>> stacks = new HashMap<>();
     private final Map<String, List<ThreadState>> threads = new TreeMap<>();
+
     /** By node, the stack of the first line for each reason for which the network may refuse a line. */
     private final Map<String, Map<String, List<Frame>>> firstLines = new HashMap<>();
+
     private final Set<Long> confirmed = new HashSet<>();
     private final List<Turn> turns = new ArrayList<>();
     private final Map<String, TurnRecorder> recorders = new ConcurrentHashMap<>();
@@ -25,8 +27,7 @@ public final class RecordedStacks {
     private volatile boolean hasOwnLoop;
 
     /** What a line on stdout and a message in the journal have in common. */
-    private record Content(String src, String dest, String body) {
-    }
+    private record Content(String src, String dest, String body) {}
 
     /**
      * What a node has reported with a message.
@@ -95,12 +96,14 @@ public final class RecordedStacks {
     }
 
     private synchronized void add(String node, StdoutLine line, Write write) {
-        firstLines.computeIfAbsent(node, _ -> new HashMap<>())
-                .putIfAbsent((line.mistake() != null ? line.mistake() : Type.UNKNOWN_DEST.with(line.dest()))
-                            .toString(), write.stack);
+        firstLines
+                .computeIfAbsent(node, _ -> new HashMap<>())
+                .putIfAbsent(
+                        (line.mistake() != null ? line.mistake() : Type.UNKNOWN_DEST.with(line.dest())).toString(),
+                        write.stack);
         if (line.mistake() == null) {
-            stacks.computeIfAbsent(new Content(line.src(), line.dest(), line.body().text()),
-                    _ -> new ArrayDeque<>()).add(write);
+            stacks.computeIfAbsent(new Content(line.src(), line.dest(), line.body().text()), _ -> new ArrayDeque<>())
+                    .add(write);
         }
     }
 

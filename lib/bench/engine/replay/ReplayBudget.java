@@ -13,15 +13,18 @@ public final class ReplayBudget {
 
     private static final long LINE_NANOS = 200;
     private static final long STACK_NANOS = 20_000;
+
     /** Switching to a node and back, and keeping the record of its turn. */
     private static final long TURN_NANOS = 50_000;
+
     /** What it costs to copy a node's state and compare it, apart from its values and files. */
     private static final long READING_NANOS = 20_000;
+
     private static final long VALUE_NANOS = 2_000;
     private static final long FILE_NANOS = 50_000;
 
     private volatile long spentNanos;
-    private Runnable whenExhausted = () -> { };
+    private Runnable whenExhausted = () -> {};
 
     /** Sets what stops the replay. It runs once, perhaps on a thread of a node, in the middle of its turn. */
     void whenExhausted(Runnable action) {

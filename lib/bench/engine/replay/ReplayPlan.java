@@ -20,14 +20,19 @@ public final class ReplayPlan {
 
     /** A trace that needs all nodes, or a first try, gets this many times the budget, so that it has its lines. */
     private static final int COMPLETE_TRACE_FACTOR = 6;
+
     /** The sender and the receiver of the first decisive message get their share before all others. */
     private static final int MAIN_NODES = 2;
+
     /** The changes of this many messages, about a screen of steps, are read even if the state budget is spent. */
     private static final int MAIN_MESSAGES = 20;
+
     /** The messages after a decisive one hold its reply, and show which functions other types of message share. */
     private static final int FURTHER_STEPS = 50;
+
     /** A node that crashed is ended this much later, so that it gets to the turn in which it may loop. */
     private static final long CRASH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     /** A trace that ends with an unanswered request shows what happened while its client waited. */
     private static final long REPLY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -54,8 +59,10 @@ public final class ReplayPlan {
 
     /** The starts of all nodes, and all faults. */
     final List<Step> surroundings = new ArrayList<>();
+
     /** By node, the steps to replay. */
     final Map<String, List<Step>> steps = new LinkedHashMap<>();
+
     /** The messages of the trace, each with its nodes. */
     final Map<Long, List<String>> messages = new LinkedHashMap<>();
 
@@ -68,8 +75,10 @@ public final class ReplayPlan {
     private final Set<Long> mainMessages;
     private final ReplayBudget replayBudget = new ReplayBudget();
     private StateBudget stateBudget = new StateBudget(false, replayBudget);
+
     /** When the last message of the trace was sent or received. */
     private long traceEndNanos;
+
     private long trailBeginNanos = Long.MAX_VALUE;
     private long watchEndNanos = Long.MAX_VALUE;
     private boolean hasCrashed;
@@ -79,8 +88,8 @@ public final class ReplayPlan {
      * @param wanted  the messages of the trace, the most important first
      * @param culprit the node that has broken the run, if one has
      */
-    public ReplayPlan(Consumer<Journal> events, List<Long> wanted, Scope scope, Optional<String> culprit,
-                      CostModel costs) {
+    public ReplayPlan(
+            Consumer<Journal> events, List<Long> wanted, Scope scope, Optional<String> culprit, CostModel costs) {
         this.events = events;
         this.costs = costs;
         this.scope = scope;
@@ -105,7 +114,7 @@ public final class ReplayPlan {
             case Event.NodeChange change -> readChange(nanos, change);
             case Event.Fault fault -> surroundings.add(new Step(nanos, fault, false, 0));
             case Event.Operation(Op op, String node, _) -> readOperation(op, node);
-            default -> { }
+            default -> {}
         }
     }
 
@@ -146,19 +155,22 @@ public final class ReplayPlan {
 
     private void readOperation(Op op, String node) {
         NodeTrace trace = traces.get(node);
-        trace.hasTimeout |= op.error() instanceof OpError.Timeout
-                || op.error() instanceof OpError.Reply(int code, _) && code == 0;
+        trace.hasTimeout |=
+                op.error() instanceof OpError.Timeout || op.error() instanceof OpError.Reply(int code, _) && code == 0;
         trace.lastRequestNanos = op.isFinal() ? trace.lastRequestNanos : op.time();
     }
 
     /** Only the end of a run shows where a node is stuck, so such a node is replayed in full or not at all. */
     private void choose() {
-        List<String> involved = Stream.concat(nodes(trace -> trace.isDeaf).limit(1),
-                        messages.values().stream().flatMap(List::stream))
-                .filter(traces::containsKey).distinct().toList();
+        List<String> involved =
+                Stream.concat(nodes(trace -> trace.isDeaf).limit(1), messages.values().stream().flatMap(List::stream))
+                        .filter(traces::containsKey)
+                        .distinct()
+                        .toList();
         nodes(trace -> trace.hasTimeout && trace.isWhole).limit(1).forEach(this::extendToEnd);
         involved.stream().limit(MAIN_NODES).forEach(this::extendToDecisive);
-        nodes(trace -> trace.mayBeStuck() && trace.isWhole).sorted(Comparator.comparing(involved::contains).reversed())
+        nodes(trace -> trace.mayBeStuck() && trace.isWhole)
+                .sorted(Comparator.comparing(involved::contains).reversed())
                 .forEach(this::extendToEnd);
         involved.forEach(this::extendToDecisive);
         if (scope.needsAllNodes() && !messages.isEmpty()) { // the larger budget is for the trace, not for what follows
@@ -167,15 +179,17 @@ public final class ReplayPlan {
             millisLeft = Math.min(millisLeft, costs.replayMillis());
         }
         // In a shrunk run, one node may send too few types of message to show which functions they share.
-        Stream.concat(involved.stream(), traces.keySet().stream()).filter(node -> traces.get(node).isWhole)
+        Stream.concat(involved.stream(), traces.keySet().stream())
+                .filter(node -> traces.get(node).isWhole)
                 .forEach(this::extendToEnd);
     }
 
     private void chooseSenders() {
-        List<String> senders = messages.values().stream().map(List::getFirst).filter(traces::containsKey)
-                .distinct().toList();
+        List<String> senders =
+                messages.values().stream().map(List::getFirst).filter(traces::containsKey).distinct().toList();
         senders.forEach(this::extendToDecisive);
-        senders.stream().limit(1)
+        senders.stream()
+                .limit(1)
                 .forEach(node -> extend(node, Math.min(MIN_SAMPLE_STEPS, traces.get(node).steps.size())));
     }
 
@@ -199,8 +213,9 @@ public final class ReplayPlan {
     private void extend(String node, int count) {
         NodeTrace trace = traces.get(node);
         double millis = trace.millis(count) - trace.millis(planned(node));
-        if (count > planned(node) && millis <= millisLeft && (scope.needsAllNodes() || steps.size() < MAX_NODES
-                || steps.containsKey(node))) {
+        if (count > planned(node)
+                && millis <= millisLeft
+                && (scope.needsAllNodes() || steps.size() < MAX_NODES || steps.containsKey(node))) {
             steps.put(node, trace.steps.subList(0, count));
             millisLeft -= millis;
         }
@@ -270,9 +285,12 @@ public final class ReplayPlan {
 
     /** Whether every node is replayed up to its last message in the trace. */
     public boolean coversTrace() {
-        return traces.entrySet().stream().allMatch(node -> planned(node.getKey()) >= node.getValue().decisiveSteps
-                && (node.getValue().isWhole || node.getValue().isDeaf
-                        || node.getValue().decisiveSteps < node.getValue().steps.size()));
+        return traces.entrySet().stream()
+                .allMatch(node ->
+                        planned(node.getKey()) >= node.getValue().decisiveSteps
+                                && (node.getValue().isWhole
+                                        || node.getValue().isDeaf
+                                        || node.getValue().decisiveSteps < node.getValue().steps.size()));
     }
 
     /** Whether the replay of some node stops early. */
@@ -288,12 +306,15 @@ public final class ReplayPlan {
     /** Passes on the part of the journal that is replayed, or that the explanations refer to. */
     public void events(Journal journal) {
         events.accept((nanos, event) -> {
-            boolean isWanted = switch (event) {
-                case Event.Send send -> covers(send.src(), nanos) || covers(send.dest(), nanos)
-                        || messages.containsKey(send.id());
-                case Event.Recv _, Event.NodeChange _ -> true;
-                default -> false;
-            };
+            boolean isWanted =
+                    switch (event) {
+                        case Event.Send send ->
+                                covers(send.src(), nanos)
+                                        || covers(send.dest(), nanos)
+                                        || messages.containsKey(send.id());
+                        case Event.Recv _, Event.NodeChange _ -> true;
+                        default -> false;
+                    };
             if (isWanted) {
                 journal.record(nanos, event);
             }

@@ -11,10 +11,11 @@ public sealed interface Snapshot {
 
     /** Fewer equal items are shorter without a count. */
     int MIN_COUNTED_REPEATS = 3;
+
     /** The value of an entry that a map does not have. */
     Snapshot NONE = new Scalar("none");
 
-    record Scalar(String text) implements Snapshot { }
+    record Scalar(String text) implements Snapshot {}
 
     /** The elements of a collection or an array. Its text counts only equal neighbours, so it keeps the order. */
     record Items(List<String> items) implements Snapshot {
@@ -36,7 +37,8 @@ public sealed interface Snapshot {
     record Parts(Map<String, Snapshot> parts, boolean isMap) implements Snapshot {
         @Override
         public String text() {
-            return parts.entrySet().stream().map(part -> part.getKey() + ":" + part.getValue().text())
+            return parts.entrySet().stream()
+                    .map(part -> part.getKey() + ":" + part.getValue().text())
                     .collect(Collectors.joining(",", "{", "}"));
         }
     }
@@ -79,18 +81,34 @@ public sealed interface Snapshot {
         if (equals(before) || !filter.admits(before, this, path)) {
             return Stream.empty();
         } else if (this instanceof Parts now && before instanceof Parts old) {
-            return Stream.concat(old.parts.keySet().stream(), now.parts.keySet().stream()).distinct()
-                    .flatMap(name -> now.parts.getOrDefault(name, NONE).changesSince(old.parts.getOrDefault(name, NONE),
-                            now.isMap ? path + "[" + brief(name) + "]" : path + "." + name, filter));
+            return Stream.concat(old.parts.keySet().stream(), now.parts.keySet().stream())
+                    .distinct()
+                    .flatMap(name ->
+                            now.parts
+                                    .getOrDefault(name, NONE)
+                                    .changesSince(
+                                            old.parts.getOrDefault(name, NONE),
+                                            now.isMap ? path + "[" + brief(name) + "]" : path + "." + name,
+                                            filter));
         } else if (this instanceof Items now && before instanceof Items old) {
             List<String> removed = surplus(old.items, now.items);
             List<String> added = surplus(now.items, old.items);
             String difference = signed(" −", removed) + signed(" +", added);
-            return Stream.of(new Change(path, difference.isEmpty() ? "reordered to " + brief(text())
-                    : difference.strip(), true, removed, added));
+            return Stream.of(
+                    new Change(
+                            path,
+                            difference.isEmpty() ? "reordered to " + brief(text()) : difference.strip(),
+                            true,
+                            removed,
+                            added));
         }
-        return Stream.of(new Change(path, brief(before.text()) + " → " + brief(text()), false,
-                before == NONE ? List.of() : List.of(before.text()), this == NONE ? List.of() : List.of(text())));
+        return Stream.of(
+                new Change(
+                        path,
+                        brief(before.text()) + " → " + brief(text()),
+                        false,
+                        before == NONE ? List.of() : List.of(before.text()),
+                        this == NONE ? List.of() : List.of(text())));
     }
 
     /** The items that the first list has more often than the second. */
@@ -104,12 +122,18 @@ public sealed interface Snapshot {
     private static String signed(String sign, List<String> items) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         items.forEach(item -> counts.merge(item, 1, Integer::sum));
-        return items.isEmpty() ? "" : sign + brief(counts.entrySet().stream()
-                .map(each -> repeated(each.getKey(), each.getValue())).collect(Collectors.joining(",")));
+        return items.isEmpty()
+                ? ""
+                : sign
+                        + brief(
+                                counts.entrySet().stream()
+                                        .map(each -> repeated(each.getKey(), each.getValue()))
+                                        .collect(Collectors.joining(",")));
     }
 
     private static String repeated(String item, int count) {
-        return count < MIN_COUNTED_REPEATS ? String.join(",", Collections.nCopies(count, item))
+        return count < MIN_COUNTED_REPEATS
+                ? String.join(",", Collections.nCopies(count, item))
                 : item + " (" + count + "×)";
     }
 

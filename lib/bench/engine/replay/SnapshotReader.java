@@ -20,51 +20,69 @@ public final class SnapshotReader {
 
     /** For each field of the script. A collection that would exceed it shows only its size. */
     private static final int MAX_VALUES = 3_000;
+
     private static final int MAX_DEPTH = 8;
     private static final int MAX_TEXT_LENGTH = 1_000;
+
     /** They are copied after each line, and a storm of calls leaves thousands waiting. */
     private static final int MAX_ALARMS = 500;
 
     /** Where a node of a JSON tree has its content, if the program has brought its own Jackson or Gson. */
-    private static final Pattern JSON_CONTENT = Pattern.compile(
-            "(jackson\\.databind\\.node\\.\\w+#_(value|children)|gson\\.Json\\w+#(value|elements|members))$");
+    private static final Pattern JSON_CONTENT =
+            Pattern.compile(
+                    "(jackson\\.databind\\.node\\.\\w+#_(value|children)|gson\\.Json\\w+#(value|elements|members))$");
 
-    private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> type) {
-            return type.getModule().isNamed() || type.isInterface() ? List.of()
-                    : Stream.concat(get(type.getSuperclass()).stream(), Stream.of(type.getDeclaredFields())
-                            .filter(field -> !(field.isSynthetic() && isStatic(field)))
-                            .filter(Field::trySetAccessible)).toList();
-        }
-    };
+    private static final ClassValue<List<Field>> FIELDS =
+            new ClassValue<>() {
+                @Override
+                protected List<Field> computeValue(Class<?> type) {
+                    return type.getModule().isNamed() || type.isInterface()
+                            ? List.of()
+                            : Stream.concat(
+                                            get(type.getSuperclass()).stream(),
+                                            Stream.of(type.getDeclaredFields())
+                                                    .filter(field -> !(field.isSynthetic() && isStatic(field)))
+                                                    .filter(Field::trySetAccessible))
+                                    .toList();
+                }
+            };
 
     /** By class, the field that matches {@link #JSON_CONTENT}. Matching takes too long to repeat it for each copy. */
-    private static final ClassValue<Optional<Field>> JSON_CONTENT_FIELD = new ClassValue<>() {
-        @Override
-        protected Optional<Field> computeValue(Class<?> type) {
-            return FIELDS.get(type).stream().filter(field ->
-                    JSON_CONTENT.matcher(field.getDeclaringClass().getName() + "#" + field.getName()).find())
-                    .findFirst();
-        }
-    };
+    private static final ClassValue<Optional<Field>> JSON_CONTENT_FIELD =
+            new ClassValue<>() {
+                @Override
+                protected Optional<Field> computeValue(Class<?> type) {
+                    return FIELDS.get(type).stream()
+                            .filter(field ->
+                                    JSON_CONTENT
+                                            .matcher(field.getDeclaringClass().getName() + "#" + field.getName())
+                                            .find())
+                            .findFirst();
+                }
+            };
 
     /** Scala prefixes a private field that an inner class uses with the name of its owner: {@code a$Ids$$counter}. */
     private static final Pattern OWNER_PREFIX = Pattern.compile("^.+\\$\\$(?=[^$])");
 
     private final ClassLoader script;
     private final Runnable onOmission;
+
     /** The objects that are copied under a name of their own. */
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+
     /** The script's objects that are copied as a root or as the value of a field. Several fields may refer to one. */
     private final Set<Object> components = Collections.newSetFromMap(new IdentityHashMap<>());
+
     /** For each component, the fewest fields that lead to it from a root. */
     private final Map<Object, Integer> depths = new IdentityHashMap<>();
+
     private final Map<Snapshot, Object> origins = new IdentityHashMap<>();
     private final Set<Field> seenStatics = new HashSet<>();
     private final Map<String, Snapshot> named = new LinkedHashMap<>();
+
     /** The objects on the way from the field to the current value. */
     private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>());
+
     private int valuesLeft;
     private int valuesRead;
 
@@ -85,8 +103,10 @@ public final class SnapshotReader {
     public static Fields fieldsOf(Object main, Collection<?> handlers, Runnable onOmission, IntConsumer onCopied) {
         SnapshotReader reader = new SnapshotReader(classOf(main).getClassLoader(), onOmission);
         reader.addRoot(main);
-        handlers.stream().flatMap(SnapshotReader::captured)
-                .filter(value -> !(value instanceof Constable) && !isHandle(value.getClass())).forEach(reader::addRoot);
+        handlers.stream()
+                .flatMap(SnapshotReader::captured)
+                .filter(value -> !(value instanceof Constable) && !isHandle(value.getClass()))
+                .forEach(reader::addRoot);
         if (reader.script instanceof StaticStateLoader loader) {
             reader.addStatics(loader);
         }
@@ -132,8 +152,10 @@ public final class SnapshotReader {
     }
 
     private static Stream<Object> partsOf(Object owner) {
-        return FIELDS.get(owner.getClass()).stream().filter(field -> !isStatic(field) && isCopied(field))
-                .map(field -> valueOf(field, owner)).filter(Objects::nonNull);
+        return FIELDS.get(owner.getClass()).stream()
+                .filter(field -> !isStatic(field) && isCopied(field))
+                .map(field -> valueOf(field, owner))
+                .filter(Objects::nonNull);
     }
 
     private boolean isComponent(Object value) {
@@ -177,14 +199,18 @@ public final class SnapshotReader {
 
     /** Whether it inherits fields of the JDK, which are closed to reflection. */
     private static boolean extendsLibrary(Class<?> type) {
-        return type != null && type != Object.class && type != Record.class
+        return type != null
+                && type != Object.class
+                && type != Record.class
                 && (type.getModule().isNamed() || extendsLibrary(type.getSuperclass()));
     }
 
     /** Whether the script has given an object fields that can change. */
     private static boolean hasVariables(Object value) {
-        return FIELDS.get(value.getClass()).stream().filter(field -> !isStatic(field)).anyMatch(field ->
-                !Modifier.isFinal(field.getModifiers()) || !(valueOf(field, value) instanceof Constable));
+        return FIELDS.get(value.getClass()).stream()
+                .filter(field -> !isStatic(field))
+                .anyMatch(field ->
+                        !Modifier.isFinal(field.getModifiers()) || !(valueOf(field, value) instanceof Constable));
     }
 
     /**
@@ -194,9 +220,13 @@ public final class SnapshotReader {
      */
     static Set<Object> tasksOf(Collection<?> handlers) {
         Set<Object> tasks = Collections.newSetFromMap(new IdentityHashMap<>());
-        Optional<Collection<?>> alarms = handlers.stream().limit(1).flatMap(SnapshotReader::captured)
-                .filter(value -> isHandle(value.getClass()))
-                .flatMap(handle -> HelperInternals.alarmsOf(handle).stream()).findFirst();
+        Optional<Collection<?>> alarms =
+                handlers.stream()
+                        .limit(1)
+                        .flatMap(SnapshotReader::captured)
+                        .filter(value -> isHandle(value.getClass()))
+                        .flatMap(handle -> HelperInternals.alarmsOf(handle).stream())
+                        .findFirst();
         if (alarms.isPresent() && alarms.get().size() <= MAX_ALARMS) {
             tasks.addAll(handlers);
             tasks.addAll(alarms.get());
@@ -263,8 +293,11 @@ public final class SnapshotReader {
 
     private boolean isOfScript(Class<?> type) {
         boolean isOwn = script instanceof StaticStateLoader own ? own.isOwn(type) : type.getClassLoader() == script;
-        return isOwn && !type.isArray() && !type.isHidden()
-                && !HelperClasses.contains(type.getName()) && !JsonNode.class.isAssignableFrom(type);
+        return isOwn
+                && !type.isArray()
+                && !type.isHidden()
+                && !HelperClasses.contains(type.getName())
+                && !JsonNode.class.isAssignableFrom(type);
     }
 
     /** Whether it extends a collection of the JDK, and leaves reading to that, as a cache with a limit does. */
@@ -280,7 +313,8 @@ public final class SnapshotReader {
         }
         Map<String, Snapshot> fields = new LinkedHashMap<>();
         omitIf(extendsLibrary(value.getClass()));
-        FIELDS.get(value.getClass()).stream().filter(field -> !isStatic(field) && admit(field, value))
+        FIELDS.get(value.getClass()).stream()
+                .filter(field -> !isStatic(field) && admit(field, value))
                 .forEach(field -> put(fields, nameOf(field), read(valueOf(field, value))));
         return new Parts(fields, false);
     }
@@ -297,15 +331,18 @@ public final class SnapshotReader {
             case Optional<?> optional -> read(optional.orElse(null));
             case AtomicReference<?> reference -> read(reference.get());
             case BitSet bits -> items(bits.cardinality(), bits.stream().boxed(), false);
-            case Collection<?> items -> items(items.size(), items.stream(),
-                    items instanceof Set<?> && !(items instanceof SequencedSet<?>));
+            case Collection<?> items ->
+                    items(items.size(), items.stream(), items instanceof Set<?> && !(items instanceof SequencedSet<?>));
             case Map<?, ?> map -> entries(map.entrySet());
             case JsonNode json when json.isObject() -> entries(json.properties());
             case JsonNode json when json.isArray() -> items(json.size(), json.valueStream(), false);
             case JsonNode json when !json.isPojo() -> read(Json.read(json));
             case Object json when jsonContent(json).orElse(null) instanceof Field field -> read(valueOf(field, json));
-            case Object array when array.getClass().isArray() -> items(Array.getLength(array),
-                    IntStream.range(0, Array.getLength(array)).mapToObj(i -> Array.get(array, i)), false);
+            case Object array when array.getClass().isArray() ->
+                    items(
+                            Array.getLength(array),
+                            IntStream.range(0, Array.getLength(array)).mapToObj(i -> Array.get(array, i)),
+                            false);
             default -> {
                 omitIf(!holdsNoData(value));
                 yield new Scalar("(" + nameOf(value.getClass()) + ")");
@@ -334,17 +371,27 @@ public final class SnapshotReader {
 
     private Snapshot items(int size, Stream<?> items, boolean isUnordered) {
         Stream<String> texts = items.map(item -> read(item).text());
-        return whole(size, () -> new Items((!isUnordered ? texts
-                : texts.sorted(Comparator.comparingInt(String::length).thenComparing(text -> text))).toList()));
+        return whole(
+                size,
+                () ->
+                        new Items(
+                                (!isUnordered
+                                                ? texts
+                                                : texts.sorted(
+                                                        Comparator.comparingInt(String::length)
+                                                                .thenComparing(text -> text)))
+                                        .toList()));
     }
 
     private Snapshot entries(Set<? extends Map.Entry<?, ?>> entries) {
-        return whole(entries.size(), () -> {
-            Map<String, Snapshot> parts = new LinkedHashMap<>();
-            entries.forEach(entry -> parts.put(read(entry.getKey()).text(), read(entry.getValue())));
-            omitIf(parts.size() < entries.size()); // different keys have the same text
-            return new Parts(parts, true);
-        });
+        return whole(
+                entries.size(),
+                () -> {
+                    Map<String, Snapshot> parts = new LinkedHashMap<>();
+                    entries.forEach(entry -> parts.put(read(entry.getKey()).text(), read(entry.getValue())));
+                    omitIf(parts.size() < entries.size()); // different keys have the same text
+                    return new Parts(parts, true);
+                });
     }
 
     /** A collection is copied completely or not at all, because the difference between two parts would mislead. */

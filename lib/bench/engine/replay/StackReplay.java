@@ -30,14 +30,17 @@ public final class StackReplay {
     private final ReplayPlan plan;
     private final SimulatedLauncher launcher;
     private final Map<String, NodeReplay> nodes = new LinkedHashMap<>();
+
     /** The journal names the target of a fault only where it begins. */
     private final Map<FaultType, FaultTarget> targets = new HashMap<>();
 
     private StackReplay(ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks) {
         this.plan = plan;
         this.launcher = launcher;
-        plan.steps.keySet().forEach(id ->
-                nodes.put(id, new NodeReplay(id, plan, launcher, disks, stacks, this::stopIfAllAreOver)));
+        plan.steps
+                .keySet()
+                .forEach(
+                        id -> nodes.put(id, new NodeReplay(id, plan, launcher, disks, stacks, this::stopIfAllAreOver)));
     }
 
     /**
@@ -45,25 +48,33 @@ public final class StackReplay {
      *
      * @param loopingTurn the {@linkplain NodeFailure#loopingTurn turn} in which the run was given up, if it was
      */
-    public static boolean play(ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks,
-                               Optional<String> loopingTurn) {
+    public static boolean play(
+            ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks, Optional<String> loopingTurn) {
         NodeFactory probed = player.nodes().reportingLines();
         Map<String, SimulatedNode> running = new HashMap<>();
-        NodeFactory recording = probed.madeBy(around -> {
-            SimulatedNode node = probed.create(around.with(stacks.listener(around.id())));
-            running.put(around.id(), node);
-            return node;
-        });
+        NodeFactory recording =
+                probed.madeBy(around -> {
+                    SimulatedNode node = probed.create(around.with(stacks.listener(around.id())));
+                    running.put(around.id(), node);
+                    return node;
+                });
         try (NodeDisks disks = NodeDisks.temporary()) {
-            StackReplay replay = new StackReplay(plan,
-                    new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience(), List.of()),
-                    disks, stacks);
-            plan.replayBudget().whenExhausted(() -> {
-                replay.launcher.loop.stop();
-                running.values().forEach(SimulatedNode::cancel); // a long turn would go on otherwise
-            });
-            boolean endsAlike = Simulator.watch(replay.launcher, TestRun.Observer.NOBODY, replay::run, Optional::of)
-                    .flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
+            StackReplay replay =
+                    new StackReplay(
+                            plan,
+                            new SimulatedLauncher(
+                                    options, recording, disks::of, Journal.NOBODY, player.patience(), List.of()),
+                            disks,
+                            stacks);
+            plan.replayBudget()
+                    .whenExhausted(() -> {
+                        replay.launcher.loop.stop();
+                        running.values().forEach(SimulatedNode::cancel); // a long turn would go on otherwise
+                    });
+            boolean endsAlike =
+                    Simulator.watch(replay.launcher, TestRun.Observer.NOBODY, replay::run, Optional::of)
+                            .flatMap(NodeFailure::loopingTurn)
+                            .equals(loopingTurn);
             replay.nodes.forEach((id, node) -> {
                 stacks.confirm(node.repeated());
                 if (!node.isSame()) {
@@ -93,7 +104,7 @@ public final class StackReplay {
 
     /** These only stop a node. Its own steps have the kill. */
     private void planKillsInsideSteps() {
-        PlannedKills kills = new PlannedKills(launcher.loop, _ -> { });
+        PlannedKills kills = new PlannedKills(launcher.loop, _ -> {});
         for (NodeTrace.Step step : plan.surroundings) {
             if (step.event() instanceof Event.Fault(_, _, _, KillPoint point)) {
                 kills.add(step.nanos(), point);
@@ -122,11 +133,12 @@ public final class StackReplay {
         if (fault.begins()) {
             targets.put(fault.type(), fault.target());
         }
-        Consumer<FaultTarget> effect = switch (fault.type()) {
-            case CLOCK, CLOCK_BACK -> target -> setClock(target, fault.begins());
-            // A node's own steps show all that these do to it.
-            case PARTITION, KILL, PAUSE, LOSS, DUPLICATE, REORDER, SLOW, HOLD, DROP -> _ -> { };
-        };
+        Consumer<FaultTarget> effect =
+                switch (fault.type()) {
+                    case CLOCK, CLOCK_BACK -> target -> setClock(target, fault.begins());
+                    // A node's own steps show all that these do to it.
+                    case PARTITION, KILL, PAUSE, LOSS, DUPLICATE, REORDER, SLOW, HOLD, DROP -> _ -> {};
+                };
         effect.accept(targets.get(fault.type()));
     }
 

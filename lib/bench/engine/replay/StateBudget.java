@@ -7,8 +7,10 @@ package bench.engine.replay;
 public final class StateBudget {
     /** About half a second on a slow core. */
     private static final long VALUES_PER_REPLAY = 250_000;
+
     /** Enough for some lines of a node with a thousand entries. */
     private static final long VALUES_PER_TURN = 15_000;
+
     /** For following a write: some hundred turns of nodes with a few hundred entries. */
     private static final long VALUES_PER_TRAIL = 2_000_000;
 

@@ -19,9 +19,19 @@ import bench.node.stack.Wait;
  * @param logged     the line that logged each text
  * @param waitsFor   what it waits for afterwards; empty if it has ended, or if its node does not report that
  */
-public record Turn(String node, long nanos, Trigger trigger, List<Long> sent, List<Frame> lines,
-                   Optional<Frame> lastBranch, Optional<Effect> timeout, List<Effect> effects, Change change,
-                   Optional<Map<String, String>> fields, Map<String, Frame> logged, Optional<Wait> waitsFor) {
+public record Turn(
+        String node,
+        long nanos,
+        Trigger trigger,
+        List<Long> sent,
+        List<Frame> lines,
+        Optional<Frame> lastBranch,
+        Optional<Effect> timeout,
+        List<Effect> effects,
+        Change change,
+        Optional<Map<String, String>> fields,
+        Map<String, Frame> logged,
+        Optional<Wait> waitsFor) {
 
     /**
      * Why a turn began.
@@ -35,7 +45,10 @@ public record Turn(String node, long nanos, Trigger trigger, List<Long> sent, Li
 
     /** Whether it has changed the node's fields or timers, or even a file. That is unknown unless all were read. */
     public enum Change {
-        NONE, UNKNOWN, SOME, FILE
+        NONE,
+        UNKNOWN,
+        SOME,
+        FILE
     }
 
     /**
@@ -50,9 +63,13 @@ public record Turn(String node, long nanos, Trigger trigger, List<Long> sent, Li
         }
 
         private boolean isUndoneBy(Effect later) {
-            return change.orElse(null) instanceof Snapshot.Change put && put.isOfItems() && put.removed().isEmpty()
-                    && later.change.orElse(null) instanceof Snapshot.Change take && take.added().isEmpty()
-                    && subject.equals(later.subject) && put.added().equals(take.removed());
+            return change.orElse(null) instanceof Snapshot.Change put
+                    && put.isOfItems()
+                    && put.removed().isEmpty()
+                    && later.change.orElse(null) instanceof Snapshot.Change take
+                    && take.added().isEmpty()
+                    && subject.equals(later.subject)
+                    && put.added().equals(take.removed());
         }
 
         private Effect withLines(Function<Frame, Optional<Frame>> mapping) {
@@ -86,7 +103,8 @@ public record Turn(String node, long nanos, Trigger trigger, List<Long> sent, Li
         List<Turn> joined = new ArrayList<>();
         Map<String, Integer> lastOfNode = new HashMap<>();
         for (Turn next : turns) {
-            if (lastOfNode.get(next.node) instanceof Integer last && joined.get(last).nanos == next.nanos
+            if (lastOfNode.get(next.node) instanceof Integer last
+                    && joined.get(last).nanos == next.nanos
                     && respect.apply(joined.get(last)).equals(respect.apply(next))) {
                 joined.set(last, joined.get(last).followedBy(next));
             } else {
@@ -122,23 +140,44 @@ public record Turn(String node, long nanos, Trigger trigger, List<Long> sent, Li
 
     private List<Effect> queueingTo(Turn next) {
         boolean wakes = node.equals(next.node) && cause().equals(next.cause()) && !next.followsStall();
-        return effects.stream().filter(_ -> wakes)
+        return effects.stream()
+                .filter(_ -> wakes)
                 .flatMap(put -> next.effects.stream().filter(put::isUndoneBy).flatMap(take -> Stream.of(put, take)))
                 .toList();
     }
 
     private Turn without(List<Effect> some) {
-        return new Turn(node, nanos, trigger, sent, lines, lastBranch, timeout,
-                effects.stream().filter(effect -> !some.contains(effect)).toList(), change, fields, logged, waitsFor);
+        return new Turn(
+                node,
+                nanos,
+                trigger,
+                sent,
+                lines,
+                lastBranch,
+                timeout,
+                effects.stream().filter(effect -> !some.contains(effect)).toList(),
+                change,
+                fields,
+                logged,
+                waitsFor);
     }
 
     public Turn followedBy(Turn next) {
         Map<String, Frame> allLogged = new HashMap<>(logged);
         allLogged.putAll(next.logged);
-        return new Turn(node, nanos, trigger, both(sent, next.sent), both(lines, next.lines),
-                next.lastBranch.or(() -> lastBranch), timeout.or(next::timeout),
+        return new Turn(
+                node,
+                nanos,
+                trigger,
+                both(sent, next.sent),
+                both(lines, next.lines),
+                next.lastBranch.or(() -> lastBranch),
+                timeout.or(next::timeout),
                 Stream.concat(effects.stream(), next.effects.stream()).toList(),
-                Collections.max(List.of(change, next.change)), next.fields.or(() -> fields), allLogged, next.waitsFor);
+                Collections.max(List.of(change, next.change)),
+                next.fields.or(() -> fields),
+                allLogged,
+                next.waitsFor);
     }
 
     private static <T> List<T> both(List<T> first, List<T> second) {
@@ -151,11 +190,24 @@ public record Turn(String node, long nanos, Trigger trigger, List<Long> sent, Li
         logged.forEach((text, line) -> mapping.apply(line).ifPresent(own -> mapped.put(text, own)));
         UnaryOperator<List<Frame>> all = stack -> stack.stream().flatMap(line -> mapping.apply(line).stream()).toList();
         UnaryOperator<Wait> ofWait = wait -> wait.withStacks(all);
-        Trigger start = new Trigger(cause(), task().with(all.apply(task().setAt())), trigger.isDelivery,
-                trigger.endedWait.map(ofWait));
-        return new Turn(node, nanos, start, sent, all.apply(lines), lastBranch.flatMap(mapping),
+        Trigger start =
+                new Trigger(
+                        cause(),
+                        task().with(all.apply(task().setAt())),
+                        trigger.isDelivery,
+                        trigger.endedWait.map(ofWait));
+        return new Turn(
+                node,
+                nanos,
+                start,
+                sent,
+                all.apply(lines),
+                lastBranch.flatMap(mapping),
                 timeout.map(effect -> effect.withLines(mapping)),
-                effects.stream().map(effect -> effect.withLines(mapping)).toList(), change, fields, mapped,
+                effects.stream().map(effect -> effect.withLines(mapping)).toList(),
+                change,
+                fields,
+                mapped,
                 waitsFor.map(ofWait));
     }
 }

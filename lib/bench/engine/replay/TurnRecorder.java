@@ -16,6 +16,7 @@ import bench.program.java.HelperInternals;
 /** Records one {@link Turn}. If its state is watched, it reads that after each line that may have changed it. */
 final class TurnRecorder implements LineListener {
     private static final int MAX_EFFECTS = 40;
+
     /** In a longer turn, the changes have no lines. A reading takes some microseconds in a shrunk run. */
     private static final int MAX_READINGS = 2_000;
 
@@ -25,19 +26,25 @@ final class TurnRecorder implements LineListener {
     private final List<Long> sent = new ArrayList<>();
     private final SequencedSet<Frame> lines = new LinkedHashSet<>();
     private final Map<String, Frame> logged = new HashMap<>();
+
     /** The exceptions that it has caught, and the timers that it has cancelled. */
     private final SequencedSet<Effect> acts = new LinkedHashSet<>();
+
     /** The last line that has changed each field or file. */
     private final SequencedMap<String, Frame> changedAt = new LinkedHashMap<>();
+
     /** The last line that has taken something out of each field. */
     private final SequencedMap<String, Frame> removedAt = new LinkedHashMap<>();
+
     private Trigger trigger;
     private Optional<Wait> waitsFor = Optional.empty();
     private boolean hasSetTimer;
     private Optional<Frame> lastBranch = Optional.empty();
     private Optional<Effect> timeout = Optional.empty();
+
     /** Null unless the state is watched. */
     private Supplier<NodeState> reader;
+
     private NodeState first;
     private NodeState last;
     private boolean describesChanges;
@@ -56,8 +63,8 @@ final class TurnRecorder implements LineListener {
      * @param beforeKill       for the init of a restarted node, which is compared with that to show what it has lost
      * @param describesChanges false if it matters only whether there are any
      */
-    void watchState(Supplier<NodeState> state, StateBudget budget, Optional<NodeState> beforeKill,
-                    boolean describesChanges) {
+    void watchState(
+            Supplier<NodeState> state, StateBudget budget, Optional<NodeState> beforeKill, boolean describesChanges) {
         long copiedBefore = budget.copied();
         this.mayRead = () -> ++readings <= MAX_READINGS && budget.allowsLine(copiedBefore);
         this.describesChanges = describesChanges;
@@ -105,12 +112,13 @@ final class TurnRecorder implements LineListener {
         hasReadEachLine = hasReadEachLine && describesChanges && mayRead.getAsBoolean();
         if (hasReadEachLine) {
             NodeState now = reader.get();
-            Stream.concat(now.fieldChangesSince(last), now.fileLossesSince(last)).forEach(change -> {
-                changedAt.putLast(change.subject(), line);
-                if (!change.removed().isEmpty()) {
-                    removedAt.putLast(change.subject(), line);
-                }
-            });
+            Stream.concat(now.fieldChangesSince(last), now.fileLossesSince(last))
+                    .forEach(change -> {
+                        changedAt.putLast(change.subject(), line);
+                        if (!change.removed().isEmpty()) {
+                            removedAt.putLast(change.subject(), line);
+                        }
+                    });
             last = now;
         }
     }
@@ -121,10 +129,14 @@ final class TurnRecorder implements LineListener {
         work.spendOnStack();
         Set<Frame> known = new HashSet<>(lines);
         trigger.endedWait().ifPresent(wait -> known.addAll(wait.stack()));
-        Optional<Frame> thrownAt = Stream.of(exception.getStackTrace())
-                .filter(frame -> known.contains(Frame.of(frame))
-                        || !frame.getClassName().contains(".") && !HelperClasses.contains(frame.getClassName()))
-                .findFirst().map(Frame::of);
+        Optional<Frame> thrownAt =
+                Stream.of(exception.getStackTrace())
+                        .filter(frame ->
+                                known.contains(Frame.of(frame))
+                                        || !frame.getClassName().contains(".")
+                                                && !HelperClasses.contains(frame.getClassName()))
+                        .findFirst()
+                        .map(Frame::of);
         String name = exception.getClass().getSimpleName();
         if (!HelperClasses.contains(exception.getClass().getName())) {
             acts.add(new Effect(name, node + " catches " + name, thrownAt));
@@ -173,8 +185,19 @@ final class TurnRecorder implements LineListener {
         if (after.isPresent() && change != Turn.Change.FILE && (hasSetTimer || waitsFor.isPresent())) {
             change = Turn.Change.SOME;
         }
-        return new Turn(node, nanos, trigger, sent, List.copyOf(lines), lastBranch, timeout, effects, change,
-                described.flatMap(NodeState::fieldTexts), logged, waitsFor);
+        return new Turn(
+                node,
+                nanos,
+                trigger,
+                sent,
+                List.copyOf(lines),
+                lastBranch,
+                timeout,
+                effects,
+                change,
+                described.flatMap(NodeState::fieldTexts),
+                logged,
+                waitsFor);
     }
 
     /**
@@ -184,9 +207,13 @@ final class TurnRecorder implements LineListener {
     private Effect effect(Change change, boolean isOfThisTurn) {
         boolean isLoss = !change.removed().isEmpty() && change.added().isEmpty();
         SequencedMap<String, Frame> candidates = isLoss ? removedAt : changedAt;
-        Optional<Frame> line = !isOfThisTurn || !hasReadEachLine ? Optional.empty()
-                : candidates.reversed().entrySet().stream().filter(each -> change.overlaps(each.getKey()))
-                        .map(Map.Entry::getValue).findFirst();
+        Optional<Frame> line =
+                !isOfThisTurn || !hasReadEachLine
+                        ? Optional.empty()
+                        : candidates.reversed().entrySet().stream()
+                                .filter(each -> change.overlaps(each.getKey()))
+                                .map(Map.Entry::getValue)
+                                .findFirst();
         return new Effect(change.subject(), change.toString(), line, Optional.of(change));
     }
 }

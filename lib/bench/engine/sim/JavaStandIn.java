@@ -26,7 +26,8 @@ public final class JavaStandIn {
      * Records its call, and copies stdin to stdout, which shows whether the script has used either. The real Java
      * answers a question for the version.
      */
-    private static final String STAND_IN = """
+    private static final String STAND_IN =
+            """
             #!/bin/sh
             for arg; do
               case $arg in -version | --version) exec %s "$@" ;; -*) ;; *) break ;; esac
@@ -38,32 +39,42 @@ public final class JavaStandIn {
             echo message >> "$1/stdin"
             command -p cat
             """;
+
     /** The line that is in stdin from the start, which a script must not take, and the one that the stand-in adds. */
     private static final String COPIED = "\nmessage\n";
+
     /** A process that is just starting or ending shows no arguments. */
     private static final Predicate<String> NO_VERSION_QUERY = line -> line.contains(" ") && !line.endsWith("-version");
+
     private static final String OWN_JDK = "chooses a JDK of its own";
 
     /** A script that is idle for so long waits for something other than the stand-in. */
     private static final Duration MAX_IDLE = Duration.ofSeconds(3);
+
     /** Enough to search a large folder for a jar. */
     private static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(30);
+
     /** Less than a real JVM needs to start. */
     private static final Duration POLL = Duration.ofMillis(10);
 
     private final Path folder;
+
     /** For each text that was put into the script's environment, the one that it stands for. */
     private final Map<String, String> originals = new HashMap<>();
 
-    private record Call(String java, List<String> args, Path folder, Map<String, String> environment,
-                        boolean redirectsStderr) {
+    private record Call(
+            String java, List<String> args, Path folder, Map<String, String> environment, boolean redirectsStderr) {
 
         /** Names the first option or variable that differs, without its value, which may be a secret. */
         String differenceFrom(Call other) {
-            Stream<String> variables = environment.keySet().stream().sorted()
-                    .filter(name -> !environment.get(name).equals(other.environment.get(name)));
-            return Stream.concat(args.stream().filter(arg -> !other.args.contains(arg)), variables).findFirst()
-                    .map(first -> Printable.brief(first.split("=", 2)[0])).orElse("its command");
+            Stream<String> variables =
+                    environment.keySet().stream()
+                            .sorted()
+                            .filter(name -> !environment.get(name).equals(other.environment.get(name)));
+            return Stream.concat(args.stream().filter(arg -> !other.args.contains(arg)), variables)
+                    .findFirst()
+                    .map(first -> Printable.brief(first.split("=", 2)[0]))
+                    .orElse("its command");
         }
     }
 
@@ -77,12 +88,13 @@ public final class JavaStandIn {
             return Optional.empty();
         }
         boolean mentionsJava = ShellScripts.mayStartJava(script.words(), script.folder());
-        return Optional.of(switch (StartScriptReader.read(script.words(), script.folder(), script.environment(),
-                LaunchSpec.DISK)) {
-            case Refused(String reason) -> new RunsForEachNode(reason, mentionsJava);
-            case OnlyStartsJava text when mentionsJava -> compareTwoStarts(script, text);
-            case OnlyStartsJava text -> new RunsForEachNode(text.line() + " " + OWN_JDK, true);
-        });
+        return Optional.of(
+                switch (StartScriptReader.read(
+                        script.words(), script.folder(), script.environment(), LaunchSpec.DISK)) {
+                    case Refused(String reason) -> new RunsForEachNode(reason, mentionsJava);
+                    case OnlyStartsJava text when mentionsJava -> compareTwoStarts(script, text);
+                    case OnlyStartsJava text -> new RunsForEachNode(text.line() + " " + OWN_JDK, true);
+                });
     }
 
     private static StartScript compareTwoStarts(LaunchSpec script, OnlyStartsJava text) {
@@ -96,7 +108,11 @@ public final class JavaStandIn {
             Optional<JavaCommand> command = JavaCommand.ofCall(call.args, call.environment, call.folder);
             require(command.isPresent(), "with neither a main class nor a jar that has one");
             InstalledJava java = InstalledJava.find(call.java, command.get());
-            return new OnlyJava(script, command.get(), java.file(), java.whyNoStart(),
+            return new OnlyJava(
+                    script,
+                    command.get(),
+                    java.file(),
+                    java.whyNoStart(),
                     text.mayRedirectStderr() && call.redirectsStderr);
         } catch (IOException e) {
             return new RunsForEachNode(text.line() + " starts Java, but " + e.getMessage(), true);
@@ -120,13 +136,17 @@ public final class JavaStandIn {
 
     private Call run(LaunchSpec script) throws IOException, InterruptedException {
         Path stdout = folder.resolve("stdout");
-        ProcessBuilder builder = script.builder(folder).redirectError(folder.resolve("stderr").toFile())
-                .redirectInput(Files.writeString(folder.resolve("stdin"), "\n").toFile())
-                .redirectOutput(ProcessBuilder.Redirect.appendTo(stdout.toFile()));
+        ProcessBuilder builder =
+                script.builder(folder)
+                        .redirectError(folder.resolve("stderr").toFile())
+                        .redirectInput(Files.writeString(folder.resolve("stdin"), "\n").toFile())
+                        .redirectOutput(ProcessBuilder.Redirect.appendTo(stdout.toFile()));
         install(builder.environment());
-        require(runsToItsEnd(builder) && Files.exists(folder.resolve("call")),
+        require(
+                runsToItsEnd(builder) && Files.exists(folder.resolve("call")),
                 "the script does not reach that line, or " + OWN_JDK);
-        require(Files.size(stdout) == COPIED.length() && Files.readString(stdout).equals(COPIED),
+        require(
+                Files.size(stdout) == COPIED.length() && Files.readString(stdout).equals(COPIED),
                 "the script has read stdin or printed to stdout by then");
         return recordedCall();
     }
@@ -149,8 +169,12 @@ public final class JavaStandIn {
     /** Makes a JDK that has a stand-in for this Java, and links to the other files of the real one. */
     private Path copyOfJdk(String name, String real, Path java) throws IOException {
         Path home = folder.resolve(name);
-        Path standIn = Files.writeString(Files.createDirectories(home.resolve("bin")).resolve("java"), STAND_IN
-                .formatted(ShellWords.join(List.of(java.toString())), ShellWords.join(List.of(folder.toString()))));
+        Path standIn =
+                Files.writeString(
+                        Files.createDirectories(home.resolve("bin")).resolve("java"),
+                        STAND_IN.formatted(
+                                ShellWords.join(List.of(java.toString())),
+                                ShellWords.join(List.of(folder.toString()))));
         Files.setPosixFilePermissions(standIn, PosixFilePermissions.fromString("rwx------"));
         require(Files.isExecutable(standIn), "the bench cannot try that: no program may run in " + folder.getParent());
         linkMissing(home, Path.of(real));
@@ -170,14 +194,18 @@ public final class JavaStandIn {
     private boolean runsToItsEnd(ProcessBuilder builder) throws IOException, InterruptedException {
         Process process = Children.start(builder);
         try {
-            return new ProcessTimeout(process, MAX_PROCESSOR_TIME).await(() -> {
-                while (!process.waitFor(POLL)) {
-                    if (runsRealJava(process)) {
-                        return false;
-                    }
-                }
-                return true;
-            }, MAX_IDLE).orElse(false);
+            return new ProcessTimeout(process, MAX_PROCESSOR_TIME)
+                    .await(
+                            () -> {
+                                while (!process.waitFor(POLL)) {
+                                    if (runsRealJava(process)) {
+                                        return false;
+                                    }
+                                }
+                                return true;
+                            },
+                            MAX_IDLE)
+                    .orElse(false);
         } finally {
             Children.kill(process);
         }
@@ -186,8 +214,11 @@ public final class JavaStandIn {
     /** A script that chooses its own JDK gets past the stand-in, and its node may never end. */
     private static boolean runsRealJava(Process process) {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                .map(ProcessHandle::info).filter(info -> info.commandLine().filter(NO_VERSION_QUERY).isPresent())
-                .flatMap(info -> info.command().stream()).map(Path::of).anyMatch(JavaCommand::isJava);
+                .map(ProcessHandle::info)
+                .filter(info -> info.commandLine().filter(NO_VERSION_QUERY).isPresent())
+                .flatMap(info -> info.command().stream())
+                .map(Path::of)
+                .anyMatch(JavaCommand::isJava);
     }
 
     private Call recordedCall() throws IOException {
@@ -198,7 +229,11 @@ public final class JavaStandIn {
         }
         environment.keySet().removeAll(List.of(Children.MARK, LaunchSpec.DISK));
         List<String> call = recorded("call"); // the working folder, java, the stand-in's own folder, and the arguments
-        return new Call(call.get(1), call.subList(3, call.size()), Path.of(call.getFirst()), environment,
+        return new Call(
+                call.get(1),
+                call.subList(3, call.size()),
+                Path.of(call.getFirst()),
+                environment,
                 Files.exists(folder.resolve("redirected")));
     }
 

@@ -53,38 +53,34 @@ public final class JvmProbe {
 
     /** The smallest cluster in which a majority is not all nodes. */
     private static final int TRIAL_NODES = 3;
+
     /** Enough for about ten requests, and for most timers to fire. */
     private static final long TRIAL_SECONDS = 2;
+
     /** Authors copy it from the start script of upstream Maelstrom. It means nothing to a program without windows. */
     private static final String HEADLESS = "-Djava.awt.headless=true";
 
     private final SimulationProbe processes;
     private final Context context;
+
     /** Only one is kept, so that the classes of earlier builds are unloaded. */
     private Optional<Tried> last = Optional.empty();
 
-    public sealed interface Result {
-    }
+    public sealed interface Result {}
 
-    public record Fits(ThreadedJvm runtime) implements Result {
-    }
+    public record Fits(ThreadedJvm runtime) implements Result {}
 
-    public record NeedsProcesses(String reason) implements Result {
-    }
+    public record NeedsProcesses(String reason) implements Result {}
 
     /** Nothing in its command speaks against this JVM, but the run has to keep the history that it has always had. */
-    public record EarlierVersion() implements Result {
-    }
+    public record EarlierVersion() implements Result {}
 
-    public record NoJavaCommand() implements Result {
-    }
+    public record NoJavaCommand() implements Result {}
 
-    private record Subject(JavaCommand command, List<Long> modifiedMillis, String workload, Set<Rule> rules) {
-    }
+    private record Subject(JavaCommand command, List<Long> modifiedMillis, String workload, Set<Rule> rules) {}
 
     /** @param program is parsed again for each test, and within one test the files are not looked at again */
-    private record Tried(Program program, Subject subject, Result result) {
-    }
+    private record Tried(Program program, Subject subject, Result result) {}
 
     public JvmProbe(SimulationProbe processes) {
         this.processes = processes;
@@ -95,8 +91,11 @@ public final class JvmProbe {
         boolean isEarlier = !request.options().follows(Rule.THREADS_IN_JVM);
         String workload = request.options().workload();
         Set<Rule> rules = Rule.OF_THREADED_JVM.stream().filter(request.options()::follows).collect(Collectors.toSet());
-        if (!isEarlier && last.orElse(null) instanceof Tried tried && tried.program == request.program()
-                && tried.subject.workload.equals(workload) && tried.subject.rules.equals(rules)) {
+        if (!isEarlier
+                && last.orElse(null) instanceof Tried tried
+                && tried.program == request.program()
+                && tried.subject.workload.equals(workload)
+                && tried.subject.rules.equals(rules)) {
             return tried.result;
         }
         if (!(request.javaCommand(context).orElse(null) instanceof JavaCommand command)) {
@@ -108,10 +107,16 @@ public final class JvmProbe {
         } else if (isEarlier) {
             return new EarlierVersion();
         }
-        Subject subject = new Subject(command,
-                command.files().stream().map(file -> file.toFile().lastModified()).toList(), workload, rules);
-        Result result = last.isPresent() && last.get().subject.equals(subject) ? last.get().result
-                : trial(command, rules, request);
+        Subject subject =
+                new Subject(
+                        command,
+                        command.files().stream().map(file -> file.toFile().lastModified()).toList(),
+                        workload,
+                        rules);
+        Result result =
+                last.isPresent() && last.get().subject.equals(subject)
+                        ? last.get().result
+                        : trial(command, rules, request);
         last = Optional.of(new Tried(request.program(), subject, result));
         return result;
     }
@@ -131,27 +136,41 @@ public final class JvmProbe {
         if (!options.isEmpty()) {
             return Optional.of("Only a separate process can take the options " + String.join(" ", options));
         }
-        return command.otherJdk().map(jdk -> "The program asks for the JDK in %s, and the bench runs on another one"
-                .formatted(jdk.home())).or(() -> ProcessReasons.ofSpringBoot(command, context));
+        return command.otherJdk()
+                .map(jdk ->
+                        "The program asks for the JDK in %s, and the bench runs on another one".formatted(jdk.home()))
+                .or(() -> ProcessReasons.ofSpringBoot(command, context));
     }
 
     private Result trial(JavaCommand command, Set<Rule> rules, Request request) {
         ThreadedProgram program;
         try {
-            program = new ThreadedProgram(new ThreadedProgram.Command(command.classpath(), command.mainClass(),
-                    command.args(), new JavaOptions(command.options()), command.environment(),
-                    command.folder().orElse(request.workingFolder(context))), rules, StallPlaces.DRAWN);
+            program =
+                    new ThreadedProgram(
+                            new ThreadedProgram.Command(
+                                    command.classpath(),
+                                    command.mainClass(),
+                                    command.args(),
+                                    new JavaOptions(command.options()),
+                                    command.environment(),
+                                    command.folder().orElse(request.workingFolder(context))),
+                            rules,
+                            StallPlaces.DRAWN);
         } catch (IllegalArgumentException e) {
             return new NeedsProcesses("The program's classes cannot be loaded in-process: " + e.getMessage());
         }
         ProcessFallback fallback = new ProcessFallback(() -> asProcesses(request));
         if (!context.isDebugged()) { // the trial would stop at the user's breakpoints
             RunResult run = run(program, request);
-            if (ProcessFallback.isNeededAfter(run) || failsToStart(run)
-                    && asProcesses(request).filter(nodes -> !failsToStart(run(nodes, request))).isPresent()) {
+            if (ProcessFallback.isNeededAfter(run)
+                    || failsToStart(run)
+                            && asProcesses(request).filter(nodes -> !failsToStart(run(nodes, request))).isPresent()) {
                 NodeFailure failure = run.failure().orElseThrow();
-                return new NeedsProcesses("In-process, a node "
-                        + (failure.exit().isPresent() ? Printable.brief(failure.reason()) : failure.firstClause()));
+                return new NeedsProcesses(
+                        "In-process, a node "
+                                + (failure.exit().isPresent()
+                                        ? Printable.brief(failure.reason())
+                                        : failure.firstClause()));
             }
         }
         return new Fits(new ThreadedJvm(program, program.classesPerNode(), fallback));
@@ -164,16 +183,20 @@ public final class JvmProbe {
     /** A process that exits at once, as with too old a {@code java}, would do so in real time too, and says why. */
     private Optional<NodeFactory> asProcesses(Request request) {
         return processes.runtime(request) instanceof Preloaded process
-                && process.silence().stream().allMatch(failure -> failure.kind() == NodeFailure.Kind.CRASH)
-                ? Optional.of(processes.nodesOf(process)) : Optional.empty();
+                        && process.silence().stream().allMatch(failure -> failure.kind() == NodeFailure.Kind.CRASH)
+                ? Optional.of(processes.nodesOf(process))
+                : Optional.empty();
     }
 
     private RunResult run(NodeFactory nodes, Request request) {
-        TestOptions brief = TestOptions.minimal(request.options().workload(), TRIAL_NODES)
-                .with(TestOption.TIME_LIMIT, TRIAL_SECONDS).withSeed(1);
-        TestOptions trial = Workloads.names().contains(brief.workload()) ? brief
-                : brief.withPlan(SimulationProbe.NOTHING);
-        try (NodeDisks disks = NodeDisks.temporary(); var _ = context.activities().begin("trying the node")) {
+        TestOptions brief =
+                TestOptions.minimal(request.options().workload(), TRIAL_NODES)
+                        .with(TestOption.TIME_LIMIT, TRIAL_SECONDS)
+                        .withSeed(1);
+        TestOptions trial =
+                Workloads.names().contains(brief.workload()) ? brief : brief.withPlan(SimulationProbe.NOTHING);
+        try (NodeDisks disks = NodeDisks.temporary();
+                var _ = context.activities().begin("trying the node")) {
             return new Player(nodes, context.patience(), context.activities())
                     .run(trial, disks::of, Journal.NOBODY, TestRun.Observer.NOBODY);
         }

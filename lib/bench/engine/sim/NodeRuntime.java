@@ -20,21 +20,18 @@ public sealed interface NodeRuntime {
      *
      * @param whyNoProcesses present if the script needs a process for each node, and cannot have one
      */
-    record SharedJvm(Build build, Optional<String> whyNoProcesses) implements NodeRuntime {
-    }
+    record SharedJvm(Build build, Optional<String> whyNoProcesses) implements NodeRuntime {}
 
     /**
      * An ordinary Java program whose nodes all run in the bench's JVM. Its threads can stall under stress.
      *
      * @param classesPerNode how many classes a node has loaded for itself in the trial
      */
-    record ThreadedJvm(ThreadedProgram program, int classesPerNode, ProcessFallback fallback) implements NodeRuntime {
-    }
+    record ThreadedJvm(ThreadedProgram program, int classesPerNode, ProcessFallback fallback) implements NodeRuntime {}
 
     /** A Go program built with the patched runtime. Its goroutines can stall under stress. */
     record PatchedGo(Program.GoPackage source, LaunchSpec launch, Optional<NodeFailure> silence)
-            implements NodeRuntime {
-    }
+            implements NodeRuntime {}
 
     /**
      * A process in any language, which gets virtual time from a preloaded library.
@@ -42,15 +39,18 @@ public sealed interface NodeRuntime {
      * @param answering    the process that reads the messages, which the launch may start through a script
      * @param whyUnpatched present for a Go program: why it cannot use the patched runtime
      */
-    record Preloaded(LaunchSpec launch, Path library, LaunchSpec answering, Optional<String> whyUnpatched,
-                     Optional<NodeFailure> silence) implements NodeRuntime {
-    }
+    record Preloaded(
+            LaunchSpec launch,
+            Path library,
+            LaunchSpec answering,
+            Optional<String> whyUnpatched,
+            Optional<NodeFailure> silence)
+            implements NodeRuntime {}
 
     /**
      * A program that cannot run in virtual time on this machine.
      *
      * @param reason continues a sentence that begins with the program's name
      */
-    record Unsupported(String reason) implements NodeRuntime {
-    }
+    record Unsupported(String reason) implements NodeRuntime {}
 }

@@ -14,16 +14,25 @@ record OwnLaunchers(Context context) {
 
     /** @param replaced the programs that have called exec on the way from the command to the node */
     boolean precede(LaunchSpec node, LaunchSpec command, List<LaunchSpec> replaced) {
-        List<Path> own = command.words().stream().map(command.folder()::resolve).filter(Files::isRegularFile)
-                .filter(file -> !WatchedFiles.isInstalled(file, context)).toList();
+        List<Path> own =
+                command.words().stream()
+                        .map(command.folder()::resolve)
+                        .filter(Files::isRegularFile)
+                        .filter(file -> !WatchedFiles.isInstalled(file, context))
+                        .toList();
         boolean isForShell = LaunchSpec.isShell(command.words().getFirst()); // then a script needs no #!
         return own.stream().anyMatch(file -> isForShell || ShellScripts.hasShebang(file))
                 || replaced.stream().anyMatch(launcher -> runsOwnCode(launcher, node, own));
     }
 
     private static boolean runsOwnCode(LaunchSpec launcher, LaunchSpec node, List<Path> own) {
-        Optional<Path> script = launcher.words().stream().skip(1).filter(word -> !word.startsWith("-")).findFirst()
-                .map(launcher.folder()::resolve).filter(Files::isRegularFile);
+        Optional<Path> script =
+                launcher.words().stream()
+                        .skip(1)
+                        .filter(word -> !word.startsWith("-"))
+                        .findFirst()
+                        .map(launcher.folder()::resolve)
+                        .filter(Files::isRegularFile);
         if (script.isEmpty() && launcher.program().equals(node.program())) {
             return true; // as in python3 -m start: the node's interpreter may have run anybody's code
         }

@@ -26,8 +26,7 @@ public final class ProcessFallback {
     private final Set<TestOptions> repeated = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Finding> firstNote = new AtomicReference<>();
 
-    private record Reason(String clause) implements Detail {
-    }
+    private record Reason(String clause) implements Detail {}
 
     /** @param processes gives none if they cannot be simulated on this machine */
     ProcessFallback(Supplier<Optional<NodeFactory>> processes) {
@@ -55,7 +54,9 @@ public final class ProcessFallback {
 
     /** What a node had done in this JVM, if {@link Player#play} has made the run again on processes. */
     public static Optional<String> reasonFor(RunResult run) {
-        return run.findings().stream().flatMap(each -> each.detail(Reason.class).stream()).map(Reason::clause)
+        return run.findings().stream()
+                .flatMap(each -> each.detail(Reason.class).stream())
+                .map(Reason::clause)
                 .findFirst();
     }
 

@@ -19,10 +19,10 @@ public final class ProcessReasons {
     /** No other command or version helps such a program, so it gets this reason in place of any advice. */
     private static final String CLOJURE_REASON =
             "Clojure's launcher, clojure.main, has classes that the simulator cannot rewrite";
+
     private static final Pattern CLOJURE_MAIN = Pattern.compile("\\bclojure\\.main\\b");
 
-    private ProcessReasons() {
-    }
+    private ProcessReasons() {}
 
     /** Empty for a program in another language. */
     public static Optional<String> of(JvmProbe.Result probed, NodeRuntime runtime, Request request, Context context) {
@@ -31,7 +31,8 @@ public final class ProcessReasons {
             return Optional.of(CLOJURE_REASON);
         } else if (ofScript(request, context).orElse(null) instanceof String reason) {
             return Optional.of(reason);
-        } else if (probed instanceof JvmProbe.NoJavaCommand && runtime instanceof NodeRuntime.Preloaded process
+        } else if (probed instanceof JvmProbe.NoJavaCommand
+                && runtime instanceof NodeRuntime.Preloaded process
                 && JavaCommand.isJava(process.answering().program())) {
             return Optional.of(advice(request, context, process.answering()));
         }
@@ -47,31 +48,41 @@ public final class ProcessReasons {
         if (ShellScripts.mentions(CLOJURE_MAIN, command, request.workingFolder(context))) {
             return Optional.of(CLOJURE_REASON);
         }
-        return Optional.of(script.reason() + ". To run in-process, let the script only start java, and do the rest "
-                + "before the test or in Java");
+        return Optional.of(
+                script.reason()
+                        + ". To run in-process, let the script only start java, and do the rest "
+                        + "before the test or in Java");
     }
 
     /** The reason as far as it is known without starting a process. */
     public static Optional<String> of(JvmProbe.Result probed) {
         return switch (probed) {
             case JvmProbe.NeedsProcesses(String reason) -> Optional.of(reason);
-            case JvmProbe.EarlierVersion _ -> Optional.of("This run keeps its history of --sim-version 1. "
-                    + "To run in-process, use --sim-version %d, or a seed such as 1v%<d".formatted(SimVersion.LATEST));
+            case JvmProbe.EarlierVersion _ ->
+                    Optional.of(
+                            "This run keeps its history of --sim-version 1. "
+                                    + "To run in-process, use --sim-version %d, or a seed such as 1v%<d"
+                                            .formatted(SimVersion.LATEST));
             case JvmProbe.NoJavaCommand _, JvmProbe.Fits _ -> Optional.empty();
         };
     }
 
     /** The reason if the program is a jar of Spring Boot. */
     static Optional<String> ofSpringBoot(JavaCommand command, Context context) {
-        return command.springBootStartClass().map(startClass -> {
-            String jar = context.shown(command.classpath().getFirst()).toString();
-            String classpath = "unpacked/BOOT-INF/classes" + File.pathSeparator + "unpacked/BOOT-INF/lib/*";
-            return """
+        return command.springBootStartClass()
+                .map(startClass -> {
+                    String jar = context.shown(command.classpath().getFirst()).toString();
+                    String classpath = "unpacked/BOOT-INF/classes" + File.pathSeparator + "unpacked/BOOT-INF/lib/*";
+                    return """
                     The jar starts with Spring Boot's launcher, which needs a class loader of its own.
                     To run in-process, unpack it after each build: %s
-                    Then test: --bin "java -cp '%s' %s\"""".formatted(
-                    ShellWords.join(List.of("unzip", "-qo", jar, "-d", "unpacked")), classpath, startClass);
-        });
+                    Then test: --bin "java -cp '%s' %s\"\
+                    """
+                            .formatted(
+                                    ShellWords.join(List.of("unzip", "-qo", jar, "-d", "unpacked")),
+                                    classpath,
+                                    startClass);
+                });
     }
 
     private static String advice(Request request, Context context, LaunchSpec java) {
@@ -81,19 +92,25 @@ public final class ProcessReasons {
             return "The java command names neither a main class nor a jar that has one. " + forms;
         }
         List<String> args = java.words().subList(1, java.words().size());
-        String wrapper = request.startScript(context).orElse(null) instanceof RunsForEachNode script
-                ? script.reason() + ". " : typed.getFileName() + " starts Java. ";
+        String wrapper =
+                request.startScript(context).orElse(null) instanceof RunsForEachNode script
+                        ? script.reason() + ". "
+                        : typed.getFileName() + " starts Java. ";
         if (!request.options().follows(Rule.START_SCRIPTS_IN_JVM)) {
-            wrapper += "With --sim-version %d, a shell script that does nothing else runs in-process. "
-                    .formatted(SimVersion.LATEST);
+            wrapper +=
+                    "With --sim-version %d, a shell script that does nothing else runs in-process. "
+                            .formatted(SimVersion.LATEST);
         }
         if (args.size() > MAX_ARGUMENTS || args.stream().anyMatch(arg -> arg.endsWith(".java"))) {
             return wrapper + forms;
         }
-        List<String> absolute = args.stream()
-                .map(arg -> new File(java.folder().toFile(), arg).exists() ? java.folder().resolve(arg) : arg)
-                .map(Object::toString).toList();
-        return wrapper + "To run in-process, do its other work before the test, and replace it with: "
+        List<String> absolute =
+                args.stream()
+                        .map(arg -> new File(java.folder().toFile(), arg).exists() ? java.folder().resolve(arg) : arg)
+                        .map(Object::toString)
+                        .toList();
+        return wrapper
+                + "To run in-process, do its other work before the test, and replace it with: "
                 + ShellWords.join(List.of("java " + ShellWords.join(absolute)));
     }
 }

@@ -14,8 +14,7 @@ public final class ScriptCache {
     private Key key;
     private Script script;
 
-    private record Key(Build build, List<String> args) {
-    }
+    private record Key(Build build, List<String> args) {}
 
     public synchronized Script load(Build build, List<String> args) {
         if (!new Key(build, args).equals(key)) {

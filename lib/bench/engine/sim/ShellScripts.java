@@ -14,11 +14,11 @@ public final class ShellScripts {
 
     private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
     private static final Pattern JAVA = Pattern.compile("(?<![\\w./])java(?![\\w./-])|\\$\\{?JAVA_HOME");
+
     /** A path, or what follows the variable in one such as {@code $HERE/common.sh}. */
     private static final Pattern PATH = Pattern.compile("(?<![\\w$])[\\w./-]+|/[\\w./-]+");
 
-    private ShellScripts() {
-    }
+    private ShellScripts() {}
 
     static boolean hasShebang(Path file) {
         return SHEBANG.matcher(LenientText.headOrEmpty(file, FIRST_LINE)).matches();
@@ -39,8 +39,12 @@ public final class ShellScripts {
 
     static Stream<Path> in(List<String> command, Path folder) {
         boolean isForShell = LaunchSpec.isShell(command.getFirst()); // then a script needs no #!
-        return Platform.IS_WINDOWS ? Stream.empty() : command.stream().skip(isForShell ? 1 : 0).map(folder::resolve)
-                .filter(file -> isForShell ? Files.isRegularFile(file) : isScript(file));
+        return Platform.IS_WINDOWS
+                ? Stream.empty()
+                : command.stream()
+                        .skip(isForShell ? 1 : 0)
+                        .map(folder::resolve)
+                        .filter(file -> isForShell ? Files.isRegularFile(file) : isScript(file));
     }
 
     private static boolean isScript(Path file) {
@@ -49,8 +53,13 @@ public final class ShellScripts {
 
     private static boolean mentions(Pattern word, Path script, Set<Path> seen) {
         String code = COMMENT.matcher(LenientText.headOrEmpty(script, StartScriptReader.MAX_BYTES)).replaceAll("");
-        return word.matcher(code).find() || PATH.matcher(code).results().map(MatchResult::group)
-                .flatMap(path -> Stream.of(path, "./" + path)).map(script::resolveSibling).map(Path::normalize)
-                .anyMatch(other -> seen.add(other) && isScript(other) && mentions(word, other, seen));
+        return word.matcher(code).find()
+                || PATH.matcher(code)
+                        .results()
+                        .map(MatchResult::group)
+                        .flatMap(path -> Stream.of(path, "./" + path))
+                        .map(script::resolveSibling)
+                        .map(Path::normalize)
+                        .anyMatch(other -> seen.add(other) && isScript(other) && mentions(word, other, seen));
     }
 }

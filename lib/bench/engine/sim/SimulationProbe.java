@@ -58,15 +58,18 @@ public final class SimulationProbe {
 
     private static final String FIRST_ANSWER = "waiting for a first answer of the node";
 
-    private static final String POLLING_ADVICE = " In virtual time, a thread that polls keeps the others from running. "
-            + "Let it block or sleep: in Rust, for example, use recv_timeout instead of try_recv.";
+    private static final String POLLING_ADVICE =
+            " In virtual time, a thread that polls keeps the others from running. "
+                    + "Let it block or sleep: in Rust, for example, use recv_timeout instead of try_recv.";
 
     static final Plan NOTHING = new Plan(List.of(), List.of(), List.of(), null);
 
     private final Builder builder;
     private final Map<Tried, NodeRuntime> known = new HashMap<>();
+
     /** By the ordinary build, the lines at which goroutines stall, and whether it reports syncs. */
     private final Map<List<Object>, LaunchSpec> goVariants = new HashMap<>();
+
     private final Supplier<Path> reportingLibrary;
 
     /** A program, and when its file was written: somebody may rebuild it between two tests. */
@@ -85,7 +88,8 @@ public final class SimulationProbe {
         }
 
         private Unpatched(NodeFailure silence) {
-            this("with that runtime, it " + silence.firstClause(),
+            this(
+                    "with that runtime, it " + silence.firstClause(),
                     silence.kind() == NodeFailure.Kind.LOOP || silence.kind() == NodeFailure.Kind.OVERLOAD);
         }
     }
@@ -120,9 +124,16 @@ public final class SimulationProbe {
             return go.launch();
         }
         Context context = builder.context();
-        return goVariants.computeIfAbsent(List.of(Tried.of(go.launch()), stallAt, reportsSyncs), _ -> go.launch().of(
-                stallAt.isEmpty() ? PatchedGoBuild.onPath(context, builder.cache()).buildReportingSyncs(go.source())
-                        : new StallingBuild(context, builder.cache(), go.source()).build(stallAt, reportsSyncs)));
+        return goVariants.computeIfAbsent(
+                List.of(Tried.of(go.launch()), stallAt, reportsSyncs),
+                _ ->
+                        go.launch()
+                                .of(
+                                        stallAt.isEmpty()
+                                                ? PatchedGoBuild.onPath(context, builder.cache())
+                                                        .buildReportingSyncs(go.source())
+                                                : new StallingBuild(context, builder.cache(), go.source())
+                                                        .build(stallAt, reportsSyncs)));
     }
 
     public Path libraryOf(Preloaded process, boolean reportsSyncs) {
@@ -152,10 +163,12 @@ public final class SimulationProbe {
             return patched;
         }
         // What keeps the patched runtime from working may not matter to a library. If it does, the first reason stands.
-        return remember(request.launch(builder), launch -> {
-            NodeRuntime other = probe(launch, options, patched.silence().map(Unpatched::new));
-            return other instanceof Unsupported || other.silence().isPresent() ? patched : other;
-        });
+        return remember(
+                request.launch(builder),
+                launch -> {
+                    NodeRuntime other = probe(launch, options, patched.silence().map(Unpatched::new));
+                    return other instanceof Unsupported || other.silence().isPresent() ? patched : other;
+                });
     }
 
     /** An unsupported program is tried again, because the user may install what is missing. */
@@ -169,10 +182,12 @@ public final class SimulationProbe {
     }
 
     private NodeRuntime probePatched(LaunchSpec built, Program.GoPackage source, TestOptions options) {
-        return remember(GoRuntimeProcess.withFixedSettings(built), launch -> {
-            Trial trial = new Trial(ExternalSimNode.patchedGo(launch), options, shortPatience(), FIRST_ANSWER);
-            return new PatchedGo(source, launch, trial.failure(1).filter(trial::persistsWithNeighbours));
-        });
+        return remember(
+                GoRuntimeProcess.withFixedSettings(built),
+                launch -> {
+                    Trial trial = new Trial(ExternalSimNode.patchedGo(launch), options, shortPatience(), FIRST_ANSWER);
+                    return new PatchedGo(source, launch, trial.failure(1).filter(trial::persistsWithNeighbours));
+                });
     }
 
     /** @param source why Go source cannot use the patched runtime; empty if --bin names something else */
@@ -201,14 +216,20 @@ public final class SimulationProbe {
                 return unsupported(subject, whyUnpatched, e.getMessage());
             }
             NodeFactory nodes = ExternalSimNode.preloaded(launch, library);
-            Trial trial = unpatched.filter(Unpatched::hasLooped).isEmpty() ? new Trial(nodes, options)
-                    : new Trial(nodes, options, shortPatience(), "trying the looping node with the preloaded library");
+            Trial trial =
+                    unpatched.filter(Unpatched::hasLooped).isEmpty()
+                            ? new Trial(nodes, options)
+                            : new Trial(
+                                    nodes,
+                                    options,
+                                    shortPatience(),
+                                    "trying the looping node with the preloaded library");
             Optional<NodeFailure> broken = trial.failure(1);
             if (broken.isEmpty()) {
                 return fastest(launch, trial, library, options, whyUnpatched);
             } else if (!broken.get().isUnproven()) {
-                return new Preloaded(launch, library, launch, whyUnpatched,
-                        broken.filter(trial::persistsWithNeighbours));
+                return new Preloaded(
+                        launch, library, launch, whyUnpatched, broken.filter(trial::persistsWithNeighbours));
             } else if (broken.get().reader().isEmpty()) {
                 String advice = broken.get().mistake().type() == NodeError.Type.LONG_TURN ? POLLING_ADVICE : "";
                 return unsupported(subject, whyUnpatched, broken.get().reason() + advice);
@@ -220,25 +241,33 @@ public final class SimulationProbe {
     }
 
     /** Starts nodes as the process that has answered, if that works without the command that started it. */
-    private Preloaded fastest(LaunchSpec command, Trial trial, Path library, TestOptions options,
-                              Optional<String> whyUnpatched) {
+    private Preloaded fastest(
+            LaunchSpec command, Trial trial, Path library, TestOptions options, Optional<String> whyUnpatched) {
         LaunchSpec answering = trial.answering.orElse(command);
         if (answering.words().equals(command.words())) {
             return new Preloaded(command, library, answering, whyUnpatched, Optional.empty());
         }
-        boolean needsCommand = new OwnLaunchers(builder.context()).precede(answering, command, trial.replaced)
-                || new Trial(ExternalSimNode.preloaded(answering, library), options).failure(1).isPresent();
-        String why = whyUnpatched.orElse(
-                "another program starts the node. Name the node's source, as in --bin ./cmd/node");
-        return new Preloaded(needsCommand ? command : answering, library, answering,
-                isPatchable(answering) ? Optional.of(why) : Optional.empty(), Optional.empty());
+        boolean needsCommand =
+                new OwnLaunchers(builder.context()).precede(answering, command, trial.replaced)
+                        || new Trial(ExternalSimNode.preloaded(answering, library), options).failure(1).isPresent();
+        String why =
+                whyUnpatched.orElse("another program starts the node. Name the node's source, as in --bin ./cmd/node");
+        return new Preloaded(
+                needsCommand ? command : answering,
+                library,
+                answering,
+                isPatchable(answering) ? Optional.of(why) : Optional.empty(),
+                Optional.empty());
     }
 
     /** Joins the reasons why a program can use neither the patched runtime, if it is in Go, nor the library. */
     private static Unsupported unsupported(String subject, Optional<String> whyUnpatched, String whyNoLibrary) {
-        return new Unsupported(subject + whyUnpatched
-                .map("cannot use the patched Go runtime: %s\nWithout that runtime, it "::formatted).orElse("")
-                + whyNoLibrary);
+        return new Unsupported(
+                subject
+                        + whyUnpatched
+                                .map("cannot use the patched Go runtime: %s\nWithout that runtime, it "::formatted)
+                                .orElse("")
+                        + whyNoLibrary);
     }
 
     private Duration shortPatience() {
@@ -289,18 +318,18 @@ public final class SimulationProbe {
             } else if (program.filter(GoBuildInfo::isCurrent).isEmpty()) {
                 throw new NotSimulatableException(
                         "is linked statically, and virtual time needs a program that loads shared libraries"
-                        + (program.isEmpty() ? ": link it dynamically" : ""));
+                                + (program.isEmpty() ? ": link it dynamically" : ""));
             }
             Path built = builder.dynamicallyLinked(program.get().program());
             if (ElfFile.isStatic(built)) {
                 throw new NotSimulatableException(
                         "is linked statically even with cgo, and virtual time needs a program that loads "
-                        + "shared libraries: check its -ldflags");
+                                + "shared libraries: check its -ldflags");
             }
             return launch.of(built);
         } catch (BuildException e) {
-            throw new NotSimulatableException("has to be built for virtual time, which fails: "
-                    + e.getMessage().lines().findFirst().orElse(""));
+            throw new NotSimulatableException(
+                    "has to be built for virtual time, which fails: " + e.getMessage().lines().findFirst().orElse(""));
         } catch (IOException e) {
             return launch; // it can be started and not read; the trial shows what it is
         }
@@ -338,33 +367,48 @@ public final class SimulationProbe {
          */
         private Optional<NodeFailure> failure(int nodes) {
             Set<String> requestTypes = ConcurrentHashMap.newKeySet();
-            Optional<NodeFailure> broken = run(nodes, (_, event) -> {
-                if (event instanceof Event.Send send && Message.isClient(send.src())) {
-                    requestTypes.add(Json.tree(send.body()).path("type").asString(""));
-                }
-            }).failure();
-            boolean gotSetup = options.newWorkload().setup()
-                    .filter(setup -> requestTypes.contains(setup.path("type").asString())).isPresent();
+            Optional<NodeFailure> broken =
+                    run(
+                                    nodes,
+                                    (_, event) -> {
+                                        if (event instanceof Event.Send send && Message.isClient(send.src())) {
+                                            requestTypes.add(Json.tree(send.body()).path("type").asString(""));
+                                        }
+                                    })
+                            .failure();
+            boolean gotSetup =
+                    options.newWorkload()
+                            .setup()
+                            .filter(setup -> requestTypes.contains(setup.path("type").asString()))
+                            .isPresent();
             return broken.filter(failure -> failure.isUnproven() || !gotSetup);
         }
 
         private RunResult run(int nodes, Journal journal) {
-            TestOptions idle = options.withNodes(options.settings().nodes().subList(0, nodes)).withPlan(NOTHING)
-                    .waiving(Rule.STAGGER_STARTS); // staggered starts would let timers fire, and their bugs count here
+            TestOptions idle =
+                    options.withNodes(options.settings().nodes().subList(0, nodes))
+                            .withPlan(NOTHING)
+                            .waiving(
+                                    Rule
+                                            .STAGGER_STARTS); // staggered starts would let timers fire, and their bugs
+                                                              // count here
             try (NodeDisks disks = NodeDisks.temporary();
                     var _ = builder.context().activities().begin(activity)) {
-                return Simulator.run(idle, factory.madeBy(this::overheard), disks::of, journal,
-                        TestRun.Observer.NOBODY, patience);
+                return Simulator.run(
+                        idle, factory.madeBy(this::overheard), disks::of, journal, TestRun.Observer.NOBODY, patience);
             }
         }
 
         private SimulatedNode overheard(NodeContext around) {
             ExternalSimNode[] node = new ExternalSimNode[1];
-            node[0] = (ExternalSimNode) factory.create(around.with(line -> {
-                answering = node[0].answering();
-                replaced = node[0].replaced();
-                around.output().hear(line);
-            }));
+            node[0] =
+                    (ExternalSimNode)
+                            factory.create(
+                                    around.with(line -> {
+                                        answering = node[0].answering();
+                                        replaced = node[0].replaced();
+                                        around.output().hear(line);
+                                    }));
             return node[0];
         }
     }

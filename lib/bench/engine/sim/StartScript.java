@@ -16,8 +16,13 @@ public sealed interface StartScript {
      * @param whyNoStart   present if that Java is missing, or too old for the program
      * @param redirectsLog whether Java's stderr is not that of the script
      */
-    record OnlyJava(LaunchSpec launch, JavaCommand command, Optional<Path> java, Optional<String> whyNoStart,
-                    boolean redirectsLog) implements StartScript {
+    record OnlyJava(
+            LaunchSpec launch,
+            JavaCommand command,
+            Optional<Path> java,
+            Optional<String> whyNoStart,
+            boolean redirectsLog)
+            implements StartScript {
 
         /** How a test in the bench's JVM differs from a start of the script. */
         public List<Finding> findings() {
@@ -31,6 +36,5 @@ public sealed interface StartScript {
     }
 
     /** @param reason a sentence without its full stop */
-    record RunsForEachNode(String reason, boolean mentionsJava) implements StartScript {
-    }
+    record RunsForEachNode(String reason, boolean mentionsJava) implements StartScript {}
 }

@@ -18,23 +18,31 @@ import tools.jackson.databind.node.ObjectNode;
 public final class PlainJsonReader {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
     /** Stands for any valid value inside a body that is kept as text. */
     private static final JsonNode SKIPPED = NODES.missingNode();
+
     /** Those of the largest long. */
     private static final int MAX_DIGITS = 19;
+
     /** Far below Jackson's limits on nesting and on the length of a name, and below what overflows the stack. */
     static final int MAX_DEPTH = 100;
+
     static final int LONGEST_NAME = 1_000;
+
     /** The multiplier of the hash function FNV. */
     private static final long HASH_PRIME = 0x100000001b3L;
 
     private final String text;
+
     /** The text with a 0 behind it, which ends every loop. Until the first byte beyond ASCII, positions are equal. */
     private final byte[] bytes;
+
     private final boolean keepsBody;
     private int position;
     private boolean hasSpaces;
     private String body;
+
     /** Inside a body that is kept as text, a hash of each name with the position of its object. Otherwise null. */
     private NameHashes skippedNames;
 
@@ -44,8 +52,7 @@ public final class PlainJsonReader {
      * @param fields all that are not in {@code body}
      * @param body   the field of that name as {@link Json#text} would write it; null unless it is an object
      */
-    public record Envelope(ObjectNode fields, String body) {
-    }
+    public record Envelope(ObjectNode fields, String body) {}
 
     /** A set of numbers. Most bodies have so few names that an array is faster than a hash table. */
     private static final class NameHashes {
@@ -83,7 +90,8 @@ public final class PlainJsonReader {
     public static Optional<Envelope> readEnvelope(String text) {
         PlainJsonReader reader = new PlainJsonReader(text, true);
         ObjectNode fields = reader.line().orElse(null);
-        return fields == null || reader.body != null && fields.has("body") ? Optional.empty()
+        return fields == null || reader.body != null && fields.has("body")
+                ? Optional.empty()
                 : Optional.of(new Envelope(fields, reader.body));
     }
 

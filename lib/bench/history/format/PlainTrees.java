@@ -17,8 +17,7 @@ public final class PlainTrees {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    private PlainTrees() {
-    }
+    private PlainTrees() {}
 
     /** The tree that writing and parsing this one would give. Empty if it is not plain. */
     public static Optional<ObjectNode> copy(ObjectNode json) {
@@ -58,8 +57,10 @@ public final class PlainTrees {
         Object[] items = copies.toArray(); // without C2, iterators would take most of the time
         Object[] others = originals.toArray();
         for (int i = 0; i < items.length; i++) {
-            boolean isSame = items[i] instanceof IntNode number && others[i] instanceof LongNode other
-                    ? number.intValue() == other.longValue() : haveSameText((JsonNode) items[i], (JsonNode) others[i]);
+            boolean isSame =
+                    items[i] instanceof IntNode number && others[i] instanceof LongNode other
+                            ? number.intValue() == other.longValue()
+                            : haveSameText((JsonNode) items[i], (JsonNode) others[i]);
             if (!isSame) {
                 return false;
             }

@@ -23,10 +23,13 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
 
     /** Far less than any message takes. */
     private static final long AFTERWARDS_NANOS = 1_000;
+
     /** The time for a few messages, so that what a killed node has just promised can get to a client. */
     private static final long FEW_HOPS_NANOS = 2_000_000;
+
     /** Later passes of a place in one step are all the same kind of moment. */
     private static final int MAX_OCCURRENCE = 3;
+
     /** Each run draws one of these as the share of its kills after which the node restarts at once. */
     private static final List<Double> RESTARTS_AT_ONCE = List.of(0.4, 0.9, 1.0);
 
@@ -42,15 +45,21 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     private final double restartsAtOnce;
     private final Map<Long, String> typesUnderWay = new HashMap<>();
     private final Map<String, Arrival> lastArrivals = new HashMap<>();
+
     /** By fault, when its latest hit ends. */
     private final Map<FaultType, Long> endNanos = new HashMap<>();
 
-    private record Arrival(long nanos, String type) {
-    }
+    private record Arrival(long nanos, String type) {}
 
     /** @param types some of {@link #AIMABLE} */
-    public AimedFaults(EventLoop loop, List<String> nodes, Faults faults, Fates fates, List<FaultType> types,
-                       FaultTiming timing, RandomGenerator random) {
+    public AimedFaults(
+            EventLoop loop,
+            List<String> nodes,
+            Faults faults,
+            Fates fates,
+            List<FaultType> types,
+            FaultTiming timing,
+            RandomGenerator random) {
         this.loop = loop;
         this.nodes = nodes;
         this.faults = faults;
@@ -75,7 +84,7 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
                 aim(new FaultTriggers.Kind(type, "", false), recv.dest(), recv.src());
             }
             case Event.Lost lost -> typesUnderWay.remove(lost.id());
-            default -> { }
+            default -> {}
         }
     }
 
@@ -131,8 +140,9 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     public boolean kills(String id, String place) {
         KillPoint point = places.pass(id, place);
         String action = place + " " + Math.min(point.occurrence(), MAX_OCCURRENCE);
-        boolean isFavoured = point.leavesFileEmpty()
-                || !place.equals(KillPoint.BEFORE_SEND) && places.hasPassed(id, KillPoint.BEFORE_SEND);
+        boolean isFavoured =
+                point.leavesFileEmpty()
+                        || !place.equals(KillPoint.BEFORE_SEND) && places.hasPassed(id, KillPoint.BEFORE_SEND);
         if (triggers.choose(new FaultTriggers.Kind(trigger(id), action, isFavoured)) && mayBegin(FaultType.KILL)) {
             loop.soon(() -> kill(point));
             return true;
@@ -153,7 +163,9 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
 
     private void killAll(long downNanos) {
         if (!isOver()) {
-            nodes.stream().filter(node -> !faults.isDown(node)).toList()
+            nodes.stream()
+                    .filter(node -> !faults.isDown(node))
+                    .toList()
                     .forEach(node -> faults.begin(FaultType.KILL, FaultTarget.of(node)));
             endAfter(FaultType.KILL, downNanos);
         }
@@ -161,11 +173,13 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
 
     private void endAfter(FaultType fault, long nanos) {
         endNanos.put(fault, Math.min(loop.now() + nanos, timing.endNanos()));
-        loop.firstAt(endNanos.get(fault), () -> {
-            if (endNanos.get(fault) == loop.now()) {
-                faults.end(fault);
-            }
-        });
+        loop.firstAt(
+                endNanos.get(fault),
+                () -> {
+                    if (endNanos.get(fault) == loop.now()) {
+                        faults.end(fault);
+                    }
+                });
     }
 
     private boolean mayBegin(FaultType fault) {

@@ -12,8 +12,10 @@ import module java.base;
 public record FaultTiming(long intervalNanos, long endNanos, boolean isChaotic) {
 
     private static final long MIN_NANOS = 1_000_000;
+
     /** A fault that is meant to be long must begin early. */
     private static final long MAX_WAIT_NANOS = 1_000_000_000;
+
     /** Some bugs need several faults within one election, and others need commits between two faults. */
     private static final List<Integer> CHAOTIC_FAULTS_PER_INTERVAL = List.of(1, 3, 5);
 
@@ -24,7 +26,8 @@ public record FaultTiming(long intervalNanos, long endNanos, boolean isChaotic) 
 
     /** The mean time until the next fault begins, for a whole run. */
     long drawMeanWait(RandomGenerator random) {
-        return isChaotic ? intervalNanos / oneOf(CHAOTIC_FAULTS_PER_INTERVAL, random)
+        return isChaotic
+                ? intervalNanos / oneOf(CHAOTIC_FAULTS_PER_INTERVAL, random)
                 : Math.min(intervalNanos, MAX_WAIT_NANOS);
     }
 

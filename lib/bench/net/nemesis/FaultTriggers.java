@@ -25,8 +25,7 @@ final class FaultTriggers {
      * @param action     the type of a message that it sends, a place inside the step, or empty for the arrival itself
      * @param isFavoured whether it has the highest weight in every run
      */
-    record Kind(String trigger, String action, boolean isFavoured) {
-    }
+    record Kind(String trigger, String action, boolean isFavoured) {}
 
     private static final class Tally {
         private double weight;

@@ -11,13 +11,13 @@ import module java.base;
 public record Fingerprint(String src, String dest, String type, Cause cause, int occurrence) {
 
     /** What began the chain of messages that a message belongs to. */
-    public sealed interface Cause { }
+    public sealed interface Cause {}
 
     /** A client's operation, by its index among the calls of a plan. */
-    public record Operation(int call) implements Cause { }
+    public record Operation(int call) implements Cause {}
 
     /** A timer that was due at this time, or anything else that woke a node. */
-    public record Timer(long nanos) implements Cause { }
+    public record Timer(long nanos) implements Cause {}
 
     public Fingerprint with(Cause other) {
         return new Fingerprint(src, dest, type, other, occurrence);

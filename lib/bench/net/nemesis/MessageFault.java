@@ -12,7 +12,8 @@ import module java.base;
 public record MessageFault(Fingerprint message, Kind kind, long nanos, long transitNanos) {
 
     public enum Kind {
-        LOSS, DUPLICATION,
+        LOSS,
+        DUPLICATION,
         /** Later messages of its link wait behind it. */
         DELAY,
         /** Later messages of its link may overtake it. */
@@ -24,8 +25,10 @@ public record MessageFault(Fingerprint message, Kind kind, long nanos, long tran
     }
 
     public MessageFault retimed(LongUnaryOperator newTime) {
-        Fingerprint moved = message.cause() instanceof Fingerprint.Timer(long due)
-                ? message.with(new Fingerprint.Timer(newTime.applyAsLong(due))) : message;
+        Fingerprint moved =
+                message.cause() instanceof Fingerprint.Timer(long due)
+                        ? message.with(new Fingerprint.Timer(newTime.applyAsLong(due)))
+                        : message;
         return new MessageFault(moved, kind, newTime.applyAsLong(nanos), transitNanos);
     }
 }

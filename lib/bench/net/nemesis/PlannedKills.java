@@ -11,8 +11,10 @@ public final class PlannedKills implements Node.KillSwitch {
 
     private final EventLoop loop;
     private final Consumer<FaultTarget> kill;
+
     /** In the order of time. */
     private final List<Planned> waiting = new ArrayList<>();
+
     private final StepPlaces places;
 
     private static final class Planned {
@@ -27,7 +29,8 @@ public final class PlannedKills implements Node.KillSwitch {
 
         /** Counts a pass of its node at its place. Returns whether that is the last one. */
         boolean countPass(KillPoint reached) {
-            return point.node().equals(reached.node()) && point.place().equals(reached.place())
+            return point.node().equals(reached.node())
+                    && point.place().equals(reached.place())
                     && ++passes == point.occurrence();
         }
     }

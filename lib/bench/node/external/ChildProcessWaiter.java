@@ -8,6 +8,7 @@ final class ChildProcessWaiter {
 
     /** How long, all in all: while the node starts, when it may be compiled, and later. */
     private static final long START_PATIENCE_NANOS = 60_000_000_000L;
+
     private static final long PATIENCE_NANOS = 1_000_000_000;
 
     /** If they compute nothing whenever we look, so many times in a row, they wait for the node. */
@@ -26,13 +27,13 @@ final class ChildProcessWaiter {
     }
 
     /** Waits a moment for them if they run, and may still do something. Returns whether it did. */
-    boolean await(boolean areRunning, boolean isStarting, Supplier<ProcessHandle> program)
-            throws InterruptedException {
+    boolean await(boolean areRunning, boolean isStarting, Supplier<ProcessHandle> program) throws InterruptedException {
         if (!isStarting && !hasStarted) {
             hasStarted = true;
             waitedNanos = 0;
         }
-        if (!areRunning || looksAtRest >= MAX_LOOKS
+        if (!areRunning
+                || looksAtRest >= MAX_LOOKS
                 || waitedNanos >= (isStarting ? START_PATIENCE_NANOS : PATIENCE_NANOS)) {
             return false;
         }

@@ -28,6 +28,7 @@ public final class ExternalSimNode extends SimulatedNode {
 
     /** After so many turns at the same time, some time passes: a program that floods must not stop the clock. */
     private static final int MAX_TURNS_AT_ONCE = 100;
+
     private static final long REST_NANOS = 10_000_000;
 
     /** How long a program may wait before it reads its first message, by its own clock. Some runtimes take seconds. */
@@ -47,17 +48,23 @@ public final class ExternalSimNode extends SimulatedNode {
     private final Supplier<ProcessHandle> handle = () -> process.program();
     private final Supplier<String> lines = this::nextLine;
     private Optional<StackHook.Trace> trace = Optional.empty();
+
     /** Why the program waits now; null once it has ended. */
     private Question question = Question.UNASKED;
+
     private long startNanos;
     private long turns;
     private int turnsAtOnce;
+
     /** Whether the last turn has left work, such as more output than a pipe holds. */
     private boolean goesOnAtOnce;
+
     /** At any time of the current turn. */
     private boolean hadChildren;
+
     /** Those of the watchdog's thread. */
     private final CpuActivityProbe watchdogsLooks = new CpuActivityProbe();
+
     private volatile boolean isRunning;
     private volatile String handling = "";
 
@@ -86,8 +93,15 @@ public final class ExternalSimNode extends SimulatedNode {
 
     /** @param hook records the program's stacks; its nodes must then have a stack listener */
     public static NodeFactory preloaded(LaunchSpec launch, Path library, Optional<StackHook> hook) {
-        return factory((around, nanos, trace) -> new PreloadProcess(around, launch, library, nanos,
-                environment -> trace.ifPresent(own -> own.install(environment))), hook);
+        return factory(
+                (around, nanos, trace) ->
+                        new PreloadProcess(
+                                around,
+                                launch,
+                                library,
+                                nanos,
+                                environment -> trace.ifPresent(own -> own.install(environment))),
+                hook);
     }
 
     private static NodeFactory factory(Starter starter, Optional<StackHook> hook) {
@@ -146,7 +160,8 @@ public final class ExternalSimNode extends SimulatedNode {
             return goesOnAtOnce ? attribution().cause() : hasOldInput ? Cause.UNKNOWN : Cause.TIMER;
         }
         boolean isTimerDue = hasRun && question.untilNanos() <= clock.now();
-        return hasOldInput || isTimerDue || goesOnAtOnce || backlog().messages() > 1 ? Cause.UNKNOWN
+        return hasOldInput || isTimerDue || goesOnAtOnce || backlog().messages() > 1
+                ? Cause.UNKNOWN
                 : new Cause.Arrival(peek().message().id());
     }
 
@@ -179,8 +194,7 @@ public final class ExternalSimNode extends SimulatedNode {
                 return Long.MAX_VALUE;
             }
             turnsAtOnce = hasMore ? turnsAtOnce + 1 : 0;
-            return !hasMore ? question.untilNanos()
-                    : clock.now() + (turnsAtOnce > MAX_TURNS_AT_ONCE ? REST_NANOS : 0);
+            return !hasMore ? question.untilNanos() : clock.now() + (turnsAtOnce > MAX_TURNS_AT_ONCE ? REST_NANOS : 0);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -247,14 +261,15 @@ public final class ExternalSimNode extends SimulatedNode {
      */
     private boolean isBusyElsewhere() throws IOException, InterruptedException {
         if (question.hasChildren() && output.isOfOthers()) {
-            throw new SimulationAbortedException(around.id(),
-                    "has started another program that answers for it, and that "
-                    + "program runs in real time", null);
+            throw new SimulationAbortedException(
+                    around.id(),
+                    "has started another program that answers for it, and that " + "program runs in real time",
+                    null);
         }
         boolean isStarting = input.isUntouched(question.unread());
         if (!isStarting && process.isInPipeline()) {
-            throw new SimulationAbortedException(around.id(),
-                    "passes its messages through a pipeline, which runs in real time", null);
+            throw new SimulationAbortedException(
+                    around.id(), "passes its messages through a pipeline, which runs in real time", null);
         }
         if (offspring.await(question.childrenRun(), isStarting, handle)) {
             return true;
@@ -309,12 +324,14 @@ public final class ExternalSimNode extends SimulatedNode {
         if (!computes && offspring.mayBeBuilding() && program.descendants().anyMatch(watchdogsLooks::computes)) {
             return null; // "make run" compiles first
         }
-        if (computes && !output.hasSpoken()
+        if (computes
+                && !output.hasSpoken()
                 && process.scriptAtWork(!handling.isEmpty()).orElse(null) instanceof String work) {
             return new Activity(work, false, watchdogsLooks.processorTime(program), true);
         }
-        return new Activity(handling.isEmpty() ? "before its first message"
-                : "while it handles " + Printable.brief(handling), !computes,
+        return new Activity(
+                handling.isEmpty() ? "before its first message" : "while it handles " + Printable.brief(handling),
+                !computes,
                 watchdogsLooks.processorTime(program));
     }
 

@@ -23,16 +23,20 @@ final class LivelockGuard {
      * sends everything again after a partition.
      */
     private static final int MESSAGES_FOR_A_REQUEST = 30;
+
     private static final long SECOND_NANOS = 1_000_000_000;
 
     private final String node;
     private final EventLoop loop;
     private final Duration patience;
     private long messagesSinceNanos;
+
     /** Below 0 while requests have paid for more messages than have come. */
     private long messages;
+
     private long turnsSinceNanos;
     private long lookedNanos = System.nanoTime();
+
     /** The program's processor time, soon after the second began; null until somebody looks. */
     private Duration computed;
 

@@ -14,8 +14,10 @@ final class OutputReader {
     private final LineReader stderr;
     private boolean hasPrinted;
     private boolean hasLogged;
+
     /** Whether what is on stdout came from the program itself, and not from one that it has started. */
     private boolean speaksItself;
+
     private boolean hasSpoken;
     private boolean isIgnored;
 

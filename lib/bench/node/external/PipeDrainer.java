@@ -19,8 +19,7 @@ public final class PipeDrainer {
                 .scheduleWithFixedDelay(PipeDrainer::drainAll, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    private PipeDrainer() {
-    }
+    private PipeDrainer() {}
 
     public static void add(OutputPipe pipe) {
         PIPES.add(pipe);

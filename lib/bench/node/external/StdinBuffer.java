@@ -10,6 +10,7 @@ public final class StdinBuffer extends OutputStream {
 
     private final OutputStream pipe;
     private final ByteQueue held = new ByteQueue();
+
     /** How many bytes can be written to the pipe without blocking. */
     private int room;
 

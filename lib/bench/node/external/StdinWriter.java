@@ -10,6 +10,7 @@ final class StdinWriter {
 
     /** The rest of a message that was too long for the pipe. */
     private ByteBuffer rest = ByteBuffer.allocate(0);
+
     private long written;
 
     /**

@@ -12,8 +12,14 @@ public interface SteppedProcess {
      * read on stdin; whether there are programs that it has started, and whether they run; whether there may be
      * something on stdout or stderr; and whether the program itself has written to stdout.
      */
-    record Question(long untilNanos, int unread, boolean hasChildren, boolean childrenRun, boolean hasSpoken,
-                    boolean hasLogged, boolean speaksItself) {
+    record Question(
+            long untilNanos,
+            int unread,
+            boolean hasChildren,
+            boolean childrenRun,
+            boolean hasSpoken,
+            boolean hasLogged,
+            boolean speaksItself) {
 
         /** Before the program has waited for the first time, nothing is known. */
         public static final Question UNASKED = new Question(0, 0, true, false, false, false, false);
@@ -36,8 +42,7 @@ public interface SteppedProcess {
      *
      * @throws SimulationAbortedException if there is one, and it waits already
      */
-    default void findOutsider() throws IOException {
-    }
+    default void findOutsider() throws IOException {}
 
     /** Whether the program that asks prints into another program, as in {@code ./node | tee log}. */
     default boolean isInPipeline() {

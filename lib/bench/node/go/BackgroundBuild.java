@@ -13,7 +13,8 @@ import bench.program.go.GoCommand;
 record BackgroundBuild(Path folder) {
 
     /** Its arguments are the folder and the command. A shell that is killed with the command records no failure. */
-    private static final String SCRIPT = """
+    private static final String SCRIPT =
+            """
             folder=$1
             shift
             command -v nice && set -- nice -n 19 "$@"
@@ -35,16 +36,18 @@ record BackgroundBuild(Path folder) {
     /** The first error of the last command that has ended; empty if it succeeded. */
     Optional<String> failure() throws IOException {
         try {
-            return Optional.of(new GoCommand.Result(false, "", Files.readString(folder.resolve("failure")))
-                    .firstError());
+            return Optional.of(
+                    new GoCommand.Result(false, "", Files.readString(folder.resolve("failure"))).firstError());
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
     }
 
     private static boolean isAlive(String identity) {
-        return ProcessHandle.of(Long.parseLong(identity.split(" ")[0])).map(BackgroundBuild::identity)
-                .filter(identity::equals).isPresent();
+        return ProcessHandle.of(Long.parseLong(identity.split(" ")[0]))
+                .map(BackgroundBuild::identity)
+                .filter(identity::equals)
+                .isPresent();
     }
 
     /** Process IDs are reused, so this includes the start time. */

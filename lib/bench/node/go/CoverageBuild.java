@@ -18,16 +18,21 @@ import bench.program.go.GoCommand;
 public record CoverageBuild(Context context, Cache cache, Program.GoPackage source) {
 
     /** Prints the files of the main package, which may have no module, and of the user's other packages. */
-    private static final String OWN_FILES = "{{if or (not .DepOnly) (and .Module .Module.Main)}}"
-            + "{{range .GoFiles}}{{$.Dir}}/{{println .}}{{end}}{{end}}";
+    private static final String OWN_FILES =
+            "{{if or (not .DepOnly) (and .Module .Module.Main)}}"
+                    + "{{range .GoFiles}}{{$.Dir}}/{{println .}}{{end}}{{end}}";
 
     /** Empty if the parser does not build, or the program does not build with the probes. */
     public Optional<Path> build(boolean reportsSyncs) throws IOException {
         try {
             PatchedGoBuild patched = PatchedGoBuild.onPath(context, cache);
             GoCommand go = patched.command(source.folder()).with("CGO_ENABLED", "0");
-            List<Path> files = GoToolchain.output(go, PatchedGoBuild.listing(source, OWN_FILES)).lines()
-                    .filter(line -> !line.isBlank()).map(Path::of).toList();
+            List<Path> files =
+                    GoToolchain.output(go, PatchedGoBuild.listing(source, OWN_FILES))
+                            .lines()
+                            .filter(line -> !line.isBlank())
+                            .map(Path::of)
+                            .toList();
             Map<Path, String> probed = new GoParser(context, cache, source.folder()).withProbes(files);
             return Optional.of(patched.buildRewritten(source, "clock-lines", probed, reportsSyncs));
         } catch (GoPatchException e) {

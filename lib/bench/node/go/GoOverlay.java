@@ -15,19 +15,22 @@ public final class GoOverlay {
     private static final String CHANGES = Resource.text("bench/node/go/go_changes.txt");
     private static final String CLOCK = Resource.text("bench/node/go/virtual_time.go");
     private static final String TRACE = Resource.text("bench/node/go/virtual_trace.go");
+
     /** Everything that decides what the patch does. */
     static final List<String> TEXTS = List.of(CHANGES, CLOCK, TRACE);
 
     /** The file of the runtime that {@code virtual_time.go} replaces. */
     private static final String CLOCK_FILE = "time_fake.go";
+
     private static final String TRACE_FILE = "virtual_trace.go";
     private static final String DECLARATIONS_FILE = "zz_virtual.go";
-    private static final Pattern STEP = Pattern.compile("(?m)^(prepend|replace|edit|require|declare) ([\\w/]+)"
-            + "(?:\\.(\\S+))?\n((?:- .*\n)*)((?:\\+ .*\n)*)");
+    private static final Pattern STEP =
+            Pattern.compile(
+                    "(?m)^(prepend|replace|edit|require|declare) ([\\w/]+)"
+                            + "(?:\\.(\\S+))?\n((?:- .*\n)*)((?:\\+ .*\n)*)");
 
     /** One part of the patch. It has a variant for each form that Go's source has had. */
-    private record Change(String title, List<List<Step>> variants) {
-    }
+    private record Change(String title, List<List<Step>> variants) {}
 
     /** @param function its name, a prefix with a star, or null for the whole package */
     private record Step(String verb, String pkg, String function, String removed, String added) {
@@ -41,9 +44,16 @@ public final class GoOverlay {
 
     /** @param patch a text in the format of {@code go_changes.txt} */
     public GoOverlay(String patch) {
-        changes = Stream.of(patch.split("(?m)^change ")).skip(1).map(change -> new Change(
-                change.lines().findFirst().orElseThrow(),
-                Stream.of(change.split("(?m)^or( nothing)?$", -1)).map(GoOverlay::steps).toList())).toList();
+        changes =
+                Stream.of(patch.split("(?m)^change "))
+                        .skip(1)
+                        .map(change ->
+                                new Change(
+                                        change.lines().findFirst().orElseThrow(),
+                                        Stream.of(change.split("(?m)^or( nothing)?$", -1))
+                                                .map(GoOverlay::steps)
+                                                .toList()))
+                        .toList();
     }
 
     /** The patch that gives programs virtual time. */
@@ -58,8 +68,16 @@ public final class GoOverlay {
     }
 
     private static List<Step> steps(String variant) {
-        return STEP.matcher(variant).results().map(step -> new Step(step.group(1), step.group(2), step.group(3),
-                unmarked(step.group(4)), unmarked(step.group(5)))).toList();
+        return STEP.matcher(variant)
+                .results()
+                .map(step ->
+                        new Step(
+                                step.group(1),
+                                step.group(2),
+                                step.group(3),
+                                unmarked(step.group(4)),
+                                unmarked(step.group(5))))
+                .toList();
     }
 
     private static String unmarked(String lines) {
@@ -68,8 +86,12 @@ public final class GoOverlay {
 
     /** The import paths of the packages that the patch may change. Not every Go has all of them. */
     List<String> packages() {
-        return changes.stream().flatMap(change -> change.variants.stream()).flatMap(List::stream).map(Step::pkg)
-                .distinct().toList();
+        return changes.stream()
+                .flatMap(change -> change.variants.stream())
+                .flatMap(List::stream)
+                .map(Step::pkg)
+                .distinct()
+                .toList();
     }
 
     /**
@@ -105,14 +127,17 @@ public final class GoOverlay {
     private static void applyStep(Step step, Path folder, Map<Path, String> files) {
         if (step.verb.equals("declare")) {
             String header = "package %s\n\nimport _ \"unsafe\" // for go:linkname\n".formatted(folder.getFileName());
-            files.compute(folder.resolve(DECLARATIONS_FILE),
+            files.compute(
+                    folder.resolve(DECLARATIONS_FILE),
                     (_, text) -> Objects.requireNonNullElse(text, header) + "\n" + step.added + "\n");
             return;
         }
-        List<Map.Entry<Path, String>> inPackage = files.entrySet().stream()
-                .filter(file -> file.getKey().getParent().equals(folder)).toList();
+        List<Map.Entry<Path, String>> inPackage =
+                files.entrySet().stream().filter(file -> file.getKey().getParent().equals(folder)).toList();
         if (step.function == null) {
-            requireOnce(step, step.removed,
+            requireOnce(
+                    step,
+                    step.removed,
                     inPackage.stream().mapToInt(file -> count(file.getValue(), step.removed)).sum());
             inPackage.forEach(file -> file.setValue(file.getValue().replace(step.removed, step.added)));
         } else if (step.function.endsWith("*")) {
@@ -133,8 +158,11 @@ public final class GoOverlay {
             for (GoFunction function : GoFunction.allIn(file.getValue()).reversed()) {
                 String body = function.body(file.getValue());
                 if (function.name().startsWith(prefix) && body.contains(step.removed)) {
-                    file.setValue(function.withBody(file.getValue(),
-                            body.replaceFirst(Pattern.quote(step.removed), Matcher.quoteReplacement(step.added))));
+                    file.setValue(
+                            function.withBody(
+                                    file.getValue(),
+                                    body.replaceFirst(
+                                            Pattern.quote(step.removed), Matcher.quoteReplacement(step.added))));
                     isFound = true;
                 }
             }

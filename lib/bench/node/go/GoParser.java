@@ -26,13 +26,13 @@ public record GoParser(Context context, Cache cache, Path folder) {
      * @throws GoPatchException if the parser cannot be built
      */
     Map<Path, String> withProbes(List<Path> files) throws IOException {
-        return run("probes", files, new TypeReference<>() { });
+        return run("probes", files, new TypeReference<>() {});
     }
 
     /** The outlines of each file's lines, in order. A file that could not be parsed has none. */
     public Map<Path, List<LineOutline>> outlines(List<Path> files) {
         try {
-            return files.isEmpty() ? Map.of() : run("outlines", files, new TypeReference<>() { });
+            return files.isEmpty() ? Map.of() : run("outlines", files, new TypeReference<>() {});
         } catch (GoPatchException | BuildException | IOException e) {
             return Map.of(); // the listing then has plain excerpts
         }

@@ -20,12 +20,15 @@ import bench.node.preload.PreloadProcess;
 public final class GoRuntimeProcess implements SteppedProcess {
 
     private static final int ANSWER_BYTES = 40;
+
     /** Without the mark that stands before it. */
     private static final int QUESTION_BYTES = 20;
+
     private static final int MAX_BYTES = 1 << 16;
 
     /** What stands before a question, and before a piece of what the program has printed, with its size. */
     private static final int ASKS = 0x80;
+
     private static final int SPEAKS = 0x81;
     private static final int LOGS = 0x82;
     private static final int TRACES = 0x83;
@@ -33,6 +36,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
 
     /** The byte before the first answer, and before every answer if the program reports events. */
     private static final int STAY_QUIET = 0;
+
     private static final int REPORT_EVENTS = 1;
     private static final int LIST_GOROUTINES = 2;
 
@@ -40,10 +44,11 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private static final Duration TRACEBACK_PATIENCE = Duration.ofSeconds(5);
 
     /** What the program finds out, in the order of its numbers. */
-    private static final List<String> MISFITS = List.of(
-            "has connected to another program, which does not run in virtual time",
-            "has started another program that answers for it, and that program runs in real time",
-            "starts another program in its place, and that program runs in real time");
+    private static final List<String> MISFITS =
+            List.of(
+                    "has connected to another program, which does not run in virtual time",
+                    "has started another program that answers for it, and that program runs in real time",
+                    "starts another program in its place, and that program runs in real time");
 
     private final String node;
     private final boolean stalls;
@@ -55,13 +60,18 @@ public final class GoRuntimeProcess implements SteppedProcess {
     private final ByteQueue logged = new ByteQueue();
     private final OutputPipe stdout = new OutputPipe(spoken);
     private final OutputPipe stderr = new OutputPipe(logged);
+
     /** An answer, as far as it is written. */
     private final ByteBuffer answer = ByteBuffer.allocate(ANSWER_BYTES + MAX_BYTES).order(ByteOrder.nativeOrder());
+
     /** What was read last. */
     private final ByteBuffer heard = ByteBuffer.allocate(MAX_BYTES).order(ByteOrder.nativeOrder());
+
     private final Optional<GoTrace> trace;
+
     /** What the program has logged since SIGQUIT, and all of that once it has ended. */
     private final ByteArrayOutputStream lastWords = new ByteArrayOutputStream();
+
     private final CompletableFuture<String> traceback = new CompletableFuture<>();
     private final CountDownLatch killed = new CountDownLatch(1);
     private volatile boolean isQuitting;
@@ -121,7 +131,9 @@ public final class GoRuntimeProcess implements SteppedProcess {
     @Override
     public void answer(long nanos, long seed) {
         int size = answer.position();
-        answer.putLong(0, nanos).putLong(Long.BYTES, seed).putLong(2 * Long.BYTES, size - ANSWER_BYTES)
+        answer.putLong(0, nanos)
+                .putLong(Long.BYTES, seed)
+                .putLong(2 * Long.BYTES, size - ANSWER_BYTES)
                 .putLong(3 * Long.BYTES, stalls ? 1 : 0)
                 .putLong(4 * Long.BYTES, NodeClock.WALL_EPOCH_NANOS - wallLag.getAsLong());
         awaitsAnswer = false;
@@ -152,8 +164,10 @@ public final class GoRuntimeProcess implements SteppedProcess {
                 trace.get().read(questions);
                 continue;
             } else if (kind != SPEAKS && kind != LOGS || size > MAX_BYTES) {
-                throw new SimulationAbortedException(node, "writes to stdout in a way that is unusual for "
-                        + "Go, or lets another program do so", null);
+                throw new SimulationAbortedException(
+                        node,
+                        "writes to stdout in a way that is unusual for " + "Go, or lets another program do so",
+                        null);
             } else if (!hears(size)) {
                 return end();
             }
@@ -187,8 +201,7 @@ public final class GoRuntimeProcess implements SteppedProcess {
         }
         awaitsAnswer = true;
         boolean childrenLog = children > 0 && takeRest();
-        return new Question(until, unread, children > 0, children > 1, hasSpoken,
-                hasLogged || childrenLog, hasSpoken);
+        return new Question(until, unread, children > 0, children > 1, hasSpoken, hasLogged || childrenLog, hasSpoken);
     }
 
     private Question end() throws IOException, InterruptedException {

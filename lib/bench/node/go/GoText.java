@@ -12,11 +12,10 @@ final class GoText {
     static final String RUNTIME = "maelstromRuntime";
 
     private static final Pattern PACKAGE = Pattern.compile("(?s)\\A\uFEFF?(?:\\s|//[^\n]*+|/\\*.*?\\*/)*+package \\w+");
-    private static final Pattern COMMENT_OR_LITERAL = Pattern.compile(
-            "(?s)//[^\n]*|/\\*.*?\\*/|`[^`]*`|\"(?:[^\"\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\n]|\\\\.)*+'");
+    private static final Pattern COMMENT_OR_LITERAL =
+            Pattern.compile("(?s)//[^\n]*|/\\*.*?\\*/|`[^`]*`|\"(?:[^\"\\\\\n]|\\\\.)*+\"|'(?:[^'\\\\\n]|\\\\.)*+'");
 
-    private GoText() {
-    }
+    private GoText() {}
 
     /** The lines of a file, with blanks for comments and with underscores for strings. */
     static List<String> codeLines(String source) {
@@ -26,7 +25,8 @@ final class GoText {
     /** Keeps the length, and the line ends. A comma before those within a string shows that the code goes on. */
     private static String mask(String text) {
         String filler = text.startsWith("/") ? " " : "_";
-        return Stream.of(text.split("\n", -1)).map(part -> filler.repeat(part.length()))
+        return Stream.of(text.split("\n", -1))
+                .map(part -> filler.repeat(part.length()))
                 .collect(Collectors.joining(filler.isBlank() ? "\n" : ",\n"));
     }
 

@@ -22,11 +22,13 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
 
     /** The build tag that leaves the real clock out of the runtime. */
     static final String TAG = "faketime";
+
     /** The key of the files in an overlay. */
     static final String REPLACE = "Replace";
 
     /** {@code virtual_time.go} uses the built-in functions {@code min} and {@code max}. */
     private static final int OLDEST_MINOR_VERSION = 21;
+
     private static final Pattern VERSION = Pattern.compile("go1\\.(\\d+)");
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -37,33 +39,49 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
      */
     static GoToolchain patched(GoCommand command, Cache cache) throws IOException {
         GoCommand go = command.with("CGO_ENABLED", "0");
-        String answer = output(go, List.of("env", "-json", "GOVERSION", "GOROOT", "GOOS", "GOARCH", "GOFLAGS",
-                "GOCACHE", "GOMODCACHE", "GOEXPERIMENT"));
+        String answer =
+                output(
+                        go,
+                        List.of(
+                                "env",
+                                "-json",
+                                "GOVERSION",
+                                "GOROOT",
+                                "GOOS",
+                                "GOARCH",
+                                "GOFLAGS",
+                                "GOCACHE",
+                                "GOMODCACHE",
+                                "GOEXPERIMENT"));
         JsonNode settings = JSON.readTree(answer);
         String version = settings.path("GOVERSION").asString();
         String system = settings.path("GOOS").asString();
         Matcher minor = VERSION.matcher(version);
         if (!minor.find() || Integer.parseInt(minor.group(1)) < OLDEST_MINOR_VERSION) {
-            throw new GoPatchException("the patch needs Go 1.%d or newer, and this is %s. Update Go: https://go.dev/dl"
-                    .formatted(OLDEST_MINOR_VERSION, version.isEmpty() ? "older" : version));
+            throw new GoPatchException(
+                    "the patch needs Go 1.%d or newer, and this is %s. Update Go: https://go.dev/dl"
+                            .formatted(OLDEST_MINOR_VERSION, version.isEmpty() ? "older" : version));
         } else if (!GoOverlay.SYSTEMS.contains(system)) {
             throw new GoPatchException("the patch supports Linux and macOS, and GOOS is " + system);
         }
-        Path folder = Files.createDirectories(
-                cache.place("go", "library-" + Cache.key(List.of(GoOverlay.TEXTS, answer))));
+        Path folder =
+                Files.createDirectories(cache.place("go", "library-" + Cache.key(List.of(GoOverlay.TEXTS, answer))));
         Path root = Path.of(settings.path("GOROOT").asString());
         if (root.startsWith(settings.path("GOMODCACHE").asString())) {
             // Go has downloaded this toolchain. It refuses to overlay files below GOMODCACHE, but only compares paths.
             root = link(folder.resolve("goroot"), root);
-            go = new GoCommand(go.context(), root.resolve("bin/go"), go.environment())
-                    .with("GOROOT", root.toString()).with("GOTOOLCHAIN", "local");
+            go =
+                    new GoCommand(go.context(), root.resolve("bin/go"), go.environment())
+                            .with("GOROOT", root.toString())
+                            .with("GOTOOLCHAIN", "local");
         }
-        GoToolchain toolchain = new GoToolchain(go, version, system, settings.path("GOFLAGS").asString(),
-                folder.resolve("overlay.json"));
+        GoToolchain toolchain =
+                new GoToolchain(
+                        go, version, system, settings.path("GOFLAGS").asString(), folder.resolve("overlay.json"));
         if (!Files.exists(toolchain.overlay)) {
             Path library = root.resolve("src");
-            toolchain.patchLibrary(library, GoOverlay.virtualTime(), GoOverlay.clock(library), List.of(),
-                    JSON.createObjectNode());
+            toolchain.patchLibrary(
+                    library, GoOverlay.virtualTime(), GoOverlay.clock(library), List.of(), JSON.createObjectNode());
         }
         return toolchain;
     }
@@ -95,8 +113,12 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
     void patchOnTopOf(Path earlier, String changes, Map<Path, String> added, List<String> buildFlags)
             throws IOException {
         ObjectNode replaced = (ObjectNode) JSON.readTree(Files.readString(earlier)).get(REPLACE);
-        patchLibrary(library(), new GoOverlay(changes), added,
-                Stream.concat(buildFlags.stream(), Stream.of("-overlay", earlier.toString())).toList(), replaced);
+        patchLibrary(
+                library(),
+                new GoOverlay(changes),
+                added,
+                Stream.concat(buildFlags.stream(), Stream.of("-overlay", earlier.toString())).toList(),
+                replaced);
     }
 
     /** The flags that compile the library as the build of a program does, so that Go's cache serves that build. */
@@ -128,8 +150,9 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
      * @param buildFlags decide which files Go compiles
      * @param earlier    the replacements of an overlay that this patch comes on top of
      */
-    private void patchLibrary(Path library, GoOverlay patch, Map<Path, String> added, List<String> buildFlags,
-                              ObjectNode earlier) throws IOException {
+    private void patchLibrary(
+            Path library, GoOverlay patch, Map<Path, String> added, List<String> buildFlags, ObjectNode earlier)
+            throws IOException {
         Map<Path, String> sources = sources(library, patch.packages(), buildFlags, earlier);
         Map<Path, String> files = new TreeMap<>(added);
         try {
@@ -159,8 +182,15 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
     /** The files of these packages that Go compiles for this system. Packages that it lacks have none. */
     private Map<Path, String> sources(Path library, List<String> packages, List<String> buildFlags, ObjectNode earlier)
             throws IOException {
-        List<String> arguments = new ArrayList<>(List.of("list", "-e", "-tags", TAG, "-f",
-                "{{range .GoFiles}}{{$.ImportPath}}/{{println .}}{{end}}"));
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(
+                                "list",
+                                "-e",
+                                "-tags",
+                                TAG,
+                                "-f",
+                                "{{range .GoFiles}}{{$.ImportPath}}/{{println .}}{{end}}"));
         arguments.addAll(buildFlags);
         arguments.addAll(packages);
         Map<Path, String> sources = new HashMap<>();
@@ -173,7 +203,7 @@ record GoToolchain(GoCommand go, String version, String system, String flags, Pa
 
     /** @param verb what the patch does not do, such as "apply to" */
     GoPatchException unsupported(String verb, String detail) {
-        return new GoPatchException("the patch does not %s %s: %s. Update maelstrom, or use an older Go"
-                .formatted(verb, version, detail));
+        return new GoPatchException(
+                "the patch does not %s %s: %s. Update maelstrom, or use an older Go".formatted(verb, version, detail));
     }
 }

@@ -16,6 +16,5 @@ import module java.base;
 public record LineOutline(Span function, boolean inMain, List<Span> statement, List<String> defines) {
 
     /** A range of lines, including both ends. */
-    public record Span(int first, int last) {
-    }
+    public record Span(int first, int last) {}
 }

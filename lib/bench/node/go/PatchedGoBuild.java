@@ -33,17 +33,35 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     private static final String WITHOUT_GIT = "-buildvcs=false";
 
     /** What nodes mostly include, directly or through others. */
-    static final List<String> USUAL = List.of("container/heap", "crypto/sha256", "encoding/json", "flag",
-            "hash/fnv", "log/slog", "math/rand", "net/http", "os/exec", "os/signal", "slices", "text/template");
+    static final List<String> USUAL =
+            List.of(
+                    "container/heap",
+                    "crypto/sha256",
+                    "encoding/json",
+                    "flag",
+                    "hash/fnv",
+                    "log/slog",
+                    "math/rand",
+                    "net/http",
+                    "os/exec",
+                    "os/signal",
+                    "slices",
+                    "text/template");
 
     /** Files beside the overlay: the patched library has compiled, or the error with which it last failed to. */
     private static final String READY = "ready";
+
     private static final String FAILURE = "failure";
 
     /** @throws GoPatchException if there is no Go */
     public static PatchedGoBuild onPath(Context context, Cache cache) {
-        return new PatchedGoBuild(context, cache, context.onPath("go").orElseThrow(
-                () -> new GoPatchException("there is no go on the PATH. Install it: https://go.dev/dl")), Map.of());
+        return new PatchedGoBuild(
+                context,
+                cache,
+                context.onPath("go")
+                        .orElseThrow(() ->
+                                new GoPatchException("there is no go on the PATH. Install it: https://go.dev/dl")),
+                Map.of());
     }
 
     /**
@@ -52,8 +70,11 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
      * @throws GoPatchException if it needs C, does not compile, or the patch does not support this Go
      */
     public Path build(Program.GoPackage source) {
-        return cache.memo().get(List.of(source, environment), Path.class,
-                () -> cache.exclusively(() -> build(source, new GoBuild(context, cache).patchedFile(source))));
+        return cache.memo()
+                .get(
+                        List.of(source, environment),
+                        Path.class,
+                        () -> cache.exclusively(() -> build(source, new GoBuild(context, cache).patchedFile(source))));
     }
 
     /**
@@ -100,17 +121,23 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
     Path buildRewritten(Program.GoPackage source, String variant, Map<Path, String> texts, boolean reportsSyncs) {
         return cache.exclusively(() -> {
             Path patched = new GoBuild(context, cache).patchedFile(source);
-            Path work = Files.createDirectories(
-                    patched.getParent().resolveSibling(variant + (reportsSyncs ? "-syncs" : "")));
+            Path work =
+                    Files.createDirectories(
+                            patched.getParent().resolveSibling(variant + (reportsSyncs ? "-syncs" : "")));
             Map<String, String> copies = new TreeMap<>();
             for (Map.Entry<Path, String> file : texts.entrySet()) {
-                copies.put(file.getKey().toString(),
+                copies.put(
+                        file.getKey().toString(),
                         Files.writeString(work.resolve(copies.size() + ".go"), file.getValue()).toString());
             }
-            Path overlay = Files.writeString(work.resolve("copies.json"),
-                    JSON.writeValueAsString(Map.of(GoToolchain.REPLACE, copies)));
+            Path overlay =
+                    Files.writeString(
+                            work.resolve("copies.json"), JSON.writeValueAsString(Map.of(GoToolchain.REPLACE, copies)));
             GoToolchain usual = GoToolchain.patched(command(source.folder()), cache);
-            return build(reportsSyncs ? usual.reportingSyncs() : usual, source, work.resolve(patched.getFileName()),
+            return build(
+                    reportsSyncs ? usual.reportingSyncs() : usual,
+                    source,
+                    work.resolve(patched.getFileName()),
                     overlay);
         });
     }
@@ -125,8 +152,8 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         Path program = buildRewritten(source, "clock", Map.of(), true);
         try {
             if (Files.readString(program, StandardCharsets.ISO_8859_1).contains("golang.org/x/sys/unix.Sync\0")) {
-                throw new GoPatchException("the program calls unix.Sync, which bypasses Go's runtime. Call "
-                        + "syscall.Sync instead");
+                throw new GoPatchException(
+                        "the program calls unix.Sync, which bypasses Go's runtime. Call " + "syscall.Sync instead");
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -211,8 +238,9 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
         List<String> given = new ArrayList<>(List.of(toolchain.flags().strip().split("\\s+")));
         given.addAll(source.flags());
         Path overlay = toolchain.overlay();
-        for (Path other : Stream.concat(last("overlay", given).map(source.folder()::resolve).stream(), Stream.of(more))
-                .toList()) {
+        for (Path other :
+                Stream.concat(last("overlay", given).map(source.folder()::resolve).stream(), Stream.of(more))
+                        .toList()) {
             overlay = join(other, overlay, joined);
         }
         List<String> flags = new ArrayList<>(List.of(WITHOUT_GIT));
@@ -221,8 +249,11 @@ public record PatchedGoBuild(Context context, Cache cache, Path go, Map<String, 
             flags.add("-ldflags=-w"); // links faster, and stacks need no DWARF. The program's own flags follow
         }
         flags.addAll(source.flags());
-        flags.addAll(ours(toolchain, last("tags", given).map(tags -> tags.replaceAll("\\s+", ",") + ",").orElse(""),
-                overlay));
+        flags.addAll(
+                ours(
+                        toolchain,
+                        last("tags", given).map(tags -> tags.replaceAll("\\s+", ",") + ",").orElse(""),
+                        overlay));
         return flags;
     }
 

@@ -20,11 +20,11 @@ public record RaceBuild(Context context, Cache cache) {
 
     /** A program may import a few packages that nobody has compiled yet. This many take a second or two. */
     private static final int MAX_UNCOMPILED_PACKAGES = 5;
+
     private static final String UNCOMPILED = "{{if and .Standard .Stale}}{{.ImportPath}}{{end}}";
 
     /** @param library the folder with the source of Go's standard library */
-    public record Binary(Path file, Path library) {
-    }
+    public record Binary(Path file, Path library) {}
 
     /**
      * Builds a program. The first build also has to compile the standard library.
@@ -32,23 +32,28 @@ public record RaceBuild(Context context, Cache cache) {
      * @param waitsForLibrary if false, the library is compiled in the background, and this build fails until it is
      */
     public Binary build(Program.GoPackage source, boolean waitsForLibrary) {
-        return cache.memo().get(List.of(source), Binary.class, () -> {
-            try {
-                return compile(source, waitsForLibrary);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        return cache.memo()
+                .get(
+                        List.of(source),
+                        Binary.class,
+                        () -> {
+                            try {
+                                return compile(source, waitsForLibrary);
+                            } catch (IOException e) {
+                                throw new UncheckedIOException(e);
+                            }
+                        });
     }
 
     private Binary compile(Program.GoPackage source, boolean waitsForLibrary) throws IOException {
         GoToolchain toolchain = toolchain(source.folder());
         Path patched = new GoBuild(context, cache).patchedFile(source);
-        Path file = Files.createDirectories(patched.getParent().resolveSibling("clock-race"))
-                .resolve(patched.getFileName());
+        Path file =
+                Files.createDirectories(patched.getParent().resolveSibling("clock-race"))
+                        .resolve(patched.getFileName());
         List<String> arguments = new ArrayList<>(List.of("-race"));
-        arguments.addAll(cache.exclusively(
-                () -> PatchedGoBuild.flags(source, toolchain, file.resolveSibling("overlay.json"))));
+        arguments.addAll(
+                cache.exclusively(() -> PatchedGoBuild.flags(source, toolchain, file.resolveSibling("overlay.json"))));
         arguments.addAll(source.targets());
 
         if (!isLibraryCompiled(toolchain, arguments)) {
@@ -98,8 +103,11 @@ public record RaceBuild(Context context, Cache cache) {
 
     /** Asks Go each time, because it removes unused entries from its cache after some days. */
     private static boolean isLibraryCompiled(GoToolchain toolchain, List<String> arguments) throws IOException {
-        return output(toolchain.go(), join(List.of("list", "-deps", "-f", UNCOMPILED), arguments)).lines()
-                .filter(line -> !line.isBlank()).count() <= MAX_UNCOMPILED_PACKAGES;
+        return output(toolchain.go(), join(List.of("list", "-deps", "-f", UNCOMPILED), arguments))
+                        .lines()
+                        .filter(line -> !line.isBlank())
+                        .count()
+                <= MAX_UNCOMPILED_PACKAGES;
     }
 
     /** Returns the reason why there is no build now. An attempt that has failed is reported, and repeated. */
@@ -108,9 +116,11 @@ public record RaceBuild(Context context, Cache cache) {
         return cache.exclusively(() -> {
             Optional<String> failure = build.failure();
             build.start(toolchain.go(), arguments);
-            return failure.map(RaceBuild::failed).orElseGet(() -> new GoPatchException(
-                    "Go's library is still being compiled for the race detector (once, in the background). "
-                    + "Run the test again in a minute"));
+            return failure.map(RaceBuild::failed)
+                    .orElseGet(() ->
+                            new GoPatchException(
+                                    "Go's library is still being compiled for the race detector (once, in the background). "
+                                            + "Run the test again in a minute"));
         });
     }
 
@@ -127,8 +137,8 @@ public record RaceBuild(Context context, Cache cache) {
     }
 
     private static GoPatchException failed(String error) {
-        return new GoPatchException("the race build failed: %s\nCheck that go build -race works on this machine"
-                .formatted(error));
+        return new GoPatchException(
+                "the race build failed: %s\nCheck that go build -race works on this machine".formatted(error));
     }
 
     private static List<String> join(List<String> first, List<String> second) {

@@ -12,8 +12,10 @@ final class StallObserver {
 
     private final String node;
     private final Consumer<Stall> listener;
+
     /** By goroutine, those that the last turn has reported, and those that this one has. */
     private Map<Long, Stall> earlier = new LinkedHashMap<>();
+
     private Map<Long, Stall> current = new LinkedHashMap<>();
     private long lastTurnNanos;
     private long turnNanos;

@@ -10,16 +10,20 @@ import module java.base;
 public final class StallRewriter {
 
     private static final String STALL = GoText.RUNTIME + ".VirtualStallAtLine(); ";
+
     /** A target without calls can be evaluated twice. The groups are the target, the operator and the operand. */
-    private static final Pattern UPDATE = Pattern.compile(
-            "\\s*(\\*?[\\w.\\[\\]]+)\\s*(?:(\\+\\+|--)|([-+*/%|&^]?)=\\s*([^;]*[\\w)\\]}]))\\s*");
+    private static final Pattern UPDATE =
+            Pattern.compile("\\s*(\\*?[\\w.\\[\\]]+)\\s*(?:(\\+\\+|--)|([-+*/%|&^]?)=\\s*([^;]*[\\w)\\]}]))\\s*");
+
     /** How the code before a statement ends: with another statement, a brace, or the head of a case. */
     private static final Pattern BEFORE_STATEMENT = Pattern.compile(".*(?:[\\w)\\]{}]|\\+\\+|--)|(?:case .*|default):");
+
     /** The end of a block, a case, a declaration, or an element of a composite literal. */
-    private static final Pattern NO_STATEMENT = Pattern.compile(
-            "|[})\\]].*|(?:case|default|func|package|import|type)\\b.*|\\w+:(?!=).*|.*,");
+    private static final Pattern NO_STATEMENT =
+            Pattern.compile("|[})\\]].*|(?:case|default|func|package|import|type)\\b.*|\\w+:(?!=).*|.*,");
 
     private final List<String> lines;
+
     /** The same lines, with blanks for comments and with underscores for strings. */
     private final List<String> code;
 
@@ -30,15 +34,22 @@ public final class StallRewriter {
 
     /** Whether a statement begins on this line, counted from 1. */
     public boolean canStall(int number) {
-        return number <= code.size() && !NO_STATEMENT.matcher(code.get(number - 1).strip()).matches()
-                && code.subList(0, number - 1).reversed().stream().map(String::strip).filter(line -> !line.isEmpty())
-                        .findFirst().filter(BEFORE_STATEMENT.asMatchPredicate()).isPresent();
+        return number <= code.size()
+                && !NO_STATEMENT.matcher(code.get(number - 1).strip()).matches()
+                && code.subList(0, number - 1).reversed().stream()
+                        .map(String::strip)
+                        .filter(line -> !line.isEmpty())
+                        .findFirst()
+                        .filter(BEFORE_STATEMENT.asMatchPredicate())
+                        .isPresent();
     }
 
     /** The source with a stall at each of these lines, which must {@linkplain #canStall allow one}. */
     public String withStalls(Set<Integer> numbers) {
-        String source = IntStream.range(0, lines.size()).mapToObj(i -> numbers.contains(i + 1) ? stalling(i)
-                : lines.get(i)).collect(Collectors.joining("\n"));
+        String source =
+                IntStream.range(0, lines.size())
+                        .mapToObj(i -> numbers.contains(i + 1) ? stalling(i) : lines.get(i))
+                        .collect(Collectors.joining("\n"));
         return GoText.importingRuntime(source);
     }
 

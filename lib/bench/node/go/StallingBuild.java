@@ -11,8 +11,12 @@ public record StallingBuild(Context context, Cache cache, Program.GoPackage sour
 
     /** How {@code --stall-at} names a line; empty if no stall can be put there. Go cannot overlay its dependencies. */
     public Optional<String> name(Path file, int line) {
-        return file.isAbsolute() && !file.toString().contains("/pkg/mod/") && Files.isReadable(file)
-                && read(file).canStall(line) ? Optional.of(folder().relativize(file) + ":" + line) : Optional.empty();
+        return file.isAbsolute()
+                        && !file.toString().contains("/pkg/mod/")
+                        && Files.isReadable(file)
+                        && read(file).canStall(line)
+                ? Optional.of(folder().relativize(file) + ":" + line)
+                : Optional.empty();
     }
 
     /** @throws BuildException if a line is no statement, or the program does not build with the stalls */

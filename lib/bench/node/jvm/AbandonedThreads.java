@@ -7,8 +7,7 @@ public final class AbandonedThreads {
 
     private static final Set<Thread> THREADS = Collections.newSetFromMap(new WeakHashMap<>());
 
-    private AbandonedThreads() {
-    }
+    private AbandonedThreads() {}
 
     public static synchronized void add(List<Thread> threads) {
         THREADS.addAll(threads);

@@ -13,6 +13,7 @@ final class BlockedReplyDetector {
 
     /** The helper's default timeout of an rpc. */
     private static final Duration MAX_SLEEP = Duration.ofSeconds(2);
+
     /** Bounds the work for a handler that sends and sleeps for ever. */
     private static final int MAX_LINES = 100;
 
@@ -39,14 +40,16 @@ final class BlockedReplyDetector {
             return Optional.empty();
         }
         hasReported = true;
-        return Optional.of("Thread.sleep stops all handlers of the node, so the messages that arrive are not "
-                + "handled. Use node.sleep or node.rpc.");
+        return Optional.of(
+                "Thread.sleep stops all handlers of the node, so the messages that arrive are not "
+                        + "handled. Use node.sleep or node.rpc.");
     }
 
     private boolean isAwaited(Message message) {
-        List<String> requests = sent.stream().filter(line -> message.src().equals(line.dest()))
-                .map(StdoutLine::text).toList();
-        return slept.compareTo(MAX_SLEEP) < 0 ? Set.copyOf(requests).size() < requests.size()
+        List<String> requests =
+                sent.stream().filter(line -> message.src().equals(line.dest())).map(StdoutLine::text).toList();
+        return slept.compareTo(MAX_SLEEP) < 0
+                ? Set.copyOf(requests).size() < requests.size()
                 : !requests.isEmpty() || Header.isReply(message.text());
     }
 }

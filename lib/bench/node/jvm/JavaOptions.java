@@ -9,14 +9,14 @@ public record JavaOptions(List<String> words) {
     private static final Set<String> ASSERTIONS = Set.of("-ea", "-enableassertions");
 
     /** A property. Java reads some of its own only when it starts. */
-    private static final Pattern PROPERTY = Pattern.compile(
-            "(?s)-D(?!(?:java|jdk|sun|user|file|native|os|std\\w+|bench)\\.)([^=]+)=?(.*)");
+    private static final Pattern PROPERTY =
+            Pattern.compile("(?s)-D(?!(?:java|jdk|sun|user|file|native|os|std\\w+|bench)\\.)([^=]+)=?(.*)");
 
     private static final Pattern AGENT = Pattern.compile("-(javaagent|agentlib|agentpath):|-Xrun");
 
     /** These only say how the JVM does its work, or ask for what it does anyway. */
-    private static final Pattern TUNING = Pattern.compile(
-            "-X(?!run|bootclasspath|ss).*|-server|-client|-da|-D(file|std\\w+)\\.encoding=(?i:UTF-?8)");
+    private static final Pattern TUNING =
+            Pattern.compile("-X(?!run|bootclasspath|ss).*|-server|-client|-da|-D(file|std\\w+)\\.encoding=(?i:UTF-?8)");
 
     public static boolean hasAgent(String options) {
         return AGENT.matcher(options).find();
@@ -55,7 +55,9 @@ public record JavaOptions(List<String> words) {
     /** The system properties that a node starts with. */
     Properties newProperties() {
         Properties properties = (Properties) System.getProperties().clone();
-        words.stream().map(PROPERTY::matcher).filter(Matcher::matches)
+        words.stream()
+                .map(PROPERTY::matcher)
+                .filter(Matcher::matches)
                 .forEach(property -> properties.setProperty(property.group(1), property.group(2)));
         return properties;
     }

@@ -7,11 +7,13 @@ public final class LongSleepDetector {
 
     /** While a node stays blocked, that is reported again after this time, so some report falls into a timeout. */
     public static final long REPORT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     /** The shortest timeout of a client. */
     private static final long MIN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** The sleeps since one began with nothing unread. A message that is older has also waited for a pause. */
     private long sleptNanos;
+
     private long nextReportNanos;
 
     void noteSleep(long nanos, boolean hasUnread) {

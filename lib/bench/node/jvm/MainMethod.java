@@ -5,8 +5,7 @@ import module java.base;
 /** Runs the main method of a class, as the java launcher would. */
 public final class MainMethod {
 
-    private MainMethod() {
-    }
+    private MainMethod() {}
 
     /** @param listener gets the instance before main runs, or the class if main is static */
     public static void run(Class<?> type, List<String> args, Consumer<Object> listener) throws Throwable {
@@ -30,9 +29,11 @@ public final class MainMethod {
     /** One with arguments takes precedence, and it may be inherited. Source: JLS 12.1.4. */
     private static Optional<Method> find(Class<?> type) {
         return Stream.<Class<?>>iterate(type, Objects::nonNull, Class::getSuperclass)
-                .flatMap(each -> Stream.of(each.getDeclaredMethods())).filter(method -> method.getName().equals("main"))
-                .filter(method -> method.getParameterCount() == 0
-                        || List.of(method.getParameterTypes()).equals(List.of(String[].class)))
+                .flatMap(each -> Stream.of(each.getDeclaredMethods()))
+                .filter(method -> method.getName().equals("main"))
+                .filter(method ->
+                        method.getParameterCount() == 0
+                                || List.of(method.getParameterTypes()).equals(List.of(String[].class)))
                 .max(Comparator.comparing(Method::getParameterCount));
     }
 }

@@ -10,8 +10,7 @@ public final class RewrittenClasses {
     private final Map<String, Optional<Definition>> definitions = new ConcurrentHashMap<>();
     private final Map<Integer, Optional<Manifest>> manifests = new ConcurrentHashMap<>();
 
-    public record Definition(byte[] bytes, CodeSource source, Optional<Manifest> manifest) {
-    }
+    public record Definition(byte[] bytes, CodeSource source, Optional<Manifest> manifest) {}
 
     public interface Rewriter {
         /** @param entry the index of the jar or folder on the class path that has the class */
@@ -24,7 +23,8 @@ public final class RewrittenClasses {
     }
 
     public Definition find(String name) throws ClassNotFoundException {
-        return definitions.computeIfAbsent(name, _ -> entryOf(name).map(entry -> read(entry, name)))
+        return definitions
+                .computeIfAbsent(name, _ -> entryOf(name).map(entry -> read(entry, name)))
                 .orElseThrow(() -> new ClassNotFoundException(name));
     }
 
@@ -48,11 +48,16 @@ public final class RewrittenClasses {
             connection.setUseCaches(false); // the cache would keep each version's jar open
             try (InputStream in = connection.getInputStream()) {
                 if (!manifests.containsKey(entry)) {
-                    manifests.put(entry, connection instanceof JarURLConnection jar
-                            ? Optional.ofNullable(jar.getManifest()) : Optional.empty());
+                    manifests.put(
+                            entry,
+                            connection instanceof JarURLConnection jar
+                                    ? Optional.ofNullable(jar.getManifest())
+                                    : Optional.empty());
                 }
-                return new Definition(rewriter.rewrite(name, in.readAllBytes(), entry),
-                        new CodeSource(entries.get(entry).getURLs()[0], (CodeSigner[]) null), manifests.get(entry));
+                return new Definition(
+                        rewriter.rewrite(name, in.readAllBytes(), entry),
+                        new CodeSource(entries.get(entry).getURLs()[0], (CodeSigner[]) null),
+                        manifests.get(entry));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -24,7 +24,8 @@ final class ScriptMessages {
     /** The tree of a message, whose line the helper has just received. Null if it is not plain. */
     JsonNode parse(Message message, String line) {
         ObjectNode body = message.body().takeSpareTree();
-        return body == null ? PlainJsonReader.read(line).orElse(null)
+        return body == null
+                ? PlainJsonReader.read(line).orElse(null)
                 : body.objectNode().put("src", message.claimedSrc()).put("dest", message.dest()).set("body", body);
     }
 
@@ -45,7 +46,8 @@ final class ScriptMessages {
     StdoutLine read(String printed, String line) {
         StdoutLine known = formatted;
         formatted = null;
-        return known != null && printed.isEmpty() && known.text().equals(line) ? known
+        return known != null && printed.isEmpty() && known.text().equals(line)
+                ? known
                 : StdoutLine.parse(printed + line);
     }
 }

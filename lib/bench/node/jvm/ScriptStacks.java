@@ -14,6 +14,7 @@ import bench.program.java.HelperInternals;
 /** Reports the stacks of a script that runs in this JVM, and the lines that its probes name. */
 final class ScriptStacks implements LineListener {
     private final StackListener listener;
+
     /** The last line that was executed for the current message or timer. */
     private Optional<Frame> lastLine = Optional.empty();
 
@@ -73,29 +74,42 @@ final class ScriptStacks implements LineListener {
 
     /** The frames of the script that the helper's loop has called on this thread. */
     static List<Frame> ofCurrentTask() {
-        return frames(HelperInternals.framesOfTask(new Throwable().getStackTrace()).stream()
-                .filter(frame -> !HelperClasses.contains(frame.getClassName())).toList());
+        return frames(
+                HelperInternals.framesOfTask(new Throwable().getStackTrace()).stream()
+                        .filter(frame -> !HelperClasses.contains(frame.getClassName()))
+                        .toList());
     }
 
     /** The frames of the script, whose classes have no package. */
     static List<Frame> of(Throwable exception) {
-        return frames(Stream.of(exception.getStackTrace()).filter(frame -> !frame.getClassName().contains(".")
-                && !HelperClasses.contains(frame.getClassName())).toList());
+        return frames(
+                Stream.of(exception.getStackTrace())
+                        .filter(frame ->
+                                !frame.getClassName().contains(".") && !HelperClasses.contains(frame.getClassName()))
+                        .toList());
     }
 
     /** Reports the handlers and timers that wait, without the loop that called them. The other threads are idle. */
     void waiting(Collection<Thread> threads) {
-        listener.threadsAtEnd(threads.stream().sorted(Comparator.comparingLong(Thread::threadId))
-                .map(thread -> HelperInternals.framesOfTask(thread.getStackTrace()))
-                .filter(HelperInternals::isWaiting)
-                .map(task -> new ThreadState(HelperInternals.isSleeping(task) ? Kind.SLEEP : Kind.WAIT, frames(task)))
-                .toList());
+        listener.threadsAtEnd(
+                threads.stream()
+                        .sorted(Comparator.comparingLong(Thread::threadId))
+                        .map(thread -> HelperInternals.framesOfTask(thread.getStackTrace()))
+                        .filter(HelperInternals::isWaiting)
+                        .map(task ->
+                                new ThreadState(
+                                        HelperInternals.isSleeping(task) ? Kind.SLEEP : Kind.WAIT, frames(task)))
+                        .toList());
     }
 
     /** Leaves out the frames of the JDK and of the bench. */
     private static List<Frame> frames(List<StackTraceElement> trace) {
-        return trace.stream().filter(frame -> frame.getModuleName() == null && frame.getFileName() != null
-                        && !frame.getClassName().startsWith("bench."))
-                .map(Frame::of).toList();
+        return trace.stream()
+                .filter(frame ->
+                        frame.getModuleName() == null
+                                && frame.getFileName() != null
+                                && !frame.getClassName().startsWith("bench."))
+                .map(Frame::of)
+                .toList();
     }
 }

@@ -22,8 +22,7 @@ final class ScriptTasks {
     private long lastNumber;
 
     /** A task that has yet to begin, and the cause that it will have then. */
-    private record Planned(Task task, Cause cause) {
-    }
+    private record Planned(Task task, Cause cause) {}
 
     ScriptTasks(boolean areReported, BiConsumer<Cause, Task> onSwitch, Optional<ScriptStacks> stacks) {
         this.areReported = areReported;
@@ -55,8 +54,12 @@ final class ScriptTasks {
         if (!stack.isEmpty()) {
             stacks.get().setsTimer();
         }
-        Task task = new Task(++lastNumber, current.number(), isDue ? current.origin() : Cause.TIMER,
-                !isDue && stack.isEmpty() ? current.setAt() : stack);
+        Task task =
+                new Task(
+                        ++lastNumber,
+                        current.number(),
+                        isDue ? current.origin() : Cause.TIMER,
+                        !isDue && stack.isEmpty() ? current.setAt() : stack);
         return new Planned(task, isDue ? cause : Cause.TIMER);
     }
 
@@ -83,12 +86,21 @@ final class ScriptTasks {
     /** The current task waits in this method of the helper. */
     void await(String method, Object... details) {
         if (stacks.isPresent()) {
-            stacks.get().waits(new Wait("node." + method, switch (method) {
-                case "rpc" -> new Wait.Reply((String) details[0]);
-                case "withLock" -> new Wait.Lock(nameOfLock(details[0]), ((Task) details[1]).number(), List.of());
-                case "together" -> new Wait.Children();
-                default -> new Wait.Other();
-            }, ScriptStacks.ofCurrentTask()));
+            stacks.get()
+                    .waits(
+                            new Wait(
+                                    "node." + method,
+                                    switch (method) {
+                                        case "rpc" -> new Wait.Reply((String) details[0]);
+                                        case "withLock" ->
+                                                new Wait.Lock(
+                                                        nameOfLock(details[0]),
+                                                        ((Task) details[1]).number(),
+                                                        List.of());
+                                        case "together" -> new Wait.Children();
+                                        default -> new Wait.Other();
+                                    },
+                                    ScriptStacks.ofCurrentTask()));
         }
     }
 

@@ -8,8 +8,7 @@ import bench.node.NodeContext;
 /** Opens the disk of a node that runs in the bench's JVM. */
 public final class SharedJvmDisk {
 
-    private SharedJvmDisk() {
-    }
+    private SharedJvmDisk() {}
 
     /**
      * Replaces each file by a copy. A killed node has the old ones open in this JVM, and may have locked them. Links,
@@ -53,8 +52,11 @@ public final class SharedJvmDisk {
             Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (FileSystemException e) {
             Files.delete(copy);
-            around.log().accept(Capability.REPLACING_OPEN_FILES
-                    .refusal("Closing " + file.getFileName() + " for a killed node").orElseThrow(() -> e));
+            around.log()
+                    .accept(
+                            Capability.REPLACING_OPEN_FILES
+                                    .refusal("Closing " + file.getFileName() + " for a killed node")
+                                    .orElseThrow(() -> e));
         }
     }
 }

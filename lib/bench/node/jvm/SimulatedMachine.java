@@ -15,8 +15,10 @@ public abstract class SimulatedMachine extends Machine {
     protected final long maxIterations;
 
     private final NodeContext around;
+
     /** Separate from the node's random numbers, so that printing an object does not change those. */
     private final RandomGenerator hashes;
+
     private final int salt;
     private final Map<Object, Integer> hashCodes = new IdentityHashMap<>();
     private final Map<Long, Long> threadIds = new HashMap<>();

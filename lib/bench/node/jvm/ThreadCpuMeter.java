@@ -16,8 +16,7 @@ public final class ThreadCpuMeter {
     private Duration total = Duration.ZERO;
 
     /** @param nanos the processor time of the carrier */
-    private record Sample(Thread thread, long carrierId, long nanos) {
-    }
+    private record Sample(Thread thread, long carrierId, long nanos) {}
 
     /** Takes a sample, and returns the total so far. The thread is empty if none of the script's is running. */
     public Duration sample(Optional<Thread> running) {
@@ -32,15 +31,19 @@ public final class ThreadCpuMeter {
     private static Optional<Sample> measure(Thread thread) {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         Optional<Long> carrierId = thread.isVirtual() ? carrierId(thread, threads) : Optional.of(thread.threadId());
-        return carrierId.map(id -> new Sample(thread, id, threads.getThreadCpuTime(id)))
+        return carrierId
+                .map(id -> new Sample(thread, id, threads.getThreadCpuTime(id)))
                 .filter(sample -> sample.nanos >= 0); // negative if the thread has ended
     }
 
     /** The JVM reports a carrier as waiting for a lock that is, and is owned by, the virtual thread that it runs. */
     private static Optional<Long> carrierId(Thread virtual, ThreadMXBean threads) {
-        return Stream.of(threads.getThreadInfo(threads.getAllThreadIds())).filter(Objects::nonNull)
-                .filter(info -> info.getLockOwnerId() == virtual.threadId()
-                        && info.getLockInfo().getClassName().equals(virtual.getClass().getName()))
-                .map(ThreadInfo::getThreadId).findFirst();
+        return Stream.of(threads.getThreadInfo(threads.getAllThreadIds()))
+                .filter(Objects::nonNull)
+                .filter(info ->
+                        info.getLockOwnerId() == virtual.threadId()
+                                && info.getLockInfo().getClassName().equals(virtual.getClass().getName()))
+                .map(ThreadInfo::getThreadId)
+                .findFirst();
     }
 }

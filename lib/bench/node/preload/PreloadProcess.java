@@ -23,16 +23,18 @@ public final class PreloadProcess implements SteppedProcess {
 
     /** Kinds of questions. All but the end of a turn ask for a transfer. */
     private static final int END_OF_TURN = 0;
+
     private static final int HANDOVER = 2;
 
     /** How often we look whether a program speaks that has not connected. */
     private static final int LOOK_MILLIS = 100;
 
     /** What the library finds out, in the order of its numbers. */
-    private static final List<String> MISFITS = List.of(
-            "has connected to another program, which does not run in virtual time",
-            "has threads that do not run in virtual time",
-            "runs on Erlang's virtual machine, which the simulator does not support");
+    private static final List<String> MISFITS =
+            List.of(
+                    "has connected to another program, which does not run in virtual time",
+                    "has threads that do not run in virtual time",
+                    "runs on Erlang's virtual machine, which the simulator does not support");
 
     private final StdinBuffer stdin;
     private final OutputPipe stdout;
@@ -45,17 +47,23 @@ public final class PreloadProcess implements SteppedProcess {
     private final String library;
     private final long number;
     private final BlockingQueue<ShimConnection> connections = new LinkedBlockingQueue<>();
+
     /** The programs whose stdout led to another program when they started. */
     private final Set<ShimConnection> piped = ConcurrentHashMap.newKeySet();
+
     /** By process id, what a program has left for the one that replaces it: see {@code virtual_time/exec.c}. */
     private final Map<Long, byte[]> handovers = new ConcurrentHashMap<>();
+
     /** By process id, the programs that it has run in virtual time, in their order. */
     private final Map<Long, List<LaunchSpec>> launches = new ConcurrentHashMap<>();
+
     private final ByteBuffer question = ByteBuffer.allocateDirect(QUESTION_BYTES).order(ByteOrder.nativeOrder());
     private final ByteBuffer answer = ByteBuffer.allocateDirect(ANSWER_BYTES).order(ByteOrder.nativeOrder());
     private volatile ShimConnection connection;
+
     /** The time and the seed of the last answer. A transfer repeats them. */
     private long answeredNanos;
+
     private long answeredSeed;
     private boolean hasThreads;
 
@@ -63,8 +71,9 @@ public final class PreloadProcess implements SteppedProcess {
      * @param startNanos what its clock shows while it starts
      * @param hook       makes the last changes to its environment
      */
-    public PreloadProcess(NodeContext around, LaunchSpec launch, Path library, long startNanos,
-                          Consumer<Map<String, String>> hook) throws IOException {
+    public PreloadProcess(
+            NodeContext around, LaunchSpec launch, Path library, long startNanos, Consumer<Map<String, String>> hook)
+            throws IOException {
         this.node = around.id();
         this.startNanos = startNanos;
         this.wallLag = around.wallLag();
@@ -133,8 +142,8 @@ public final class PreloadProcess implements SteppedProcess {
             if (ProcessPipes.writesToAnotherProgram(program.pid())) {
                 piped.add(program);
             }
-            launchOf(program.pid()).ifPresent(
-                    launches.computeIfAbsent(program.pid(), _ -> new CopyOnWriteArrayList<>())::add);
+            launchOf(program.pid())
+                    .ifPresent(launches.computeIfAbsent(program.pid(), _ -> new CopyOnWriteArrayList<>())::add);
             program.begin(startNanos, startLagNanos, handovers.getOrDefault(program.pid(), new byte[0]));
         }
         connections.add(program);
@@ -168,9 +177,8 @@ public final class PreloadProcess implements SteppedProcess {
             } else if (connection == null) {
                 findOutsider();
             } else if (connection.isReader() && connection.pid() == process.pid()) {
-                throw new SimulationAbortedException(node,
-                        "is a shell that reads its messages, and its child processes run in real time",
-                        null);
+                throw new SimulationAbortedException(
+                        node, "is a shell that reads its messages, and its child processes run in real time", null);
             } else if (connection.isReader()) {
                 refuse(connection.pid(), "starts another program that reads its messages");
                 connection.close();
@@ -182,9 +190,14 @@ public final class PreloadProcess implements SteppedProcess {
                 stdin.notePipe(question.getInt(8), question.getInt(16));
                 if (question.getShort(20) == END_OF_TURN) {
                     hasThreads = question.getShort(22) != 0;
-                    return new Question(question.getLong(0), question.getInt(8) + stdin.heldBytes(),
-                            question.get(12) > 0, question.get(12) > 1, question.get(13) != 0 || stdout.isBuffering(),
-                            question.get(14) != 0 || stderr.isBuffering(), question.get(13) == 1);
+                    return new Question(
+                            question.getLong(0),
+                            question.getInt(8) + stdin.heldBytes(),
+                            question.get(12) > 0,
+                            question.get(12) > 1,
+                            question.get(13) != 0 || stdout.isBuffering(),
+                            question.get(14) != 0 || stderr.isBuffering(),
+                            question.get(13) == 1);
                 }
                 if (question.getShort(20) == HANDOVER) {
                     keepHandover();
@@ -272,7 +285,8 @@ public final class PreloadProcess implements SteppedProcess {
     @Override
     public ProcessHandle program() {
         ShimConnection current = connection;
-        return current == null || current == ShimConnection.END ? process.toHandle()
+        return current == null || current == ShimConnection.END
+                ? process.toHandle()
                 : ProcessHandle.of(current.pid()).orElse(process.toHandle());
     }
 
@@ -294,9 +308,12 @@ public final class PreloadProcess implements SteppedProcess {
                 || wasSentMessage && !ProcessPipes.hasUnreadInput(process.pid())) {
             return Optional.empty();
         }
-        return Optional.of(brief(shell.words().subList(1, shell.words().size())) + answering()
-                .filter(other -> !other.equals(shell)).map(other -> " waits for " + brief(other.words()))
-                .orElse(" is still computing"));
+        return Optional.of(
+                brief(shell.words().subList(1, shell.words().size()))
+                        + answering()
+                                .filter(other -> !other.equals(shell))
+                                .map(other -> " waits for " + brief(other.words()))
+                                .orElse(" is still computing"));
     }
 
     /** A command without the folders of its files. */
@@ -324,6 +341,7 @@ public final class PreloadProcess implements SteppedProcess {
             Children.kill(process);
         }
         Stream.concat(Stream.ofNullable(connection), connections.stream())
-                .filter(each -> each != ShimConnection.END).forEach(ShimConnection::close);
+                .filter(each -> each != ShimConnection.END)
+                .forEach(ShimConnection::close);
     }
 }

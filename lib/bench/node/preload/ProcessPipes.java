@@ -10,8 +10,7 @@ final class ProcessPipes {
 
     private static final Path OWN_FILES = Path.of("/proc/self/fd");
 
-    private ProcessPipes() {
-    }
+    private ProcessPipes() {}
 
     /** A name for what the process has as its stdin, such as {@code pipe:[4711]}; empty if that cannot be seen. */
     static String stdin(long pid) {

@@ -26,31 +26,39 @@ public record ShimBuild(Context context, Cache cache) {
      * their addresses follow its size, and a few programs follow those: sets in Python, for example. (It has 12 pages.)
      * It names only the libraries that it uses: those of Nix's compiler, for one, do not load into other programs.
      */
-    private static final List<String> OPTIONS = List.of("-Os", "-shared", "-fPIC", "-fno-plt",
-            "-ftls-model=initial-exec",
-            "-Wl,-z,initfirst,-z,noseparate-code,-z,norelro,--as-needed", "-ldl", "-lpthread");
+    private static final List<String> OPTIONS =
+            List.of(
+                    "-Os",
+                    "-shared",
+                    "-fPIC",
+                    "-fno-plt",
+                    "-ftls-model=initial-exec",
+                    "-Wl,-z,initfirst,-z,noseparate-code,-z,norelro,--as-needed",
+                    "-ldl",
+                    "-lpthread");
 
     private static final List<String> COMPANION = List.of("-Os", "-shared", "-fPIC", "-Wl,--as-needed", "-ldl");
 
     /** The kinds of processors that it knows, by Java's names, with the compilers that make it for another machine. */
-    private static final Map<String, String> CROSS_COMPILERS = Map.of("amd64", "x86_64-linux-gnu-gcc",
-            "aarch64", "aarch64-linux-gnu-gcc");
+    private static final Map<String, String> CROSS_COMPILERS =
+            Map.of("amd64", "x86_64-linux-gnu-gcc", "aarch64", "aarch64-linux-gnu-gcc");
 
     /** Programs that every Linux has. The library is tested in the first one that loads libraries. */
     private static final List<Path> SYSTEM_PROGRAMS = List.of(Path.of("/bin/sh"), Path.of("/usr/bin/env"));
 
-    private static final String RANDOM_ADDRESSES = "maelstrom: address randomization cannot be turned off here (Docker "
-            + "forbids it by default), so a seed may not repeat the run of a program that depends on "
-            + "addresses. lib/docs/install.md says more.";
+    private static final String RANDOM_ADDRESSES =
+            "maelstrom: address randomization cannot be turned off here (Docker "
+                    + "forbids it by default), so a seed may not repeat the run of a program that depends on "
+                    + "addresses. lib/docs/install.md says more.";
 
-    private static final String NO_SECCOMP = "cannot run in virtual time, because seccomp filters do not work on this "
-            + "system (emulators lack them, as in an amd64 container on Apple silicon)";
+    private static final String NO_SECCOMP =
+            "cannot run in virtual time, because seccomp filters do not work on this "
+                    + "system (emulators lack them, as in an amd64 container on Apple silicon)";
 
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();
 
     /** @param origin where it comes from, in words that follow "the library" */
-    public record Library(Path file, String origin) {
-    }
+    public record Library(Path file, String origin) {}
 
     /**
      * Returns the first library that builds, and loads into this machine's programs: that of a compiler, or else that
@@ -72,7 +80,8 @@ public record ShimBuild(Context context, Cache cache) {
         if (folder.toString().contains(" ") || ExecDiagnostics.isMountedWithNoexec(folder)) { // Linux would not load it
             throw new NotSimulatableException(
                     "runs in virtual time only if the cache folder has no space in its name and allows "
-                    + "executables: set XDG_CACHE_HOME to a folder other than " + cache.folder());
+                            + "executables: set XDG_CACHE_HOME to a folder other than "
+                            + cache.folder());
         }
         List<NotSimulatableException> failures = new ArrayList<>();
         for (Path compiler : compilers(processor())) {
@@ -85,7 +94,8 @@ public record ShimBuild(Context context, Cache cache) {
         Path packed = context.installation().built(name(processor())).orElse(null);
         if (packed != null) {
             try {
-                return tested(cached(List.of(Files.readAllBytes(packed)), file -> Files.copy(packed, file)),
+                return tested(
+                        cached(List.of(Files.readAllBytes(packed)), file -> Files.copy(packed, file)),
                         "of this package (install gcc to get one for this machine)");
             } catch (NotSimulatableException e) {
                 failures.add(e);
@@ -104,16 +114,20 @@ public record ShimBuild(Context context, Cache cache) {
     public Path reportingSyncs() {
         List<String> options = Stream.concat(Stream.of("-DREPORTS_SYNCS"), OPTIONS.stream()).toList();
         return cache.exclusively(() -> {
-            Path compiler = compilers(processor()).stream().findFirst()
-                    .orElseThrow(() -> new NotSimulatableException("needs a C compiler once: install gcc"));
+            Path compiler =
+                    compilers(processor()).stream()
+                            .findFirst()
+                            .orElseThrow(() -> new NotSimulatableException("needs a C compiler once: install gcc"));
             return tested(compiled(compiler, source(), options), "that " + compiler + " has built").file();
         });
     }
 
     /** Builds another library from C source, to be preloaded beside this one. */
     public Path companion(String source) throws IOException {
-        Path compiler = compilers(processor()).stream().findFirst()
-                .orElseThrow(() -> new IOException("there is no C compiler (install gcc)"));
+        Path compiler =
+                compilers(processor()).stream()
+                        .findFirst()
+                        .orElseThrow(() -> new IOException("there is no C compiler (install gcc)"));
         try {
             return cache.exclusively(() -> compiled(compiler, source.getBytes(StandardCharsets.UTF_8), COMPANION));
         } catch (NotSimulatableException e) {
@@ -127,7 +141,8 @@ public record ShimBuild(Context context, Cache cache) {
 
     private Path compiled(Path compiler, byte[] source, List<String> options) throws IOException {
         Path real = compiler.toRealPath();
-        return cached(List.of(source, options, compiler, real, Files.size(real), Files.getLastModifiedTime(real)),
+        return cached(
+                List.of(source, options, compiler, real, Files.size(real), Files.getLastModifiedTime(real)),
                 file -> compile(Files.write(file.resolveSibling(SOURCE), source), file, compiler, options));
     }
 
@@ -165,7 +180,7 @@ public record ShimBuild(Context context, Cache cache) {
                 } else if (!said.matches("(?s).*(fixed|random) addresses")) {
                     throw new NotSimulatableException(
                             "cannot run in virtual time, because %s does not start with the library %s: %s"
-                            .formatted(program, origin, said.lines().findFirst().orElse("it crashes")));
+                                    .formatted(program, origin, said.lines().findFirst().orElse("it crashes")));
                 }
                 boolean isWorker = context.environment().containsKey("MAELSTROM_WORKER"); // its parent warns
                 if (said.endsWith("random addresses") && !isWorker && !HAS_WARNED.getAndSet(true)) {
@@ -221,17 +236,25 @@ public record ShimBuild(Context context, Cache cache) {
     private List<Path> compilers(String processor) {
         Stream<String> own = processor.equals(processor()) ? Stream.of("cc", "gcc", "clang") : Stream.empty();
         return Stream.concat(own, Stream.of(CROSS_COMPILERS.get(processor)))
-                .flatMap(name -> context.onPath(name).stream()).toList();
+                .flatMap(name -> context.onPath(name).stream())
+                .toList();
     }
 
     private void compile(Path source, Path library, Path compiler, List<String> options) throws IOException {
-        List<String> command = new ArrayList<>(List.of(compiler.toString(), "-o", library.toString(),
-                source.toString()));
+        List<String> command =
+                new ArrayList<>(List.of(compiler.toString(), "-o", library.toString(), source.toString()));
         command.addAll(options);
-        Children.complaint(context.process(command)).ifPresent(said -> {
-            throw new NotSimulatableException("cannot run in virtual time, because %s failed: %s".formatted(
-                    compiler.getFileName(),
-                    said.lines().filter(line -> line.contains("error")).findFirst().orElse(said).strip()));
-        });
+        Children.complaint(context.process(command))
+                .ifPresent(said -> {
+                    throw new NotSimulatableException(
+                            "cannot run in virtual time, because %s failed: %s"
+                                    .formatted(
+                                            compiler.getFileName(),
+                                            said.lines()
+                                                    .filter(line -> line.contains("error"))
+                                                    .findFirst()
+                                                    .orElse(said)
+                                                    .strip()));
+                });
     }
 }

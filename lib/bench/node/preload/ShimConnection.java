@@ -29,8 +29,7 @@ final class ShimConnection {
     private volatile WritableByteChannel answers;
 
     /** A pipe that the program has open under this file descriptor. */
-    private record PipeEnd(long descriptor, long inode) {
-    }
+    private record PipeEnd(long descriptor, long inode) {}
 
     ShimConnection(SocketChannel socket, ByteBuffer greeting) {
         this.socket = socket;
@@ -89,8 +88,15 @@ final class ShimConnection {
     }
 
     private void welcome(long nanos, long wallLagNanos, boolean usesPipes, byte[] handover) {
-        write(socket, ByteBuffer.allocate(3 * Long.BYTES + HANDOVER_BYTES).order(ByteOrder.nativeOrder())
-                .putLong(nanos).putLong(wallLagNanos).putLong(usesPipes ? 1 : 0).put(handover).rewind());
+        write(
+                socket,
+                ByteBuffer.allocate(3 * Long.BYTES + HANDOVER_BYTES)
+                        .order(ByteOrder.nativeOrder())
+                        .putLong(nanos)
+                        .putLong(wallLagNanos)
+                        .putLong(usesPipes ? 1 : 0)
+                        .put(handover)
+                        .rewind());
     }
 
     /** Fills the buffer with the program's next question. Returns false if the program has gone. */

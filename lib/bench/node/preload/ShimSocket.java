@@ -54,8 +54,12 @@ final class ShimSocket {
             try {
                 return new ShimSocket(SHORT_FOLDER);
             } catch (IOException _) {
-                throw new NotSimulatableException("cannot run in virtual time, because no socket can be opened in "
-                        + temporaryFolder + " (" + e.getMessage() + "): set java.io.tmpdir to another folder");
+                throw new NotSimulatableException(
+                        "cannot run in virtual time, because no socket can be opened in "
+                                + temporaryFolder
+                                + " ("
+                                + e.getMessage()
+                                + "): set java.io.tmpdir to another folder");
             }
         }
     }

@@ -21,8 +21,7 @@ public interface StackListener {
     void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin);
 
     /** Reports where the thread of the next write has last waited, or where its timer was set. A process may do so. */
-    default void wokeAt(List<Frame> stack) {
-    }
+    default void wokeAt(List<Frame> stack) {}
 
     /**
      * Reports all threads of the node, from within {@link bench.net.Node#kill}. Usually they all wait. If the node is
@@ -31,8 +30,7 @@ public interface StackListener {
     void threadsAtEnd(List<ThreadState> threads);
 
     /** Reports that a node in this JVM reads its messages with lines of its own, and not through the helper. */
-    default void readsInOwnLoop() {
-    }
+    default void readsInOwnLoop() {}
 
     /** What takes the lines that the node executes at the moment. */
     LineListener lines();

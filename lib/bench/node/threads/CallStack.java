@@ -6,8 +6,9 @@ import bench.finding.Frame;
 /** Finds the program's own lines in the stack of one of its threads. */
 public record CallStack(ThreadedProgram program) {
     /** Each stall walks a stack, which is several times faster without the methods, and in one batch. */
-    private static final StackWalker CLASSES = StackWalker.getInstance(
-            Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.DROP_METHOD_INFO), 32);
+    private static final StackWalker CLASSES =
+            StackWalker.getInstance(
+                    Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.DROP_METHOD_INFO), 32);
 
     /** Whether the current thread is in a method of such a class. */
     static boolean has(Predicate<Class<?>> wanted) {
@@ -59,8 +60,11 @@ public record CallStack(ThreadedProgram program) {
 
     /** The configuration file of a logging library, if the current thread runs in such a library. */
     Optional<String> logConfiguration() {
-        return program.logConfiguration().filter(_ -> Stream.of(new Throwable().getStackTrace())
-                .takeWhile(frame -> !isOwn(frame)).anyMatch(frame -> frame.getClassName().matches("(?i).*log.*")));
+        return program.logConfiguration()
+                .filter(_ ->
+                        Stream.of(new Throwable().getStackTrace())
+                                .takeWhile(frame -> !isOwn(frame))
+                                .anyMatch(frame -> frame.getClassName().matches("(?i).*log.*")));
     }
 
     /** What the program has called last, such as {@code CompletableFuture.get}. */

@@ -12,11 +12,15 @@ final class ClassHierarchy {
 
         static Outline of(byte[] classFile) {
             ClassModel type = ClassFile.of().parse(classFile);
-            return new Outline(type.superclass().map(parent -> JdkCopy.originalName(parent.asSymbol())),
-                    type.methods().stream().map(method -> method.methodName().stringValue() + method.methodType())
+            return new Outline(
+                    type.superclass().map(parent -> JdkCopy.originalName(parent.asSymbol())),
+                    type.methods().stream()
+                            .map(method -> method.methodName().stringValue() + method.methodType())
                             .collect(Collectors.toSet()),
-                    type.fields().stream().filter(field -> field.flags().has(AccessFlag.FINAL))
-                            .map(field -> field.fieldName().stringValue()).collect(Collectors.toSet()));
+                    type.fields().stream()
+                            .filter(field -> field.flags().has(AccessFlag.FINAL))
+                            .map(field -> field.fieldName().stringValue())
+                            .collect(Collectors.toSet()));
         }
     }
 
@@ -53,8 +57,11 @@ final class ClassHierarchy {
     }
 
     boolean isFinal(String type, String field) {
-        return outline(type).filter(outline -> outline.finalFields.contains(field)
-                || outline.superclass.isPresent() && isFinal(outline.superclass.get(), field)).isPresent();
+        return outline(type)
+                .filter(outline ->
+                        outline.finalFields.contains(field)
+                                || outline.superclass.isPresent() && isFinal(outline.superclass.get(), field))
+                .isPresent();
     }
 
     private Optional<Outline> outline(String type) {

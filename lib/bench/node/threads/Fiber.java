@@ -9,28 +9,35 @@ public final class Fiber {
     public final int number;
     final NodeThread thread;
     final Semaphore turn = new Semaphore(0);
+
     /** The virtual thread that runs it, from its start to its end. */
     volatile Optional<Thread> carrier = Optional.empty();
 
     /** As the program sees it. */
     Thread.State state = Thread.State.NEW;
+
     /** Present while it waits. */
     Optional<Reason> reason = Optional.empty();
+
     long deadlineNanos = Scheduler.NEVER;
     final List<Fiber> joiners = new ArrayList<>(0);
     boolean isInterrupted;
     boolean hasPermit;
+
     /** For hash tables and work queues, in place of that of ThreadLocalRandom. */
     int probe;
 
     /** What has last woken it, and what it works for. */
     public Cause cause = Cause.START;
+
     Task task;
 
     /** How many static initializers it is in. There, the JVM keeps a virtual thread on its carrier. */
     int initializers;
+
     /** The objects whose monitors it has, and which also take those themselves, unseen by the simulation. */
     final List<Object> selfLocking = new ArrayList<>(0);
+
     /** How many streams it was evaluating when it began a parallel one; empty once that is known to have ended. */
     OptionalInt streamsAroundParallel = OptionalInt.empty();
 
@@ -38,7 +45,12 @@ public final class Fiber {
 
     /** Why a thread does not run. */
     enum Reason {
-        MONITOR, NOTIFICATION, PARK, JOIN, SLEEP, INPUT,
+        MONITOR,
+        NOTIFICATION,
+        PARK,
+        JOIN,
+        SLEEP,
+        INPUT,
         /** It could run, but has been taken off its processor. */
         PREEMPTION
     }
@@ -78,10 +90,11 @@ public final class Fiber {
     void beginWait(Reason why, long untilNanos) {
         reason = Optional.of(why);
         deadlineNanos = untilNanos;
-        state = switch (why) {
-            case MONITOR -> Thread.State.BLOCKED;
-            case INPUT, PREEMPTION -> Thread.State.RUNNABLE;
-            default -> untilNanos == Scheduler.NEVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
-        };
+        state =
+                switch (why) {
+                    case MONITOR -> Thread.State.BLOCKED;
+                    case INPUT, PREEMPTION -> Thread.State.RUNNABLE;
+                    default -> untilNanos == Scheduler.NEVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+                };
     }
 }

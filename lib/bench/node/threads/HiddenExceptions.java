@@ -10,19 +10,29 @@ import bench.rules.Rule;
 /** Records the exceptions that a node does not print itself. Those that no JVM would show get a line in its log. */
 final class HiddenExceptions {
     /** What programs throw themselves to report a timeout or an error reply. */
-    private static final Set<Class<?>> DELIBERATE = Set.of(Exception.class, RuntimeException.class,
-            IllegalStateException.class, IllegalArgumentException.class, IOException.class);
+    private static final Set<Class<?>> DELIBERATE =
+            Set.of(
+                    Exception.class,
+                    RuntimeException.class,
+                    IllegalStateException.class,
+                    IllegalArgumentException.class,
+                    IOException.class);
+
     /** In the message of an error: a class of the real JDK, where the program may have expected its copy. */
     private static final Pattern COPIED_ORIGINAL =
             Pattern.compile("[ '(]java\\.util\\.(concurrent\\.|Vector|Stack|Hashtable|Properties)");
+
     /** How the JVM's message names a class that it refuses to load. */
     private static final Pattern MALFORMED_CLASS = Pattern.compile("in class (?:file )?(\\S+)$");
+
     /** A chain of causes may be a cycle. */
     private static final int MAX_CAUSES = 20;
 
     private final ThreadedNode node;
+
     /** An exception passes from one future to the next, and from one catch block to the next. */
     private final Set<Throwable> logged = Collections.newSetFromMap(new IdentityHashMap<>());
+
     private Optional<Throwable> lastFatal = Optional.empty();
 
     HiddenExceptions(ThreadedNode node) {
@@ -71,8 +81,8 @@ final class HiddenExceptions {
     }
 
     private Thrown describe(Throwable cause, Fate fate) {
-        return new Thrown(fate, cause.getClass().getSimpleName(), cause.toString(),
-                node.stack.own(cause.getStackTrace()));
+        return new Thrown(
+                fate, cause.getClass().getSimpleName(), cause.toString(), node.stack.own(cause.getStackTrace()));
     }
 
     private void logIfRace(Throwable exception, Fate fate) {
@@ -89,12 +99,20 @@ final class HiddenExceptions {
     void checkLinkage(Throwable exception) {
         Throwable cause = rootOf(exception);
         String text = String.valueOf(cause.getMessage());
-        boolean mixesCopyAndOriginal = cause instanceof ClassCastException
-                && text.contains(JdkCopy.PREFIX + "java.") && COPIED_ORIGINAL.matcher(text).find();
-        boolean isOwnMismatch = node.follows(Rule.EXACT_FALLBACK) && !(cause instanceof IllegalAccessError)
-                && !COPIED_ORIGINAL.matcher(text).find() && !text.contains("bench.node."); // as between two jars
-        if (cause instanceof VerifyError || cause instanceof IncompatibleClassChangeError && !isOwnMismatch
-                || cause instanceof ClassFormatError || mixesCopyAndOriginal || JdkCopy.hasFailedToLink(exception)
+        boolean mixesCopyAndOriginal =
+                cause instanceof ClassCastException
+                        && text.contains(JdkCopy.PREFIX + "java.")
+                        && COPIED_ORIGINAL.matcher(text).find();
+        boolean isOwnMismatch =
+                node.follows(Rule.EXACT_FALLBACK)
+                        && !(cause instanceof IllegalAccessError)
+                        && !COPIED_ORIGINAL.matcher(text).find()
+                        && !text.contains("bench.node."); // as between two jars
+        if (cause instanceof VerifyError
+                || cause instanceof IncompatibleClassChangeError && !isOwnMismatch
+                || cause instanceof ClassFormatError
+                || mixesCopyAndOriginal
+                || JdkCopy.hasFailedToLink(exception)
                 || JdkCopy.hasFailedToLink(cause)) {
             node.scheduler.refuseAndUnwind(describeLinkage(cause, text));
         }
@@ -112,7 +130,8 @@ final class HiddenExceptions {
 
     /** Whether the exception ends the task itself, and not a future that the task has completed. */
     private boolean isInPeriodicTask() {
-        return Stream.of(new Throwable().getStackTrace()).takeWhile(frame -> !node.stack.isOwn(frame))
+        return Stream.of(new Throwable().getStackTrace())
+                .takeWhile(frame -> !node.stack.isOwn(frame))
                 .anyMatch(frame -> frame.getMethodName().equals("runAndReset"));
     }
 
@@ -121,7 +140,8 @@ final class HiddenExceptions {
             return Stream.of(cause.getStackTrace()).limit(1).noneMatch(node.stack::isOwn);
         }
         Class<?> type = cause.getClass();
-        return !DELIBERATE.contains(type) && !type.getPackageName().equals("java.util.concurrent")
+        return !DELIBERATE.contains(type)
+                && !type.getPackageName().equals("java.util.concurrent")
                 && (type.getModule().isNamed() || RedirectTable.SHARED.has(type.getName()));
     }
 
@@ -131,8 +151,13 @@ final class HiddenExceptions {
             Thrown thrown = describe(cause, fate);
             node.observer.executes(stack.getFirst()); // the line of its step
             node.announce(thrown);
-            node.streams.log("[hidden %s %s] %s: %s".formatted(fate.name().toLowerCase(Locale.ROOT), thrown.type(),
-                    thrown.place(), thrown.text()));
+            node.streams.log(
+                    "[hidden %s %s] %s: %s"
+                            .formatted(
+                                    fate.name().toLowerCase(Locale.ROOT),
+                                    thrown.type(),
+                                    thrown.place(),
+                                    thrown.text()));
         }
     }
 
@@ -140,8 +165,15 @@ final class HiddenExceptions {
     void print(Thread thread, Throwable exception) {
         String prefix = "Exception in thread \"" + thread.getName() + "\" ";
         StreamMonitors.awaitStderr();
-        node.announce(new Thrown(Fate.ENDED_THREAD, exception.getClass().getSimpleName(), prefix + exception,
-                withCauses(exception).flatMap(it -> node.stack.own(it.getStackTrace()).stream()).distinct().toList()));
+        node.announce(
+                new Thrown(
+                        Fate.ENDED_THREAD,
+                        exception.getClass().getSimpleName(),
+                        prefix + exception,
+                        withCauses(exception)
+                                .flatMap(it -> node.stack.own(it.getStackTrace()).stream())
+                                .distinct()
+                                .toList()));
         node.streams.err.print(prefix);
         exception.printStackTrace(node.streams.err);
         node.takeAnnounced(); // the program may have redirected its stderr

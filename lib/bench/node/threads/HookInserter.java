@@ -15,14 +15,17 @@ final class HookInserter implements CodeTransform {
     private final ThreadRedirector redirector;
     private final MethodModel method;
     private final ClassDesc self;
+
     /** As in {@code redirects.txt}. */
     private final String name;
+
     private final boolean isInitializer;
     private final boolean isConstructor;
     private final boolean hasStalls;
     private final Set<Label> catchBlocks;
     private Label body;
     private boolean beginsCatchBlock;
+
     /** The number of the last place for a stall. It is the same in each JVM, and with probes. */
     private int site;
 
@@ -36,8 +39,11 @@ final class HookInserter implements CodeTransform {
         this.isInitializer = method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME);
         this.isConstructor = method.methodName().equalsString(ConstantDescs.INIT_NAME);
         this.hasStalls = redirector.sites().areIn(method);
-        this.catchBlocks = original.exceptionHandlers().stream().filter(handler -> handler.catchType().isPresent())
-                .map(ExceptionCatch::handler).collect(Collectors.toSet());
+        this.catchBlocks =
+                original.exceptionHandlers().stream()
+                        .filter(handler -> handler.catchType().isPresent())
+                        .map(ExceptionCatch::handler)
+                        .collect(Collectors.toSet());
         this.site = (int) Scheduler.mix((name + method.methodType()).hashCode());
     }
 
@@ -101,15 +107,18 @@ final class HookInserter implements CodeTransform {
                 }
                 code.with(lambda);
             }
-            case ConstantInstruction constant when part.isOwn() && constant.constantValue() instanceof String text
-                    && RedirectTable.UNSUPPORTED_FILES.has(text) ->
+            case ConstantInstruction constant
+                    when part.isOwn()
+                            && constant.constantValue() instanceof String text
+                            && RedirectTable.UNSUPPORTED_FILES.has(text) ->
                     call(code.with(constant).dup(), "unsupported", "(Ljava/lang/String;)V");
             case StoreInstruction store when beginsCatchBlock && part.isOwn() ->
                     call(code.with(store).aload(store.slot()), "caught", "(Ljava/lang/Throwable;)V");
             default -> code.with(element);
         }
-        beginsCatchBlock = element instanceof LabelTarget target && catchBlocks.contains(target.label())
-                || beginsCatchBlock && !(element instanceof Instruction);
+        beginsCatchBlock =
+                element instanceof LabelTarget target && catchBlocks.contains(target.label())
+                        || beginsCatchBlock && !(element instanceof Instruction);
     }
 
     private CodeBuilder beforeReturn(CodeBuilder code, ReturnInstruction end) {
@@ -129,8 +138,10 @@ final class HookInserter implements CodeTransform {
             return;
         }
         MethodTypeDesc getter = MethodTypeDesc.of(access.typeSymbol());
-        Optional<Consumer<CodeBuilder>> substitute = RedirectTable.SUBSTITUTED.has(owner + "#" + field)
-                ? ThreadRedirector.substitute(field, getter) : Optional.empty();
+        Optional<Consumer<CodeBuilder>> substitute =
+                RedirectTable.SUBSTITUTED.has(owner + "#" + field)
+                        ? ThreadRedirector.substitute(field, getter)
+                        : Optional.empty();
         if (substitute.isPresent()) {
             substitute.get().accept(code);
             return;
@@ -178,8 +189,11 @@ final class HookInserter implements CodeTransform {
     private void wrapCallback(CodeBuilder code, List<ClassDesc> parameters) {
         if (parameters.size() == 1 && StallingCallbacks.TYPES.contains(parameters.getFirst())) {
             ClassDesc type = parameters.getFirst();
-            code.loadConstant(++site).invokestatic(ThreadRedirector.describe(StallingCallbacks.class),
-                    "of" + type.displayName(), MethodTypeDesc.of(type, type, ConstantDescs.CD_int));
+            code.loadConstant(++site)
+                    .invokestatic(
+                            ThreadRedirector.describe(StallingCallbacks.class),
+                            "of" + type.displayName(),
+                            MethodTypeDesc.of(type, type, ConstantDescs.CD_int));
         }
     }
 
@@ -198,9 +212,14 @@ final class HookInserter implements CodeTransform {
         }
         Label handler = code.newBoundLabel();
         leaveMethod(code).athrow().exceptionCatchAll(body, handler, handler);
-        keepFrames(code, original, List.of(StackMapFrameInfo.of(handler,
-                isStatic() ? List.of() : List.of(StackMapFrameInfo.ObjectVerificationTypeInfo.of(self)),
-                List.of(StackMapFrameInfo.ObjectVerificationTypeInfo.of(ConstantDescs.CD_Throwable)))));
+        keepFrames(
+                code,
+                original,
+                List.of(
+                        StackMapFrameInfo.of(
+                                handler,
+                                isStatic() ? List.of() : List.of(StackMapFrameInfo.ObjectVerificationTypeInfo.of(self)),
+                                List.of(StackMapFrameInfo.ObjectVerificationTypeInfo.of(ConstantDescs.CD_Throwable)))));
     }
 
     private CodeBuilder leaveMethod(CodeBuilder code) {

@@ -8,8 +8,7 @@ import module java.base;
  */
 public final class Hooks {
 
-    private Hooks() {
-    }
+    private Hooks() {}
 
     public static void enter(Object monitor) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
@@ -53,7 +52,8 @@ public final class Hooks {
 
     /** Reflection reaches the JDK's own method, and not its substitute or its copy. */
     public static void reflects(Executable target) {
-        reflects(target.getDeclaringClass().getName(),
+        reflects(
+                target.getDeclaringClass().getName(),
                 target instanceof Method ? target.getName() : ConstantDescs.INIT_NAME);
     }
 

@@ -5,16 +5,17 @@ import module java.base;
 /** The methods of the JDK that a class of the program can inherit, and with which it can implement an interface. */
 public final class InheritedMethods {
     /** A simulated node can extend these types, and they have redirected or unsupported instance methods. */
-    private static final List<Method> METHODS = Stream.of(Thread.class, ThreadGroup.class, ReferenceQueue.class,
-                    Collection.class)
-            .flatMap(type -> Stream.of(type.getDeclaredMethods()))
-            .filter(method -> Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers()))
-            .toList();
-    private static final Map<String, List<Method>> BY_SIGNATURE = METHODS.stream()
-            .collect(Collectors.groupingBy(method -> method.getName() + descriptorOf(method)));
+    private static final List<Method> METHODS =
+            Stream.of(Thread.class, ThreadGroup.class, ReferenceQueue.class, Collection.class)
+                    .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                    .filter(method ->
+                            Modifier.isPublic(method.getModifiers()) && !Modifier.isStatic(method.getModifiers()))
+                    .toList();
 
-    private InheritedMethods() {
-    }
+    private static final Map<String, List<Method>> BY_SIGNATURE =
+            METHODS.stream().collect(Collectors.groupingBy(method -> method.getName() + descriptorOf(method)));
+
+    private InheritedMethods() {}
 
     static List<Method> matching(String name, String descriptor) {
         return BY_SIGNATURE.getOrDefault(name + descriptor, List.of());
@@ -30,14 +31,18 @@ public final class InheritedMethods {
             return called;
         }
         return matching(called.getName(), descriptorOf(called)).stream()
-                .filter(method -> inherits(receiver, method)).findFirst().orElse(called);
+                .filter(method -> inherits(receiver, method))
+                .findFirst()
+                .orElse(called);
     }
 
     /** Emits the instructions that replace a receiver on the stack by whether it inherits this method. */
     static CodeBuilder test(CodeBuilder code, Method method) {
-        return code.loadConstant(METHODS.indexOf(method)).invokestatic(
-                ThreadRedirector.describe(InheritedMethods.class), "inherits",
-                MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Object, ConstantDescs.CD_int));
+        return code.loadConstant(METHODS.indexOf(method))
+                .invokestatic(
+                        ThreadRedirector.describe(InheritedMethods.class),
+                        "inherits",
+                        MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Object, ConstantDescs.CD_int));
     }
 
     public static boolean inherits(Object receiver, int methodIndex) {
@@ -46,8 +51,11 @@ public final class InheritedMethods {
 
     private static boolean inherits(Object receiver, Method method) {
         try {
-            return method.getDeclaringClass().isInstance(receiver) && (Modifier.isFinal(method.getModifiers())
-                    || receiver.getClass().getMethod(method.getName(), method.getParameterTypes()).equals(method));
+            return method.getDeclaringClass().isInstance(receiver)
+                    && (Modifier.isFinal(method.getModifiers())
+                            || receiver.getClass()
+                                    .getMethod(method.getName(), method.getParameterTypes())
+                                    .equals(method));
         } catch (NoSuchMethodException e) {
             throw new AssertionError("a subclass has all public methods", e);
         }

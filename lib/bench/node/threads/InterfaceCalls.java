@@ -16,6 +16,7 @@ import java.lang.constant.DirectMethodHandleDesc.Kind;
 final class InterfaceCalls implements ClassTransform {
     private final ClassModel model;
     private final ThreadRedirector redirector;
+
     /** For each method of an interface, the new method that is called in its place. */
     private final Map<MemberRefEntry, DirectMethodHandleDesc> dispatchers = new LinkedHashMap<>();
 
@@ -37,7 +38,8 @@ final class InterfaceCalls implements ClassTransform {
             return Optional.empty();
         }
         return InheritedMethods.matching(call.name().stringValue(), call.type().stringValue()).stream()
-                .filter(method -> refusal(method).isPresent() || substitute(method).isPresent()).findFirst();
+                .filter(method -> refusal(method).isPresent() || substitute(method).isPresent())
+                .findFirst();
     }
 
     private Optional<Consumer<CodeBuilder>> refusal(Method method) {
@@ -52,21 +54,28 @@ final class InterfaceCalls implements ClassTransform {
     public void accept(ClassBuilder type, ClassElement element) {
         if (element instanceof MethodModel method && method.code().orElse(null) instanceof CodeAttribute original) {
             CodeTransform calls = this::redirect;
-            type.transformMethod(method, MethodTransform.transformingCode(calls.andThen(
-                    CodeTransform.endHandler(code -> HookInserter.keepFrames(code, original, List.of())))));
+            type.transformMethod(
+                    method,
+                    MethodTransform.transformingCode(
+                            calls.andThen(
+                                    CodeTransform.endHandler(
+                                            code -> HookInserter.keepFrames(code, original, List.of())))));
         } else {
             type.with(element);
         }
     }
 
     private void redirect(CodeBuilder code, CodeElement element) {
-        if (element instanceof InvokeInstruction call && call.opcode() == Opcode.INVOKEINTERFACE
+        if (element instanceof InvokeInstruction call
+                && call.opcode() == Opcode.INVOKEINTERFACE
                 && reached(call.method()).isPresent()) {
             DirectMethodHandleDesc dispatcher = dispatcherOf(call.method());
             code.invokestatic(dispatcher.owner(), dispatcher.methodName(), dispatcher.invocationType(), isInterface());
-        } else if (element instanceof InvokeDynamicInstruction site && isPlainLambda(site)
+        } else if (element instanceof InvokeDynamicInstruction site
+                && isPlainLambda(site)
                 && site.invokedynamic().bootstrap().arguments().get(1) instanceof MethodHandleEntry target
-                && target.kind() == MethodHandleInfo.REF_invokeInterface && reached(target.reference()).isPresent()) {
+                && target.kind() == MethodHandleInfo.REF_invokeInterface
+                && reached(target.reference()).isPresent()) {
             code.invokedynamic(referringTo(dispatcherOf(target.reference()), site));
         } else {
             code.with(element);
@@ -84,23 +93,33 @@ final class InterfaceCalls implements ClassTransform {
     private static DynamicCallSiteDesc referringTo(DirectMethodHandleDesc dispatcher, InvokeDynamicInstruction site) {
         ConstantDesc[] arguments = site.bootstrapArgs().toArray(ConstantDesc[]::new);
         arguments[1] = dispatcher;
-        MethodTypeDesc type = MethodTypeDesc.of(site.typeSymbol().returnType(),
-                dispatcher.invocationType().parameterList().subList(0, site.typeSymbol().parameterCount()));
+        MethodTypeDesc type =
+                MethodTypeDesc.of(
+                        site.typeSymbol().returnType(),
+                        dispatcher.invocationType().parameterList().subList(0, site.typeSymbol().parameterCount()));
         return DynamicCallSiteDesc.of(site.bootstrapMethod(), site.name().stringValue(), type, arguments);
     }
 
     private DirectMethodHandleDesc dispatcherOf(MemberRefEntry call) {
         MethodTypeDesc type = MethodTypeDesc.ofDescriptor(call.type().stringValue());
-        return dispatchers.computeIfAbsent(call, _ -> MethodHandleDesc.ofMethod(
-                isInterface() ? Kind.INTERFACE_STATIC : Kind.STATIC, model.thisClass().asSymbol(),
-                "dispatch$" + dispatchers.size(), type.insertParameterTypes(0, call.owner().asSymbol())));
+        return dispatchers.computeIfAbsent(
+                call,
+                _ ->
+                        MethodHandleDesc.ofMethod(
+                                isInterface() ? Kind.INTERFACE_STATIC : Kind.STATIC,
+                                model.thisClass().asSymbol(),
+                                "dispatch$" + dispatchers.size(),
+                                type.insertParameterTypes(0, call.owner().asSymbol())));
     }
 
     @Override
     public void atEnd(ClassBuilder type) {
-        dispatchers.forEach((call, dispatcher) -> type.withMethodBody(dispatcher.methodName(),
-                dispatcher.invocationType(), ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC,
-                code -> dispatch(code, call, dispatcher.invocationType())));
+        dispatchers.forEach((call, dispatcher) ->
+                type.withMethodBody(
+                        dispatcher.methodName(),
+                        dispatcher.invocationType(),
+                        ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC,
+                        code -> dispatch(code, call, dispatcher.invocationType())));
     }
 
     /** If the receiver inherits the JDK's method, this does what a direct call would. Otherwise it makes the call. */
@@ -110,14 +129,21 @@ final class InterfaceCalls implements ClassTransform {
         Label unchanged = code.newLabel();
         InheritedMethods.test(code.aload(0), method).ifeq(unchanged);
         refusal(method).ifPresent(refusal -> refusal.accept(code));
-        substitute(method).ifPresent(substitute -> {
-            substitute.accept(loadArguments(code.aload(0).checkcast(ownerOf(method)), operands));
-            code.return_(result);
-        });
-        loadArguments(code.labelBinding(unchanged).aload(0), operands).invoke(Opcode.INVOKEINTERFACE, call)
+        substitute(method)
+                .ifPresent(substitute -> {
+                    substitute.accept(loadArguments(code.aload(0).checkcast(ownerOf(method)), operands));
+                    code.return_(result);
+                });
+        loadArguments(code.labelBinding(unchanged).aload(0), operands)
+                .invoke(Opcode.INVOKEINTERFACE, call)
                 .return_(result);
-        code.with(StackMapTableAttribute.of(List.of(StackMapFrameInfo.of(unchanged,
-                operands.parameterList().stream().map(InterfaceCalls::inFrame).toList(), List.of()))));
+        code.with(
+                StackMapTableAttribute.of(
+                        List.of(
+                                StackMapFrameInfo.of(
+                                        unchanged,
+                                        operands.parameterList().stream().map(InterfaceCalls::inFrame).toList(),
+                                        List.of()))));
     }
 
     private static CodeBuilder loadArguments(CodeBuilder code, MethodTypeDesc operands) {

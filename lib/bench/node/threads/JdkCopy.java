@@ -14,14 +14,18 @@ final class JdkCopy extends ClassLoader {
 
     private static final String IN_DESCRIPTOR = "L" + PREFIX.replace('.', '/') + "java/";
     private static final Pattern TYPE = Pattern.compile("(?<=^|L)(?:java/util|jdk/internal)/[\\w/$]+");
+
     /** Only its synchronized views are needed, so other classes keep the original. */
     private static final String COLLECTIONS = "java.util.Collections";
+
     /** The iterators of Vector read a protected field of it, and so must be in its package. */
     private static final String ABSTRACT_LIST = "java.util.AbstractList";
+
     /** Internal types that copied classes extend. */
-    private static final Map<String, Class<?>> STAND_INS = Map.of(
-            "jdk.internal.vm.ThreadContainer", JdkSubstitutes.Container.class,
-            "jdk.internal.access.JavaUtilConcurrentFJPAccess", JdkSubstitutes.Access.class);
+    private static final Map<String, Class<?>> STAND_INS =
+            Map.of(
+                    "jdk.internal.vm.ThreadContainer", JdkSubstitutes.Container.class,
+                    "jdk.internal.access.JavaUtilConcurrentFJPAccess", JdkSubstitutes.Access.class);
 
     static final JdkCopy INSTANCE = new JdkCopy();
 
@@ -40,12 +44,15 @@ final class JdkCopy extends ClassLoader {
 
     static String originalName(ClassDesc type) {
         String descriptor = type.descriptorString();
-        return !type.isClassOrInterface() ? descriptor
+        return !type.isClassOrInterface()
+                ? descriptor
                 : originalName(descriptor.substring(1, descriptor.length() - 1).replace('/', '.'));
     }
 
     static String originalDescriptor(MethodTypeDesc signature) {
-        return signature.descriptorString().replace(IN_DESCRIPTOR, "Ljava/")
+        return signature
+                .descriptorString()
+                .replace(IN_DESCRIPTOR, "Ljava/")
                 .replace(NodeLocalRandom.class.descriptorString(), ThreadLocalRandom.class.descriptorString());
     }
 
@@ -62,16 +69,24 @@ final class JdkCopy extends ClassLoader {
             return false;
         }
         return String.valueOf(thrown.getMessage()).replace('/', '.').contains(PREFIX + "java.")
-                || Stream.of(thrown.getStackTrace()).map(StackTraceElement::getClassName)
+                || Stream.of(thrown.getStackTrace())
+                        .map(StackTraceElement::getClassName)
                         .dropWhile(name -> Stream.of("java.", "jdk.", "bench.").anyMatch(name::startsWith))
-                        .limit(1).anyMatch(name -> name.startsWith(PREFIX + "java."));
+                        .limit(1)
+                        .anyMatch(name -> name.startsWith(PREFIX + "java."));
     }
 
     /** Makes a class refer to the copies. */
     static byte[] rename(String name, byte[] classFile, Set<Rule> rules) {
-        return new TypeRenamer(text -> !text.contains("java/util/") && !text.contains("jdk/internal/") ? text
-                : TYPE.matcher(text).replaceAll(type -> Matcher.quoteReplacement(
-                        newName(type.group().replace('/', '.'), name, rules).replace('.', '/')))).rename(classFile);
+        return new TypeRenamer(text ->
+                !text.contains("java/util/") && !text.contains("jdk/internal/")
+                        ? text
+                        : TYPE.matcher(text)
+                                .replaceAll(type ->
+                                        Matcher.quoteReplacement(
+                                                newName(type.group().replace('/', '.'), name, rules)
+                                                        .replace('.', '/'))))
+                .rename(classFile);
     }
 
     private static String newName(String type, String user, Set<Rule> rules) {
@@ -101,8 +116,11 @@ final class JdkCopy extends ClassLoader {
         if (original.equals(name)) {
             throw new ClassNotFoundException(name);
         }
-        byte[] bytes = rewriter.rewrite(original, rewriter.hierarchy().read(original)
-                .orElseThrow(() -> new ClassNotFoundException(name)), ThreadRewriter.Part.JDK);
+        byte[] bytes =
+                rewriter.rewrite(
+                        original,
+                        rewriter.hierarchy().read(original).orElseThrow(() -> new ClassNotFoundException(name)),
+                        ThreadRewriter.Part.JDK);
         return defineClass(name, bytes, 0, bytes.length);
     }
 }

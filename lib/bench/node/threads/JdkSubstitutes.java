@@ -11,16 +11,13 @@ public final class JdkSubstitutes {
 
     /** Extended in place of ThreadContainer, which only serves thread dumps. */
     public static class Container {
-        protected Container(boolean isShared) {
-        }
+        protected Container(boolean isShared) {}
     }
 
     /** Implemented in place of an interface by which the JDK reaches into its own pool. */
-    public interface Access {
-    }
+    public interface Access {}
 
-    private JdkSubstitutes() {
-    }
+    private JdkSubstitutes() {}
 
     /** @param time milliseconds since 1970 if it is absolute, and otherwise nanoseconds, or 0 for no limit */
     public static void park(Object unsafe, boolean isAbsolute, long time) {

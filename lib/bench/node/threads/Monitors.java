@@ -4,24 +4,28 @@ import module java.base;
 
 /** The monitors of one node: {@code synchronized}, {@code wait} and {@code notify}. */
 final class Monitors {
-    private static final ClassValue<Boolean> IS_SELF_LOCKING = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return RedirectTable.LOCKING.has(type.getName())
-                    || type.getSuperclass() != null && get(type.getSuperclass());
-        }
-    };
+    private static final ClassValue<Boolean> IS_SELF_LOCKING =
+            new ClassValue<>() {
+                @Override
+                protected Boolean computeValue(Class<?> type) {
+                    return RedirectTable.LOCKING.has(type.getName())
+                            || type.getSuperclass() != null && get(type.getSuperclass());
+                }
+            };
 
     private final Scheduler scheduler;
     private final ThreadObserver observer;
+
     /** Only those in use. */
     private final Map<Object, Monitor> monitors = new IdentityHashMap<>();
 
     private static final class Monitor {
         private final List<Fiber> entering = new LinkedList<>();
         private final List<Fiber> waiting = new LinkedList<>();
+
         /** Meaningful while the depth is above 0. */
         private Fiber owner;
+
         private int depth;
     }
 

@@ -25,6 +25,7 @@ public final class NodeStreams {
     InputStream in = stdin;
     PrintStream out;
     PrintStream err;
+
     /** For {@code IO.readln}. */
     final Supplier<BufferedReader> lines =
             new Lazy<>(() -> new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)));
@@ -127,7 +128,9 @@ public final class NodeStreams {
 
         /** One message may take several writes. A kill before any of them has the same effect. */
         private boolean isKilledBefore(int length) {
-            return node.machine.hasKillPoints() && length > 0 && unfinished().isEmpty()
+            return node.machine.hasKillPoints()
+                    && length > 0
+                    && unfinished().isEmpty()
                     && node.machine.diesAt(KillPoint.BEFORE_SEND);
         }
     }
@@ -135,8 +138,10 @@ public final class NodeStreams {
     /** Gives out one message at a time, so that it is known which one the program works on. */
     private final class Input extends InputStream {
         private ByteArrayInputStream line = new ByteArrayInputStream(new byte[0]);
+
         /** Whether the last call was a read. A buffer then asks for more, to take that along. */
         private boolean hasJustRead;
+
         private boolean isClosed;
 
         @Override

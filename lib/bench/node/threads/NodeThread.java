@@ -94,8 +94,9 @@ public class NodeThread extends Thread {
     /** Loggers count frames from the top, so the current thread has one for this call, as in the JDK. */
     @Override
     public StackTraceElement[] getStackTrace() {
-        return fiber.carrier.map(real -> real == currentThread() ? new Throwable().getStackTrace()
-                : real.getStackTrace()).orElse(new StackTraceElement[0]);
+        return fiber.carrier
+                .map(real -> real == currentThread() ? new Throwable().getStackTrace() : real.getStackTrace())
+                .orElse(new StackTraceElement[0]);
     }
 
     @Override

@@ -11,12 +11,13 @@ import bench.rules.Rule;
 public final class ParallelStreams {
     private static final Set<ClassDesc> TYPES =
             Stream.of(BaseStream.class, Stream.class, IntStream.class, LongStream.class, DoubleStream.class)
-                    .map(ThreadRedirector::describe).collect(Collectors.toSet());
+                    .map(ThreadRedirector::describe)
+                    .collect(Collectors.toSet());
+
     /** These return no stream, and still evaluate none. */
     private static final Set<String> NOT_TERMINAL = Set.of("isParallel", "close", "builder");
 
-    private ParallelStreams() {
-    }
+    private ParallelStreams() {}
 
     /** The instructions that come before a terminal operation. Until then, a stream knows that it is parallel. */
     static Optional<Consumer<CodeBuilder>> guard(ClassDesc owner, String name, MethodTypeDesc type) {
@@ -27,9 +28,16 @@ public final class ParallelStreams {
         List<ClassDesc> types = (isConcat ? type : type.insertParameterTypes(0, owner)).parameterList();
         return Optional.of(code -> {
             Operands operands = Operands.take(code, types);
-            IntStream.range(0, types.size()).filter(index -> TYPES.contains(types.get(index))).forEach(index ->
-                    operands.load(index).invokestatic(ThreadRedirector.describe(ParallelStreams.class), "evaluates",
-                            MethodTypeDesc.of(ConstantDescs.CD_void, ThreadRedirector.describe(BaseStream.class))));
+            IntStream.range(0, types.size())
+                    .filter(index -> TYPES.contains(types.get(index)))
+                    .forEach(index ->
+                            operands.load(index)
+                                    .invokestatic(
+                                            ThreadRedirector.describe(ParallelStreams.class),
+                                            "evaluates",
+                                            MethodTypeDesc.of(
+                                                    ConstantDescs.CD_void,
+                                                    ThreadRedirector.describe(BaseStream.class))));
             operands.loadAll();
         });
     }

@@ -16,11 +16,15 @@ final class ProcessState {
     final Path folder;
     final long pid;
     final Supplier<Map<String, String>> environment;
+
     /** A builder cannot be asked whether it was told to make daemons. */
     final Map<Thread.Builder, Boolean> daemonBuilders = new IdentityHashMap<>();
+
     final Map<PrintWriter, StreamMonitors.PrintWriterLock> writerLocks = new IdentityHashMap<>();
+
     /** For the levels of skip lists, apart from the program's own random numbers. */
     final RandomGenerator secondarySeeds = new SplittableRandom(0);
+
     Optional<Thread.UncaughtExceptionHandler> uncaughtHandler = Optional.empty();
 
     private final Map<Object, Object> ownCopies = new IdentityHashMap<>();
@@ -33,11 +37,12 @@ final class ProcessState {
         this.pid = Scheduler.mix(~around.random().seed()) % MAX_PID;
         this.libraries = program.libraries();
         this.givenEnvironment = program.command().environment();
-        this.environment = new Lazy<>(() -> {
-            Map<String, String> all = new TreeMap<>(givenEnvironment);
-            all.put(LaunchSpec.DISK, SharedJvmDisk.open(around).toString());
-            return Collections.unmodifiableMap(all);
-        });
+        this.environment =
+                new Lazy<>(() -> {
+                    Map<String, String> all = new TreeMap<>(givenEnvironment);
+                    all.put(LaunchSpec.DISK, SharedJvmDisk.open(around).toString());
+                    return Collections.unmodifiableMap(all);
+                });
     }
 
     /** Null if it is not set. Only a node that asks for its disk gets one. */

@@ -5,12 +5,37 @@ import bench.base.io.Paragraph;
 
 /** The rules of {@code redirects.txt}, which explains each of them. */
 public enum RedirectTable {
-    COPIED, COPIED_FOR_MONITORS, SHARED, CACHES, LIBRARY,
-    SUBSTITUTED, CALLED_IN_COPY, TAKES_CAUSE, IGNORED, PER_NODE, POLLS, RETRIES,
-    UNSUPPORTED, SUPPORTED_FOR_LOGGING, UNSUPPORTED_BY_REFLECTION, UNSUPPORTED_FILES,
-    INSPECTS_FILE, USES_FILE, OPENS_BY_NAME,
-    IMMUTABLE, STATELESS, STALLS_BEFORE, STALLS_WITHIN, STALLS_IN_CALLBACK, LOCKING, TAKES_MONITOR,
-    HANDS_OVER, SCHEDULES, TAKES_OVER, KEEPS_EXCEPTION, SETS_OWNER;
+    COPIED,
+    COPIED_FOR_MONITORS,
+    SHARED,
+    CACHES,
+    LIBRARY,
+    SUBSTITUTED,
+    CALLED_IN_COPY,
+    TAKES_CAUSE,
+    IGNORED,
+    PER_NODE,
+    POLLS,
+    RETRIES,
+    UNSUPPORTED,
+    SUPPORTED_FOR_LOGGING,
+    UNSUPPORTED_BY_REFLECTION,
+    UNSUPPORTED_FILES,
+    INSPECTS_FILE,
+    USES_FILE,
+    OPENS_BY_NAME,
+    IMMUTABLE,
+    STATELESS,
+    STALLS_BEFORE,
+    STALLS_WITHIN,
+    STALLS_IN_CALLBACK,
+    LOCKING,
+    TAKES_MONITOR,
+    HANDS_OVER,
+    SCHEDULES,
+    TAKES_OVER,
+    KEEPS_EXCEPTION,
+    SETS_OWNER;
 
     private final List<Glob> included = new ArrayList<>();
     private final List<Glob> excluded = new ArrayList<>();
@@ -18,8 +43,12 @@ public enum RedirectTable {
     static {
         for (Paragraph paragraph : Paragraph.read("bench/node/threads/redirects.txt")) {
             RedirectTable rule = valueOf(paragraph.lines().getFirst().toUpperCase(Locale.ROOT).replace('-', '_'));
-            paragraph.lines().stream().skip(1).flatMap(line -> Stream.of(line.split(" "))).forEach(name ->
-                    (name.startsWith("-") ? rule.excluded : rule.included).add(new Glob(name.replace("-", ""))));
+            paragraph.lines().stream()
+                    .skip(1)
+                    .flatMap(line -> Stream.of(line.split(" ")))
+                    .forEach(name ->
+                            (name.startsWith("-") ? rule.excluded : rule.included)
+                                    .add(new Glob(name.replace("-", ""))));
         }
     }
 

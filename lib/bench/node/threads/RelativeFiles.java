@@ -13,8 +13,7 @@ public final class RelativeFiles {
     private static final MethodTypeDesc HOOK = MethodTypeDesc.of(ConstantDescs.CD_Object, ConstantDescs.CD_Object);
     private static final Path BENCH_FOLDER = Path.of("").toAbsolutePath();
 
-    private RelativeFiles() {
-    }
+    private RelativeFiles() {}
 
     /** The instructions that pass the files of a call through {@link #inspect} or {@link #use}, if it has any. */
     static Optional<Consumer<CodeBuilder>> guard(ClassDesc named, String name, MethodTypeDesc type) {
@@ -33,7 +32,8 @@ public final class RelativeFiles {
             return Optional.of(code -> pass(code, operands, isFile, "inspect"));
         }
         return RedirectTable.USES_FILE.has(call) || RedirectTable.SHARED.has(owner)
-                ? Optional.of(code -> pass(code, operands, isFile, "use")) : Optional.empty();
+                ? Optional.of(code -> pass(code, operands, isFile, "use"))
+                : Optional.empty();
     }
 
     /** Takes the operands off the stack, and puts them back with the hook's result in place of each file. */
@@ -60,20 +60,26 @@ public final class RelativeFiles {
     /** Returns this Path, File or name, or stops the node if it would reach another file than its process. */
     public static Object use(Object file) {
         if (isElsewhere(file)) {
-            String log = ThreadedNode.current().stack.logConfiguration()
-                    .map(" for a log that %s configures (to run in-process, log to stderr)"::formatted).orElse("");
+            String log =
+                    ThreadedNode.current()
+                            .stack
+                            .logConfiguration()
+                            .map(" for a log that %s configures (to run in-process, log to stderr)"::formatted)
+                            .orElse("");
             Hooks.unsupported("the relative file name \"" + file + "\"" + log);
         }
         return file;
     }
 
     private static boolean isElsewhere(Object file) {
-        boolean isRelative = switch (file) {
-            case null -> false;
-            case Path path -> !path.isAbsolute() && path.getFileSystem() == FileSystems.getDefault();
-            default -> !new File(file.toString()).isAbsolute();
-        };
-        return isRelative && ThreadedNode.current() instanceof ThreadedNode node
+        boolean isRelative =
+                switch (file) {
+                    case null -> false;
+                    case Path path -> !path.isAbsolute() && path.getFileSystem() == FileSystems.getDefault();
+                    default -> !new File(file.toString()).isAbsolute();
+                };
+        return isRelative
+                && ThreadedNode.current() instanceof ThreadedNode node
                 && !node.process.folder.equals(BENCH_FOLDER);
     }
 }

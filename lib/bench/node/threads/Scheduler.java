@@ -15,19 +15,27 @@ public final class Scheduler {
 
     /** Threads that keep waking each other must not stop the clock. A real switch takes about a microsecond. */
     private static final int MAX_SWITCHES_AT_ONCE = 10_000;
+
     private static final long REST_NANOS = 10_000_000;
     private static final String REENTRANT_LOCKS = JdkCopy.PREFIX + "java.util.concurrent.locks.Reentrant";
 
     private final ThreadedNode node;
+
     /** The JVM keeps other virtual threads for ever. Those of an executor go with it, also if they still wait. */
     private final Executor carriers = Executors.newVirtualThreadPerTaskExecutor();
+
     private final Semaphore simulatorsTurn = new Semaphore(0);
     private final List<Fiber> ready = new ArrayList<>();
-    private final NavigableSet<Fiber> timers = new TreeSet<>((one, other) -> one.deadlineNanos == other.deadlineNanos
-            ? one.number - other.number : Long.compare(one.deadlineNanos, other.deadlineNanos));
+    private final NavigableSet<Fiber> timers =
+            new TreeSet<>((one, other) ->
+                    one.deadlineNanos == other.deadlineNanos
+                            ? one.number - other.number
+                            : Long.compare(one.deadlineNanos, other.deadlineNanos));
     private final Set<Fiber> alive = new LinkedHashSet<>();
+
     /** Null in the simulator's turn. The watchdog reads it on another thread. */
     private volatile Fiber running;
+
     private volatile boolean hasStopped;
     private volatile Optional<NodeFailure> failure = Optional.empty();
     private int fibers;
@@ -36,8 +44,7 @@ public final class Scheduler {
     private long stallsEndNanos;
 
     /** Unwinds a thread that cannot wait where its node has stopped. */
-    static final class Stopped extends Error {
-    }
+    static final class Stopped extends Error {}
 
     Scheduler(ThreadedNode node) {
         this.node = node;
@@ -201,8 +208,10 @@ public final class Scheduler {
 
     /** A parallel stream may wait for a lock: the holder goes on, whether or not the other elements do. */
     private boolean isForLock(Fiber fiber, Fiber.Reason reason) {
-        return reason == Fiber.Reason.MONITOR || node.follows(Rule.EXACT_FALLBACK) && fiber.thread.parkBlocker != null
-                && fiber.thread.parkBlocker.getClass().getName().startsWith(REENTRANT_LOCKS);
+        return reason == Fiber.Reason.MONITOR
+                || node.follows(Rule.EXACT_FALLBACK)
+                        && fiber.thread.parkBlocker != null
+                        && fiber.thread.parkBlocker.getClass().getName().startsWith(REENTRANT_LOCKS);
     }
 
     private boolean mayWaitWith(Object locked) {

@@ -14,19 +14,23 @@ final class SharedLibraries extends StaticStateLoader {
     private final RewrittenClasses classes;
     private final Queue<Runnable> cacheClearers = new ConcurrentLinkedQueue<>();
 
-    private record Jar(Path file, long modifiedMillis) {
-    }
+    private record Jar(Path file, long modifiedMillis) {}
 
     private SharedLibraries(List<Jar> jars) {
         super(new URL[0], JdkCopy.INSTANCE);
         this.jars = jars;
-        this.classes = new RewrittenClasses(jars.stream().map(jar -> Script.url(jar.file)).toArray(URL[]::new),
-                (name, bytes, _) -> ThreadRewriter.rewriteShared(name, bytes));
+        this.classes =
+                new RewrittenClasses(
+                        jars.stream().map(jar -> Script.url(jar.file)).toArray(URL[]::new),
+                        (name, bytes, _) -> ThreadRewriter.rewriteShared(name, bytes));
     }
 
     static synchronized SharedLibraries of(List<Path> classpath) {
-        List<Jar> jars = classpath.stream().filter(SharedLibraries::hasSharedClasses)
-                .map(file -> new Jar(file, file.toFile().lastModified())).toList();
+        List<Jar> jars =
+                classpath.stream()
+                        .filter(SharedLibraries::hasSharedClasses)
+                        .map(file -> new Jar(file, file.toFile().lastModified()))
+                        .toList();
         if (last.isEmpty() || !last.get().jars.equals(jars)) {
             last = Optional.of(new SharedLibraries(jars));
         }

@@ -8,7 +8,8 @@ record StallSites(ThreadRewriter rewriter, ThreadRewriter.Part part) {
 
     /** A thread cannot wait in a static initializer. */
     boolean areIn(MethodModel method) {
-        return part.isOwn() && !method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)
+        return part.isOwn()
+                && !method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)
                 && (isAnywhere() || !method.methodName().equalsString(ConstantDescs.INIT_NAME));
     }
 
@@ -17,16 +18,21 @@ record StallSites(ThreadRewriter rewriter, ThreadRewriter.Part part) {
             case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
             // An object can escape from its constructor before its final fields are set.
             case FieldInstruction access when access.opcode() == Opcode.PUTFIELD && isAnywhere() -> true;
-            case FieldInstruction access -> !rewriter.hierarchy()
-                    .isFinal(JdkCopy.originalName(access.owner().asSymbol()), access.name().stringValue());
+            case FieldInstruction access ->
+                    !rewriter.hierarchy()
+                            .isFinal(JdkCopy.originalName(access.owner().asSymbol()), access.name().stringValue());
             case ArrayStoreInstruction store -> isAnywhere() || store.typeKind() != TypeKind.REFERENCE;
             case ArrayLoadInstruction _ -> isAnywhere();
             case InvokeInstruction call when isAnywhere() ->
                     isBeforeCall(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
             case InvokeInstruction call -> isListed(call);
             // A concatenation or a record's method reads its operands. A lambda only keeps them.
-            case InvokeDynamicInstruction call -> isAnywhere() && hasMutableParameter(call.typeSymbol())
-                    && !call.bootstrapMethod().owner().equals(ThreadRedirector.describe(LambdaMetafactory.class));
+            case InvokeDynamicInstruction call ->
+                    isAnywhere()
+                            && hasMutableParameter(call.typeSymbol())
+                            && !call.bootstrapMethod()
+                                    .owner()
+                                    .equals(ThreadRedirector.describe(LambdaMetafactory.class));
             default -> false;
         };
     }

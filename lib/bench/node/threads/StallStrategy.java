@@ -16,6 +16,5 @@ public interface StallStrategy {
     long nanosBefore(Fiber fiber, int site);
 
     /** The stall that was last asked for begins. None does where a thread has a real lock. */
-    default void begins(Fiber fiber, long nanos) {
-    }
+    default void begins(Fiber fiber, long nanos) {}
 }

@@ -9,8 +9,7 @@ public final class StandardFiles implements CodeTransform {
     /** The last instruction, if it loads a descriptor. The next one decides what becomes of it. */
     private Optional<FieldInstruction> heldBack = Optional.empty();
 
-    StandardFiles() {
-    }
+    StandardFiles() {}
 
     @Override
     public void accept(CodeBuilder code, CodeElement element) {

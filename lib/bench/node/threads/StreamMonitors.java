@@ -16,11 +16,9 @@ public final class StreamMonitors {
     private static final MethodTypeDesc OF_OBJECT = MethodTypeDesc.of(ConstantDescs.CD_void, OBJECT);
 
     /** Stands for the lock of a PrintWriter, which is not the writer itself. */
-    static final class PrintWriterLock {
-    }
+    static final class PrintWriterLock {}
 
-    private StreamMonitors() {
-    }
+    private StreamMonitors() {}
 
     /** The instructions that come before such a call. */
     static Optional<Consumer<CodeBuilder>> guard(ClassDesc owner, String name, MethodTypeDesc type) {
@@ -51,7 +49,8 @@ public final class StreamMonitors {
         if (parameters.isEmpty()) {
             return Optional.of(code -> code.invokestatic(SELF, "awaitStderr", ConstantDescs.MTD_void));
         }
-        return parameters.getLast().isPrimitive() ? Optional.empty()
+        return parameters.getLast().isPrimitive()
+                ? Optional.empty()
                 : Optional.of(code -> code.dup().invokestatic(SELF, "await", OF_OBJECT));
     }
 
@@ -67,8 +66,10 @@ public final class StreamMonitors {
         if (node() instanceof ThreadedNode node) {
             if (stream instanceof PrintWriter) {
                 node.monitors.awaitFree(node.process.writerLocks.get(stream));
-            } else if (stream instanceof PrintStream || stream instanceof BufferedOutputStream
-                    || stream instanceof ByteArrayOutputStream || stream instanceof StringBuffer) {
+            } else if (stream instanceof PrintStream
+                    || stream instanceof BufferedOutputStream
+                    || stream instanceof ByteArrayOutputStream
+                    || stream instanceof StringBuffer) {
                 node.monitors.awaitFree(stream);
             }
         }
@@ -91,14 +92,17 @@ public final class StreamMonitors {
         if (!isSimulatedPrinter(stream)) {
             return format;
         }
-        Object monitor = stream instanceof PrintWriter writer
-                ? node().process.writerLocks.computeIfAbsent(writer, _ -> new PrintWriterLock()) : stream;
+        Object monitor =
+                stream instanceof PrintWriter writer
+                        ? node().process.writerLocks.computeIfAbsent(writer, _ -> new PrintWriterLock())
+                        : stream;
         return holding(monitor, () -> String.format(locale, format, args)).replace("%", "%%");
     }
 
     /** A subclass may do anything else with its arguments. */
     private static boolean isSimulatedPrinter(Object stream) {
-        return node() != null && stream != null
+        return node() != null
+                && stream != null
                 && (stream.getClass() == PrintStream.class || stream.getClass() == PrintWriter.class);
     }
 

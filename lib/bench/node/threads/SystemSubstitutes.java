@@ -9,12 +9,12 @@ import java.util.logging.Logger;
 public final class SystemSubstitutes {
     /** The sizes of pools follow from it, so it must be the same on each machine. */
     private static final int PROCESSORS = 4;
+
     private static final int STATUS_MASK = 0xFF;
     private static final Pattern LOCAL_URL = Pattern.compile("(jar:)?file:|jrt:");
     private static final Pattern RELATIVE_URL = Pattern.compile("(jar:)?file:[^/]");
 
-    private SystemSubstitutes() {
-    }
+    private SystemSubstitutes() {}
 
     private static NodeStreams streams() {
         return ThreadedNode.current().streams;

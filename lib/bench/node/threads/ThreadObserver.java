@@ -18,25 +18,30 @@ import bench.node.stack.Wait;
 final class ThreadObserver implements LineListener {
     /** Further objects of the start are mostly messages and the parts of those before. */
     private static final int MAX_ROOTS = 50;
+
     private static final long UNKNOWN_HOLDER = -1;
 
     private final ThreadedNode node;
     private final Optional<StackListener> replay;
     private final Map<Object, Handover> handovers = new IdentityHashMap<>();
     private final Map<Object, Hold> holds = new IdentityHashMap<>();
+
     /** For a thread whose last wait was for a lock, who had that when the wait was reported. */
     private final Map<Fiber, Hold> awaited = new HashMap<>();
+
     private final Map<Fiber, List<Frame>> waitsAt = new HashMap<>();
+
     /** Where a thread's work was made, if that is a line that another thread has queued for it to print. */
     private final Map<Fiber, List<Frame>> queuedAt = new HashMap<>();
+
     private final List<Object> roots = new ArrayList<>();
     private Optional<Frame> lastLine = Optional.empty();
     private boolean hasRead;
 
     /** @param stack empty outside a replay */
-    private record Handover(Task giver, long nanos, boolean isScheduled, List<Frame> stack) { }
+    private record Handover(Task giver, long nanos, boolean isScheduled, List<Frame> stack) {}
 
-    private record Hold(Fiber holder, List<Frame> stack) { }
+    private record Hold(Fiber holder, List<Frame> stack) {}
 
     ThreadObserver(ThreadedNode node, NodeContext around) {
         this.node = node;
@@ -84,8 +89,13 @@ final class ThreadObserver implements LineListener {
             handovers.remove(work);
         }
         replay.ifPresent(_ -> queuedAt.put(fiber, work instanceof Runnable ? List.of() : handover.stack));
-        assign(fiber, new Task(fiber.number, handover.giver.number(), isTimer ? Cause.TIMER : handover.giver.origin(),
-                isTimer ? handover.stack : List.of()));
+        assign(
+                fiber,
+                new Task(
+                        fiber.number,
+                        handover.giver.number(),
+                        isTimer ? Cause.TIMER : handover.giver.origin(),
+                        isTimer ? handover.stack : List.of()));
     }
 
     private void assign(Fiber fiber, Task task) {
@@ -133,14 +143,20 @@ final class ThreadObserver implements LineListener {
         waitsAt.put(fiber, stack);
         awaited.compute(fiber, (_, _) -> holds.get(fiber.thread.parkBlocker));
         if (!stack.isEmpty()) {
-            replay.get().lines().waits(new Wait(switch (fiber.reason.orElseThrow()) {
-                case MONITOR -> "synchronized";
-                case SLEEP -> "Thread.sleep";
-                case JOIN -> "Thread.join";
-                case NOTIFICATION -> "Object.wait";
-                case PREEMPTION -> "a stall";
-                case PARK, INPUT -> node.stack.lastCall(trace);
-            }, targetOf(fiber), stack));
+            replay.get()
+                    .lines()
+                    .waits(
+                            new Wait(
+                                    switch (fiber.reason.orElseThrow()) {
+                                        case MONITOR -> "synchronized";
+                                        case SLEEP -> "Thread.sleep";
+                                        case JOIN -> "Thread.join";
+                                        case NOTIFICATION -> "Object.wait";
+                                        case PREEMPTION -> "a stall";
+                                        case PARK, INPUT -> node.stack.lastCall(trace);
+                                    },
+                                    targetOf(fiber),
+                                    stack));
         }
     }
 
@@ -149,10 +165,14 @@ final class ThreadObserver implements LineListener {
         if (fiber.waitsFor(Fiber.Reason.PREEMPTION)) {
             return new Wait.Stalled();
         } else if (holds.get(lock) instanceof Hold hold) {
-            Class<?> type = lock instanceof Class<?> itself ? itself
-                    : fiber.waitsFor(Fiber.Reason.PARK) ? lock.getClass().getNestHost() : lock.getClass();
-            return new Wait.Lock("(" + type.getSimpleName() + ")",
-                    isChainCurrent(fiber) ? hold.holder.number : UNKNOWN_HOLDER, hold.stack);
+            Class<?> type =
+                    lock instanceof Class<?> itself
+                            ? itself
+                            : fiber.waitsFor(Fiber.Reason.PARK) ? lock.getClass().getNestHost() : lock.getClass();
+            return new Wait.Lock(
+                    "(" + type.getSimpleName() + ")",
+                    isChainCurrent(fiber) ? hold.holder.number : UNKNOWN_HOLDER,
+                    hold.stack);
         }
         return new Wait.Other();
     }
@@ -169,8 +189,11 @@ final class ThreadObserver implements LineListener {
     }
 
     void writes(byte[] bytes, int offset, int length) {
-        replay.ifPresent(listener -> listener.wrote(Arrays.copyOfRange(bytes, offset, offset + length), here(),
-                queuedAt.getOrDefault(node.scheduler.running(), List.of())));
+        replay.ifPresent(listener ->
+                listener.wrote(
+                        Arrays.copyOfRange(bytes, offset, offset + length),
+                        here(),
+                        queuedAt.getOrDefault(node.scheduler.running(), List.of())));
     }
 
     void logs(String text) {
@@ -179,17 +202,26 @@ final class ThreadObserver implements LineListener {
 
     /** Reports the threads that wait in the program's code. */
     void end() {
-        replay.ifPresent(listener -> listener.threadsAtEnd(node.scheduler.alive().stream()
-                .filter(fiber -> fiber.reason.isPresent() && !fiber.waitsFor(Fiber.Reason.PREEMPTION))
-                .map(this::stateOf).toList()));
+        replay.ifPresent(listener ->
+                listener.threadsAtEnd(
+                        node.scheduler.alive().stream()
+                                .filter(fiber -> fiber.reason.isPresent() && !fiber.waitsFor(Fiber.Reason.PREEMPTION))
+                                .map(this::stateOf)
+                                .toList()));
     }
 
     private ThreadState stateOf(Fiber fiber) {
-        Optional<ThreadState.LockHolder> holder = Optional.ofNullable(holds.get(fiber.thread.parkBlocker))
-                .map(hold -> new ThreadState.LockHolder(hold.stack, waitsAt.getOrDefault(hold.holder, List.of()),
-                        statusOf(hold, fiber)));
-        ThreadState.Kind kind = holder.isPresent() ? ThreadState.Kind.LOCK
-                : fiber.waitsFor(Fiber.Reason.SLEEP) ? ThreadState.Kind.SLEEP : ThreadState.Kind.WAIT;
+        Optional<ThreadState.LockHolder> holder =
+                Optional.ofNullable(holds.get(fiber.thread.parkBlocker))
+                        .map(hold ->
+                                new ThreadState.LockHolder(
+                                        hold.stack,
+                                        waitsAt.getOrDefault(hold.holder, List.of()),
+                                        statusOf(hold, fiber)));
+        ThreadState.Kind kind =
+                holder.isPresent()
+                        ? ThreadState.Kind.LOCK
+                        : fiber.waitsFor(Fiber.Reason.SLEEP) ? ThreadState.Kind.SLEEP : ThreadState.Kind.WAIT;
         return new ThreadState(kind, waitsAt.get(fiber), holder, fiber.task.origin());
     }
 

@@ -11,12 +11,16 @@ public final class ThreadProgress {
     long iterations;
     long polls;
     long caughtExceptions;
+
     /** The sites that it has passed in its current slice of iterations. */
     long accesses;
+
     /** The sum of the weights that {@code PctStrategy} has given its steps. */
     public double steps;
+
     /** Whether it has released a lock since its last step. */
     public boolean hasJustUnlocked;
+
     private final Map<Integer, Integer> passes = HashMap.newHashMap(USUAL_SITES);
 
     ThreadProgress(long beginNanos) {

@@ -15,15 +15,39 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
     private static final ClassDesc THREAD = describe(Thread.class);
     private static final MethodTypeDesc INIT_CAUSE =
             MethodTypeDesc.of(ConstantDescs.CD_Throwable, ConstantDescs.CD_Throwable);
-    private static final Map<String, List<Method>> SUBSTITUTES = Stream.of(ThreadSubstitutes.class,
-                    SystemSubstitutes.class, ParallelStreams.class, JdkSubstitutes.class, UnsafeSubstitutes.class)
-            .flatMap(type -> Stream.of(type.getDeclaredMethods()))
-            .filter(method -> Modifier.isPublic(method.getModifiers())).collect(Collectors.groupingBy(Method::getName));
+    private static final Map<String, List<Method>> SUBSTITUTES =
+            Stream.of(
+                            ThreadSubstitutes.class,
+                            SystemSubstitutes.class,
+                            ParallelStreams.class,
+                            JdkSubstitutes.class,
+                            UnsafeSubstitutes.class)
+                    .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                    .filter(method -> Modifier.isPublic(method.getModifiers()))
+                    .collect(Collectors.groupingBy(Method::getName));
+
     /** A call of one of these may name a subclass as its owner. */
-    private static final Set<String> INHERITED = Set.of("wait", "notify", "notifyAll", "sleep", "threadId", "getId",
-            "currentThread", "join", "isAlive", "isVirtual", "interrupted", "yield", "onSpinWait", "holdsLock",
-            "setDaemon", "startVirtualThread", "getDefaultUncaughtExceptionHandler",
-            "setDefaultUncaughtExceptionHandler");
+    private static final Set<String> INHERITED =
+            Set.of(
+                    "wait",
+                    "notify",
+                    "notifyAll",
+                    "sleep",
+                    "threadId",
+                    "getId",
+                    "currentThread",
+                    "join",
+                    "isAlive",
+                    "isVirtual",
+                    "interrupted",
+                    "yield",
+                    "onSpinWait",
+                    "holdsLock",
+                    "setDaemon",
+                    "startVirtualThread",
+                    "getDefaultUncaughtExceptionHandler",
+                    "setDefaultUncaughtExceptionHandler");
+
     /** One thread runs at a time, so Unsafe's orderings of memory are all the same. */
     private static final Pattern MEMORY_ORDER = Pattern.compile("Acquire$|Release$|Opaque$|Volatile$|Plain$");
 
@@ -32,7 +56,8 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
     }
 
     static MethodTypeDesc typeOf(Method method) {
-        return MethodType.methodType(method.getReturnType(), method.getParameterTypes()).describeConstable()
+        return MethodType.methodType(method.getReturnType(), method.getParameterTypes())
+                .describeConstable()
                 .orElseThrow();
     }
 
@@ -50,9 +75,12 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
         } else if (named.equals(THREAD) && name.equals(ConstantDescs.INIT_NAME)) {
             return Optional.of(code -> code.invokespecial(instantiated(THREAD), name, type));
         } else if (RedirectTable.TAKES_CAUSE.has(call) && type.parameterCount() == 2) {
-            return Optional.of(code -> code.dup_x2().pop() // the cause goes below the receiver and the message
-                    .invokespecial(named, name, type.dropParameterTypes(1, 2))
-                    .invokevirtual(named, "initCause", INIT_CAUSE).checkcast(named));
+            return Optional.of(code ->
+                    code.dup_x2()
+                            .pop() // the cause goes below the receiver and the message
+                            .invokespecial(named, name, type.dropParameterTypes(1, 2))
+                            .invokevirtual(named, "initCause", INIT_CAUSE)
+                            .checkcast(named));
         } else if (RedirectTable.CALLED_IN_COPY.has(call)) {
             return Optional.of(code -> code.invokestatic(ClassDesc.of(JdkCopy.PREFIX + owner), name, type));
         } else if (RedirectTable.IGNORED.has(call)) {
@@ -88,8 +116,12 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
 
     /** Such a lambda is found again by the method that it refers to, so that must stay. */
     private boolean hasSerializableLambda() {
-        return rewriter.hierarchy().declarer(caller, "$deserializeLambda$",
-                MethodTypeDesc.of(ConstantDescs.CD_Object, describe(SerializedLambda.class))).isPresent();
+        return rewriter.hierarchy()
+                .declarer(
+                        caller,
+                        "$deserializeLambda$",
+                        MethodTypeDesc.of(ConstantDescs.CD_Object, describe(SerializedLambda.class)))
+                .isPresent();
     }
 
     /** Otherwise, a node needs a process as soon as it makes a reference to an unsupported method. */
@@ -101,13 +133,16 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
     Optional<Consumer<CodeBuilder>> refusal(ClassDesc named, String name, MethodTypeDesc type) {
         String owner = JdkCopy.originalName(named);
         boolean isForLogging = RedirectTable.SUPPORTED_FOR_LOGGING.has(owner + "#" + name);
-        if (owner.equals(caller) || isForLogging && rewriter.follows(Rule.LOGGING_IN_JVM)
+        if (owner.equals(caller)
+                || isForLogging && rewriter.follows(Rule.LOGGING_IN_JVM)
                 || !isUnsupported(named, name, type)) {
             return Optional.empty();
         }
-        String shown = named.displayName() + (name.equals(ConstantDescs.INIT_NAME) ? "" : "." + name)
-                + (isForLogging ? " (which runs in-process from --sim-version 3 on)" : "")
-                + (part == ThreadRewriter.Part.LIBRARY ? " through " + caller : "");
+        String shown =
+                named.displayName()
+                        + (name.equals(ConstantDescs.INIT_NAME) ? "" : "." + name)
+                        + (isForLogging ? " (which runs in-process from --sim-version 3 on)" : "")
+                        + (part == ThreadRewriter.Part.LIBRARY ? " through " + caller : "");
         return Optional.of(code -> HookInserter.call(code.loadConstant(shown), "unsupported", "(Ljava/lang/String;)V"));
     }
 
@@ -116,7 +151,8 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
         String call = owner + "#" + name;
         // A VarHandle or a MethodHandle takes any signature.
         boolean isOfRealJdk = named.descriptorString().startsWith("Ljava/") && !owner.startsWith("java.lang.invoke.");
-        return RedirectTable.UNSUPPORTED.has(call) || isOfRealJdk && JdkCopy.isIn(type)
+        return RedirectTable.UNSUPPORTED.has(call)
+                || isOfRealJdk && JdkCopy.isIn(type)
                 || RedirectTable.SUBSTITUTED.has(call) && find(named, name, type).isEmpty();
     }
 
@@ -134,8 +170,10 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
     /** The signature of a method of the JDK, with the receiver as its first parameter if it has one. */
     static MethodTypeDesc operandsOf(String owner, String name, MethodTypeDesc type) {
         try {
-            boolean isStatic = Stream.of(Class.forName(owner, false, null).getDeclaredMethods())
-                    .anyMatch(method -> method.getName().equals(name) && Modifier.isStatic(method.getModifiers()));
+            boolean isStatic =
+                    Stream.of(Class.forName(owner, false, null).getDeclaredMethods())
+                            .anyMatch(method ->
+                                    method.getName().equals(name) && Modifier.isStatic(method.getModifiers()));
             return isStatic ? type : type.insertParameterTypes(0, ClassDesc.of(owner));
         } catch (ClassNotFoundException e) {
             return type; // a library may have code for other JDKs
@@ -143,8 +181,12 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
     }
 
     private static void ignore(CodeBuilder code, MethodTypeDesc operands) {
-        operands.parameterList().reversed().forEach(operand ->
-                code.with(StackInstruction.of(TypeKind.from(operand).slotSize() == 2 ? Opcode.POP2 : Opcode.POP)));
+        operands.parameterList()
+                .reversed()
+                .forEach(operand ->
+                        code.with(
+                                StackInstruction.of(
+                                        TypeKind.from(operand).slotSize() == 2 ? Opcode.POP2 : Opcode.POP)));
         if (operands.returnType().equals(ConstantDescs.CD_boolean)) {
             code.iconst_0();
         } else if (!operands.returnType().isPrimitive()) {
@@ -155,19 +197,23 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
     /** The call of the substitute that takes these operands, if there is one. */
     static Optional<Consumer<CodeBuilder>> substitute(String name, MethodTypeDesc operands) {
         String plain = MEMORY_ORDER.matcher(name).replaceFirst("").replace("weakCompare", "compare");
-        return SUBSTITUTES.getOrDefault(plain, List.of()).stream().filter(method -> takes(method, operands)).findFirst()
-                .map(method -> code -> {
-                    code.invokestatic(describe(method.getDeclaringClass()), plain, typeOf(method));
-                    if (!describe(method.getReturnType()).equals(operands.returnType())) {
-                        code.checkcast(operands.returnType());
-                    }
-                });
+        return SUBSTITUTES.getOrDefault(plain, List.of()).stream()
+                .filter(method -> takes(method, operands))
+                .findFirst()
+                .map(method ->
+                        code -> {
+                            code.invokestatic(describe(method.getDeclaringClass()), plain, typeOf(method));
+                            if (!describe(method.getReturnType()).equals(operands.returnType())) {
+                                code.checkcast(operands.returnType());
+                            }
+                        });
     }
 
     /** For the verifier, Object and each interface take any reference. */
     private static boolean takes(Method method, MethodTypeDesc operands) {
         Class<?>[] parameters = method.getParameterTypes();
-        return parameters.length == operands.parameterCount() && fits(method.getReturnType(), operands.returnType())
+        return parameters.length == operands.parameterCount()
+                && fits(method.getReturnType(), operands.returnType())
                 && IntStream.range(0, parameters.length).allMatch(i -> fits(parameters[i], operands.parameterType(i)));
     }
 

@@ -14,7 +14,9 @@ record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicate<Strin
 
     /** Whose class it is. */
     enum Part {
-        JDK, LIBRARY, PROGRAM,
+        JDK,
+        LIBRARY,
+        PROGRAM,
         /** The program's, in a replay. */
         PROBED_PROGRAM;
 
@@ -31,13 +33,18 @@ record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicate<Strin
         StallSites sites = new StallSites(this, part);
         ThreadRedirector redirector = new ThreadRedirector(this, name, part, sites);
         try {
-            byte[] hooked = transformCode(JdkCopy.rename(name, classFile, rules), ClassFile.ACC_SYNCHRONIZED,
-                    code -> new StandardFiles().andThen(new HookInserter(code, redirector)));
+            byte[] hooked =
+                    transformCode(
+                            JdkCopy.rename(name, classFile, rules),
+                            ClassFile.ACC_SYNCHRONIZED,
+                            code -> new StandardFiles().andThen(new HookInserter(code, redirector)));
             byte[] redirected = ClassRewriter.with(redirector, hooked, part == Part.PROBED_PROGRAM);
             return part == Part.JDK ? redirected : redirectInterfaceCalls(redirected, redirector);
         } catch (IllegalArgumentException e) { // such as a method that has grown too long
-            throw ThreadedNode.current().scheduler.refuseAndUnwind(
-                    "has the class %s, which cannot be rewritten (%s)".formatted(name, e.getMessage()));
+            throw ThreadedNode.current()
+                    .scheduler
+                    .refuseAndUnwind(
+                            "has the class %s, which cannot be rewritten (%s)".formatted(name, e.getMessage()));
         }
     }
 
@@ -54,28 +61,38 @@ record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicate<Strin
         if (!hasStalls && !isCache) {
             return classFile;
         }
-        return transformCode(classFile, 0, original -> {
-            boolean isConstructor = original.parent().orElseThrow().methodName().equalsString(ConstantDescs.INIT_NAME);
-            CodeTransform hooks = (code, element) -> {
-                if (hasStalls && element instanceof InvokeInstruction call && call.name().equalsString("next")) {
-                    HookInserter.call(code.loadConstant(name.hashCode()), "mayStall", "(I)V");
-                } else if (isCache && isConstructor && element instanceof ReturnInstruction) {
-                    HookInserter.call(code.aload(0), "createdCache", "(Ljava/lang/Object;)V");
-                }
-                code.with(element);
-            };
-            return hooks.andThen(CodeTransform.endHandler(code -> HookInserter.keepFrames(code, original, List.of())));
-        });
+        return transformCode(
+                classFile,
+                0,
+                original -> {
+                    boolean isConstructor =
+                            original.parent().orElseThrow().methodName().equalsString(ConstantDescs.INIT_NAME);
+                    CodeTransform hooks =
+                            (code, element) -> {
+                                if (hasStalls
+                                        && element instanceof InvokeInstruction call
+                                        && call.name().equalsString("next")) {
+                                    HookInserter.call(code.loadConstant(name.hashCode()), "mayStall", "(I)V");
+                                } else if (isCache && isConstructor && element instanceof ReturnInstruction) {
+                                    HookInserter.call(code.aload(0), "createdCache", "(Ljava/lang/Object;)V");
+                                }
+                                code.with(element);
+                            };
+                    return hooks.andThen(
+                            CodeTransform.endHandler(code -> HookInserter.keepFrames(code, original, List.of())));
+                });
     }
 
-    private static byte[] transformCode(byte[] classFile, int droppedFlags,
-                                        Function<CodeAttribute, CodeTransform> transform) {
-        return FILES.transformClass(FILES.parse(classFile), ClassTransform.transformingMethods((method, element) -> {
-            switch (element) {
-                case AccessFlags flags -> method.withFlags(flags.flagsMask() & ~droppedFlags);
-                case CodeAttribute code -> method.transformCode(code, transform.apply(code));
-                default -> method.with(element);
-            }
-        }));
+    private static byte[] transformCode(
+            byte[] classFile, int droppedFlags, Function<CodeAttribute, CodeTransform> transform) {
+        return FILES.transformClass(
+                FILES.parse(classFile),
+                ClassTransform.transformingMethods((method, element) -> {
+                    switch (element) {
+                        case AccessFlags flags -> method.withFlags(flags.flagsMask() & ~droppedFlags);
+                        case CodeAttribute code -> method.transformCode(code, transform.apply(code));
+                        default -> method.with(element);
+                    }
+                }));
     }
 }

@@ -7,8 +7,7 @@ public final class ThreadSubstitutes {
     /** What the JDK names a thread, with a number that counts those of all nodes. */
     private static final Pattern DEFAULT_NAME = Pattern.compile("Thread-\\d+");
 
-    private ThreadSubstitutes() {
-    }
+    private ThreadSubstitutes() {}
 
     private static ThreadedNode node() {
         return ThreadedNode.current();
@@ -104,7 +103,8 @@ public final class ThreadSubstitutes {
         if (millis < 0 || nanos < 0) {
             throw new IllegalArgumentException("timeout value is negative");
         }
-        return millis == 0 && nanos == 0 ? Scheduler.NEVER
+        return millis == 0 && nanos == 0
+                ? Scheduler.NEVER
                 : node().machine.after(TimeUnit.MILLISECONDS.toNanos(millis)) + nanos;
     }
 
@@ -169,8 +169,10 @@ public final class ThreadSubstitutes {
 
     /** A builder shows its settings only in a thread that it has made. */
     private static Thread like(Thread model, Runnable task, Optional<Boolean> isDaemon) {
-        NodeThread thread = DEFAULT_NAME.matcher(model.getName()).matches() ? new NodeThread(task)
-                : new NodeThread(task, model.getName());
+        NodeThread thread =
+                DEFAULT_NAME.matcher(model.getName()).matches()
+                        ? new NodeThread(task)
+                        : new NodeThread(task, model.getName());
         thread.actsAsVirtual = model.isVirtual();
         thread.setDaemon(model.isVirtual() || isDaemon.orElse(thread.isDaemon()));
         thread.setPriority(model.getPriority());

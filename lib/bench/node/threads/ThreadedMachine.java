@@ -12,35 +12,47 @@ import bench.rules.Rule;
 final class ThreadedMachine extends SimulatedMachine {
     /** A thread gives way after this many iterations, for a nanosecond each. No real processor is much faster. */
     static final int ITERATIONS_PER_SLICE = 1 << 17;
+
     /** A step costs the bench, or a JVM that is not warm yet, about as much time as this many empty iterations. */
     private static final int ITERATIONS_PER_ACCESS = 16;
+
     /** After this many, a thread may be spinning until a stalled one goes on. A handler's other loops are shorter. */
     private static final int ITERATIONS_OF_A_SPIN = 1 << 12;
+
     /** With accesses and several threads, an endless loop may use up a node's iterations with one in this many. */
     private static final int ENDLESS_SHARE = 64;
+
     /** More polls than the JDK's locks and queues make before they park. */
     private static final int POLLS_PER_SLICE = 512;
+
     /** A thread gives way after it has caught this many exceptions. They take a JVM about as long as a slice. */
     private static final int EXCEPTIONS_PER_SLICE = 16;
+
     /** Each time that their number doubles, it waits up to this long for another thread. */
     private static final long MAX_RETRY_NANOS = 8_000_000;
+
     /** A polling thread pauses for longer each time, from the first of these to the second. */
     private static final long MIN_PAUSE_NANOS = 10_000;
+
     private static final long MAX_PAUSE_NANOS = 2_000_000;
+
     /** Linux's timer slack. With shorter waits, a loop around one would hardly move the clock. */
     private static final long MIN_WAIT_NANOS = 50_000;
 
-    private static final ClassValue<Boolean> IS_LOCKING = new ClassValue<>() {
-        @Override
-        protected Boolean computeValue(Class<?> type) {
-            return RedirectTable.LOCKING.has(type.getName());
-        }
-    };
+    private static final ClassValue<Boolean> IS_LOCKING =
+            new ClassValue<>() {
+                @Override
+                protected Boolean computeValue(Class<?> type) {
+                    return RedirectTable.LOCKING.has(type.getName());
+                }
+            };
 
     private final ThreadedNode node;
     private final StallStrategy stalls;
+
     /** What the slices have cost that the threads have used up, in empty iterations. */
     private long busyIterations;
+
     private long lastReadingNanos;
 
     ThreadedMachine(ThreadedNode node, NodeContext around, ThreadedProgram program, StallStrategy stalls) {
@@ -97,7 +109,8 @@ final class ThreadedMachine extends SimulatedMachine {
     /** The running thread has caught an exception. If it does so again and again, it may wait for another thread. */
     void retry() {
         Fiber fiber = node.scheduler.running();
-        if (++fiber.progress.caughtExceptions % EXCEPTIONS_PER_SLICE != 0 || !node.follows(Rule.YIELD_IN_RETRY_LOOPS)
+        if (++fiber.progress.caughtExceptions % EXCEPTIONS_PER_SLICE != 0
+                || !node.follows(Rule.YIELD_IN_RETRY_LOOPS)
                 || node.scheduler.alive().size() == 1) {
             return;
         }
@@ -119,7 +132,8 @@ final class ThreadedMachine extends SimulatedMachine {
             throw node.scheduler.halt();
         } else if (fiber.progress.iterations % ITERATIONS_PER_SLICE < count) {
             endSlice(fiber);
-        } else if (fiber.progress.iterations % ITERATIONS_OF_A_SPIN < count && node.scheduler.hasStalled()
+        } else if (fiber.progress.iterations % ITERATIONS_OF_A_SPIN < count
+                && node.scheduler.hasStalled()
                 && node.follows(Rule.YIELD_IN_RETRY_LOOPS)) {
             preempt(fiber, node.scheduler.stallsEndNanos() - node.now());
         }
@@ -141,9 +155,12 @@ final class ThreadedMachine extends SimulatedMachine {
             return node.scheduler.refuse("keeps a processor busy");
         }
         String where = node.stack.at(new Throwable()).strip();
-        node.scheduler.stop(new NodeFailure(NodeFailure.Kind.LOOP, node.id(),
-                NodeError.Type.MANY_ITERATIONS.with(fiber.progress.iterations, where))
-                .withLoopingTurn(node.id() + " " + where));
+        node.scheduler.stop(
+                new NodeFailure(
+                                NodeFailure.Kind.LOOP,
+                                node.id(),
+                                NodeError.Type.MANY_ITERATIONS.with(fiber.progress.iterations, where))
+                        .withLoopingTurn(node.id() + " " + where));
         return node.scheduler.halt();
     }
 

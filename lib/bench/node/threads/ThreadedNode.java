@@ -18,6 +18,7 @@ import bench.rules.Rule;
 /** A node that is an ordinary Java program in the bench's JVM. Its parts stand in for the process around it. */
 public final class ThreadedNode extends SimulatedNode {
     private static final InheritableThreadLocal<ThreadedNode> CURRENT = new InheritableThreadLocal<>();
+
     /** Recent values of CURRENT, by the low bits of a thread's id. Each hook asks, and an array is faster. */
     private static final ThreadedNode[] RECENT = new ThreadedNode[256];
 
@@ -29,14 +30,18 @@ public final class ThreadedNode extends SimulatedNode {
     final ThreadObserver observer;
     final Monitors monitors;
     final HiddenExceptions exceptions = new HiddenExceptions(this);
+
     /** Above 0 while the running thread executes rewritten code that is no part of the node's work. */
     int suspensions;
+
     boolean hasUsedParallelStream;
 
     private final ThreadedProgram.Command command;
     private final NodeContext around;
+
     /** Used only by the watchdog's thread. */
     private final ThreadCpuMeter processorTime = new ThreadCpuMeter();
+
     private Optional<Object> main = Optional.empty();
     private Optional<String> failureOfMain = Optional.empty();
 
@@ -119,7 +124,9 @@ public final class ThreadedNode extends SimulatedNode {
             return null;
         }
         boolean computes = carrier.getState() == Thread.State.RUNNABLE;
-        return new Activity(stack.place(carrier.getStackTrace()).map("at "::concat).orElse("in a library"), !computes,
+        return new Activity(
+                stack.place(carrier.getStackTrace()).map("at "::concat).orElse("in a library"),
+                !computes,
                 processorTime.sample(computes ? Optional.of(carrier) : Optional.empty()));
     }
 
@@ -145,11 +152,15 @@ public final class ThreadedNode extends SimulatedNode {
             return Optional.empty();
         }
         StackTraceElement[] trace = carrier.getStackTrace();
-        return Stream.of(trace).limit(1).map(StackTraceElement::getClassName)
+        return Stream.of(trace)
+                .limit(1)
+                .map(StackTraceElement::getClassName)
                 .filter(type -> RedirectTable.LOCKING.has(type) && !type.startsWith("java.util.concurrent."))
-                .map(type -> "needs a monitor inside %s while another thread has it%s".formatted(type,
-                        stack.place(trace).map(", at "::concat).orElse("")))
-                .map(what -> new SimulationAbortedException(id(), what, null).failure()).findFirst();
+                .map(type ->
+                        "needs a monitor inside %s while another thread has it%s"
+                                .formatted(type, stack.place(trace).map(", at "::concat).orElse("")))
+                .map(what -> new SimulationAbortedException(id(), what, null).failure())
+                .findFirst();
     }
 
     @Override
@@ -229,20 +240,24 @@ public final class ThreadedNode extends SimulatedNode {
         CURRENT.set(this);
         Thread.currentThread().setContextClassLoader(fiber.thread.getContextClassLoader());
         observer.runs(fiber);
-        Machine.call(() -> machine, () -> {
-            try {
-                fiber.thread.run();
-            } catch (Throwable e) {
-                uncaught(fiber.thread, e);
-            }
-            return null;
-        });
+        Machine.call(
+                () -> machine,
+                () -> {
+                    try {
+                        fiber.thread.run();
+                    } catch (Throwable e) {
+                        uncaught(fiber.thread, e);
+                    }
+                    return null;
+                });
     }
 
     private void runMain() {
         NodeConsole.connectLog(streams::log);
         try {
-            MainMethod.run(Class.forName(command.mainClass(), true, process.loader), command.args(),
+            MainMethod.run(
+                    Class.forName(command.mainClass(), true, process.loader),
+                    command.args(),
                     instance -> main = Optional.of(instance));
         } catch (Throwable e) {
             Throwable cause = e instanceof ExceptionInInitializerError && e.getCause() != null ? e.getCause() : e;

@@ -33,38 +33,64 @@ public final class ThreadedProgram implements NodeFactory {
     private volatile Optional<String> logConfiguration;
 
     /** What {@code java} would be given, and the folder in which it would start. */
-    public record Command(List<Path> classpath, String mainClass, List<String> args, JavaOptions options,
-                          Map<String, String> environment, Path folder) {
-    }
+    public record Command(
+            List<Path> classpath,
+            String mainClass,
+            List<String> args,
+            JavaOptions options,
+            Map<String, String> environment,
+            Path folder) {}
 
     /** @param rules those of all its runs, because they decide how classes are rewritten */
     public ThreadedProgram(Command command, Set<Rule> rules, StallStrategy.Factory stalls) {
-        this(command, rules, stalls, ThreadRewriter.Part.PROGRAM, command.classpath().stream()
-                .noneMatch(entry -> ClassFiles.hasStatics(entry, name -> !RedirectTable.SHARED.has(name))));
+        this(
+                command,
+                rules,
+                stalls,
+                ThreadRewriter.Part.PROGRAM,
+                command.classpath().stream()
+                        .noneMatch(entry -> ClassFiles.hasStatics(entry, name -> !RedirectTable.SHARED.has(name))));
     }
 
-    private ThreadedProgram(Command command, Set<Rule> rules, StallStrategy.Factory stalls, ThreadRewriter.Part own,
-                            boolean isStateless) {
+    private ThreadedProgram(
+            Command command,
+            Set<Rule> rules,
+            StallStrategy.Factory stalls,
+            ThreadRewriter.Part own,
+            boolean isStateless) {
         this.command = command;
         this.rules = rules;
-        this.logConfiguration = command.options().words().stream().filter(word -> word.matches("-D.*log.*=(file:)?/.*"))
-                .map(word -> word.replaceFirst(".*/", "")).filter(CONFIGURATION.asMatchPredicate()).findFirst();
+        this.logConfiguration =
+                command.options().words().stream()
+                        .filter(word -> word.matches("-D.*log.*=(file:)?/.*"))
+                        .map(word -> word.replaceFirst(".*/", ""))
+                        .filter(CONFIGURATION.asMatchPredicate())
+                        .findFirst();
         this.stalls = stalls;
-        this.files = new URLClassLoader(command.classpath().stream().map(Script::url).toArray(URL[]::new),
-                ClassLoader.getPlatformClassLoader());
+        this.files =
+                new URLClassLoader(
+                        command.classpath().stream().map(Script::url).toArray(URL[]::new),
+                        ClassLoader.getPlatformClassLoader());
         this.libraries = SharedLibraries.of(command.classpath());
         ThreadRewriter rewriter = new ThreadRewriter(new ClassHierarchy(files), rules, this::hasOwnClass);
-        this.classes = new RewrittenClasses(files.getURLs(), (name, bytes, _) ->
-                rewriter.rewrite(name, bytes, hasOwnClass(name) ? own : ThreadRewriter.Part.LIBRARY));
+        this.classes =
+                new RewrittenClasses(
+                        files.getURLs(),
+                        (name, bytes, _) ->
+                                rewriter.rewrite(name, bytes, hasOwnClass(name) ? own : ThreadRewriter.Part.LIBRARY));
         this.mainEntry = classes.entryOf(command.mainClass()).orElse(0);
         this.commonLoader = isStateless ? Optional.of(new Loader()) : Optional.empty();
     }
 
     /** The program's own classes lie beside its main class, or in a folder. */
     private boolean hasOwnClass(String name) {
-        return isOwn.computeIfAbsent(name, _ -> !RedirectTable.LIBRARY.has(name) && !HelperClasses.contains(name)
-                && classes.entryOf(name).orElse(null) instanceof Integer entry
-                && (entry == mainEntry || Files.isDirectory(command.classpath().get(entry))));
+        return isOwn.computeIfAbsent(
+                name,
+                _ ->
+                        !RedirectTable.LIBRARY.has(name)
+                                && !HelperClasses.contains(name)
+                                && classes.entryOf(name).orElse(null) instanceof Integer entry
+                                && (entry == mainEntry || Files.isDirectory(command.classpath().get(entry))));
     }
 
     @Override
@@ -88,8 +114,8 @@ public final class ThreadedProgram implements NodeFactory {
 
     @Override
     public ThreadedProgram reportingLines() {
-        return new ThreadedProgram(command, rules, stalls, ThreadRewriter.Part.PROBED_PROGRAM,
-                commonLoader.isPresent());
+        return new ThreadedProgram(
+                command, rules, stalls, ThreadRewriter.Part.PROBED_PROGRAM, commonLoader.isPresent());
     }
 
     @Override

@@ -9,8 +9,7 @@ import module java.base;
 public final class UnsafeSubstitutes {
     private static final List<Field> FIELDS = new CopyOnWriteArrayList<>();
 
-    private UnsafeSubstitutes() {
-    }
+    private UnsafeSubstitutes() {}
 
     public static synchronized long objectFieldOffset(Object unsafe, Class<?> type, String name) {
         try {
@@ -44,7 +43,8 @@ public final class UnsafeSubstitutes {
 
     public static Object getReference(Object unsafe, Object owner, long offset) {
         try {
-            return owner instanceof Object[] array ? array[(int) offset]
+            return owner instanceof Object[] array
+                    ? array[(int) offset]
                     : offset < 0 ? ((AtomicInteger) Hooks.perNode(owner)).get() : FIELDS.get((int) offset).get(owner);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);

@@ -43,27 +43,46 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
     }
 
     private static CargoBuild run(Context project, List<String> options) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(project.onPath("cargo").orElseThrow().toString(), "build",
-                "--workspace", "--color", "never",
-                "--message-format", "json-render-diagnostics,json-diagnostic-short"));
+        List<String> command =
+                new ArrayList<>(
+                        List.of(
+                                project.onPath("cargo").orElseThrow().toString(),
+                                "build",
+                                "--workspace",
+                                "--color",
+                                "never",
+                                "--message-format",
+                                "json-render-diagnostics,json-diagnostic-short"));
         command.addAll(options);
         try (TemporaryFolder work = TemporaryFolder.create("cargo-")) {
             Path messages = work.path().resolve("messages");
             Path errors = work.path().resolve("errors");
-            OptionalInt status = Children.await(Children.start(project.process(command)
-                    .redirectOutput(messages.toFile()).redirectError(errors.toFile())), TIMEOUT);
+            OptionalInt status =
+                    Children.await(
+                            Children.start(
+                                    project.process(command)
+                                            .redirectOutput(messages.toFile())
+                                            .redirectError(errors.toFile())),
+                            TIMEOUT);
             if (status.isEmpty()) {
                 return failed("cargo build did not finish within " + TIMEOUT.toMinutes() + " minutes");
             }
-            return parse(Files.readAllLines(messages), status.getAsInt() == 0 ? Optional.empty()
-                    : firstError(errors).or(() -> Optional.of("cargo exited with status " + status.getAsInt())));
+            return parse(
+                    Files.readAllLines(messages),
+                    status.getAsInt() == 0
+                            ? Optional.empty()
+                            : firstError(errors)
+                                    .or(() -> Optional.of("cargo exited with status " + status.getAsInt())));
         }
     }
 
     /** Cargo may name a missing crate only on the line below the error. */
     private static Optional<String> firstError(Path log) throws IOException {
-        return Files.readString(log).replace("\nsearched package name:", ":").lines()
-                .filter(ERROR.asMatchPredicate()).findFirst();
+        return Files.readString(log)
+                .replace("\nsearched package name:", ":")
+                .lines()
+                .filter(ERROR.asMatchPredicate())
+                .findFirst();
     }
 
     private static CargoBuild parse(List<String> messages, Optional<String> error) {
@@ -74,7 +93,8 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
                 JsonNode artifact = JsonMapper.shared().readTree(line);
                 manifests.add(Path.of(artifact.path("manifest_path").asString("")));
                 if (artifact.path("executable").isString()) {
-                    programs.put(Path.of(artifact.path("executable").asString()),
+                    programs.put(
+                            Path.of(artifact.path("executable").asString()),
                             Path.of(artifact.at("/target/src_path").asString()));
                 }
             }

@@ -12,8 +12,7 @@ final class LocalImports {
             Pattern.compile("(?m)(?:\\b(?:import|from|require\\w*)\\b|^\\h*(?:source|\\.) )(.*)");
     private static final Pattern NAME = Pattern.compile("[./]*\\w[\\w./-]*");
 
-    private LocalImports() {
-    }
+    private LocalImports() {}
 
     /** The script, and what it imports from beside the importing file, beside itself, or the working folder. */
     static List<Path> of(Path script, Path workingFolder) {
@@ -22,8 +21,11 @@ final class LocalImports {
         for (int i = 0; i < files.size(); i++) {
             List<Path> folders = List.of(files.get(i).getParent(), script.getParent(), workingFolder);
             for (String name : namesIn(files.get(i))) {
-                folders.stream().flatMap(folder -> filesOf(folder.resolve(pathOf(name, extension)), extension))
-                        .map(Path::normalize).filter(file -> !files.contains(file)).forEach(files::add);
+                folders.stream()
+                        .flatMap(folder -> filesOf(folder.resolve(pathOf(name, extension)), extension))
+                        .map(Path::normalize)
+                        .filter(file -> !files.contains(file))
+                        .forEach(files::add);
             }
         }
         return files;
@@ -31,9 +33,13 @@ final class LocalImports {
 
     private static List<String> namesIn(Path file) {
         try {
-            return STATEMENT.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).results()
-                    .flatMap(statement -> NAME.matcher(statement.group(1)).results()).map(MatchResult::group)
-                    .filter(name -> !name.startsWith("/")).toList();
+            return STATEMENT
+                    .matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                    .results()
+                    .flatMap(statement -> NAME.matcher(statement.group(1)).results())
+                    .map(MatchResult::group)
+                    .filter(name -> !name.startsWith("/"))
+                    .toList();
         } catch (IOException e) {
             return List.of(); // its test says why it cannot be read
         }
@@ -52,7 +58,8 @@ final class LocalImports {
     /** TypeScript imports {@code util.ts} as {@code util.js}. */
     private static Stream<Path> filesOf(Path module, String extension) {
         Path withExtension = Path.of(module.toString().replaceFirst("\\.js$", "") + extension);
-        return Stream.concat(Stream.of(module, withExtension).filter(WatchedFiles::isSource),
+        return Stream.concat(
+                Stream.of(module, withExtension).filter(WatchedFiles::isSource),
                 WatchedFiles.sourcesIn(module).stream().filter(file -> file.toString().endsWith(extension)));
     }
 }

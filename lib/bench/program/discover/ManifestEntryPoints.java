@@ -16,11 +16,10 @@ final class ManifestEntryPoints {
 
     private static final Pattern SECTION = Pattern.compile("\\s*\\[(.*?)]\\s*(?:#.*)?");
     private static final Set<String> SECTIONS = Set.of("project.scripts", "tool.poetry.scripts");
-    private static final Pattern FUNCTION = Pattern.compile(
-            "\\s*[\"']?([\\w.-]+)[\"']?\\s*=\\s*[\"']([\\w.]+):([\\w.]+)[\"']\\s*(?:#.*)?");
+    private static final Pattern FUNCTION =
+            Pattern.compile("\\s*[\"']?([\\w.-]+)[\"']?\\s*=\\s*[\"']([\\w.]+):([\\w.]+)[\"']\\s*(?:#.*)?");
 
-    private ManifestEntryPoints() {
-    }
+    private ManifestEntryPoints() {}
 
     /** Those in a file; none if it is another one, or cannot be read. */
     static List<Found> of(Path file) {
@@ -43,12 +42,17 @@ final class ManifestEntryPoints {
         if (bin.isString()) {
             found.add(ofNode(project.path("name").asString(""), folder.resolve(bin.asString())));
         }
-        bin.properties().forEach(each ->
-                found.add(ofNode(each.getKey(), folder.resolve(each.getValue().asString("")))));
+        bin.properties()
+                .forEach(each -> found.add(ofNode(each.getKey(), folder.resolve(each.getValue().asString("")))));
         project.path("scripts").properties().stream()
                 .filter(script -> RUNS.matcher(script.getValue().asString("")).matches())
-                .forEach(script -> found.add(new Found(script.getKey(), file,
-                        List.of("npm", "--prefix", folder.toString(), "run", script.getKey()), Sign.SOURCE)));
+                .forEach(script ->
+                        found.add(
+                                new Found(
+                                        script.getKey(),
+                                        file,
+                                        List.of("npm", "--prefix", folder.toString(), "run", script.getKey()),
+                                        Sign.SOURCE)));
         return found.stream().filter(program -> Files.isRegularFile(program.file())).toList();
     }
 
@@ -68,9 +72,17 @@ final class ManifestEntryPoints {
                 section = begin.group(1).strip();
             } else if (SECTIONS.contains(section) && function.matches()) {
                 String name = function.group(3).replaceFirst("\\..*", "");
-                found.add(new Found(function.group(1), file, List.of("python3", "-c",
-                        "import sys; %s; from %s import %s; sys.exit(%s())".formatted(folders, function.group(2), name,
-                                function.group(3))), Sign.CERTAIN, moduleFile(file, function.group(2)).orElse(file)));
+                found.add(
+                        new Found(
+                                function.group(1),
+                                file,
+                                List.of(
+                                        "python3",
+                                        "-c",
+                                        "import sys; %s; from %s import %s; sys.exit(%s())"
+                                                .formatted(folders, function.group(2), name, function.group(3))),
+                                Sign.CERTAIN,
+                                moduleFile(file, function.group(2)).orElse(file)));
             }
         }
         return found;

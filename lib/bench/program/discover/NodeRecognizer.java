@@ -14,21 +14,24 @@ import bench.program.go.GoSource;
 public final class NodeRecognizer {
 
     /** A reply of Maelstrom's protocol, or the use of a library for it. */
-    private static final Pattern PROTOCOL = Pattern.compile("(init|echo|generate|broadcast|add|send|txn)_ok"
-            + "|(Init|Echo|Generate|Broadcast|Add|Send|Txn)Ok|jepsen-io/maelstrom|Maelstrom\\.serve"
-            + "|in_reply_to|(from|import) maelstrom\\b");
+    private static final Pattern PROTOCOL =
+            Pattern.compile(
+                    "(init|echo|generate|broadcast|add|send|txn)_ok"
+                            + "|(Init|Echo|Generate|Broadcast|Add|Send|Txn)Ok|jepsen-io/maelstrom|Maelstrom\\.serve"
+                            + "|in_reply_to|(from|import) maelstrom\\b");
 
     /** Tests and build files mention the protocol, too. */
     private static final Pattern TOOL = Pattern.compile("(?i)(.*[^a-z])?(tests?|spec|bench|check|setup)([^a-z].*)?");
 
     /** An entry point may leave the protocol to the modules around it. */
-    private static final Pattern ENTRY_POINT = Pattern.compile(
-            "(?i)(maelstrom[-_])?(_*main_*|index|app|server|node)(\\.\\w+)?");
+    private static final Pattern ENTRY_POINT =
+            Pattern.compile("(?i)(maelstrom[-_])?(_*main_*|index|app|server|node)(\\.\\w+)?");
 
     private static final Pattern MAIN = Pattern.compile("\\b[Mm]ain\\s*\\(");
 
     /** Its statements need no function around them. */
     private static final Pattern DOTNET_MAIN = Pattern.compile("Program\\.[cf]s");
+
     private static final Pattern SHELL_SCRIPT = Pattern.compile("#!.*\\b(ba|da|z|k)?sh\\b");
     private static final Pattern GRADLE_LAUNCHER = Pattern.compile(".*/build/install/[^/]+/bin/[^/.]+");
 
@@ -37,8 +40,7 @@ public final class NodeRecognizer {
     /** A debug build of a Rust node with tokio has about 50 MB. */
     private static final int BINARY_BYTES = 200 << 20;
 
-    private NodeRecognizer() {
-    }
+    private NodeRecognizer() {}
 
     public static boolean isLikelyNode(Found program) {
         Path file = program.file();
@@ -65,7 +67,8 @@ public final class NodeRecognizer {
     /** Whether this is the source file with the main function of a program that has to be compiled first. */
     public static boolean isUnbuiltMain(Found program) {
         try {
-            return program.sign() == ProgramFinder.Sign.UNBUILT && !TOOL.matcher(program.name()).matches()
+            return program.sign() == ProgramFinder.Sign.UNBUILT
+                    && !TOOL.matcher(program.name()).matches()
                     && (DOTNET_MAIN.matcher(program.name()).matches() || hasMain(program.file()));
         } catch (IOException e) {
             return false;
@@ -88,14 +91,15 @@ public final class NodeRecognizer {
     private static boolean isLikelyNodeScript(Found program) throws IOException {
         Path file = program.file();
         String text = LenientText.head(file, SOURCE_BYTES);
-        boolean hasInterpreter = program.words().size() > 1 || text.startsWith("#!")
-                || program.name().endsWith(".java");
+        boolean hasInterpreter =
+                program.words().size() > 1 || text.startsWith("#!") || program.name().endsWith(".java");
         if (!hasInterpreter || SHELL_SCRIPT.matcher(text).lookingAt()) {
             return false;
         }
         boolean isEntryPoint = ENTRY_POINT.matcher(program.name()).matches() || file.endsWith("pyproject.toml");
         Path project = file.getParent().endsWith("bin") ? file.getParent().getParent() : file.getParent();
-        return isEntryPoint ? mentionsProtocol(text) || sourcesMentionProtocol(project)
+        return isEntryPoint
+                ? mentionsProtocol(text) || sourcesMentionProtocol(project)
                 : !file.endsWith("package.json") && mentionsProtocol(text);
     }
 

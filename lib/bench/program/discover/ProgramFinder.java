@@ -43,8 +43,12 @@ public final class ProgramFinder {
 
         /** One of several programs in the same file. It is named after the last of the arguments that choose it. */
         public Found withArguments(List<String> arguments) {
-            return new Found(arguments.getLast(), file, Stream.concat(words.stream(), arguments.stream()).toList(),
-                    sign, source);
+            return new Found(
+                    arguments.getLast(),
+                    file,
+                    Stream.concat(words.stream(), arguments.stream()).toList(),
+                    sign,
+                    source);
         }
 
         /** The path of its file, followed by its name if that file stands for several programs. */
@@ -58,26 +62,51 @@ public final class ProgramFinder {
     }
 
     /** Only one person's folder has such a file: tools look for it at the top of a project. */
-    private static final Pattern PROJECT_FILE = Pattern.compile("Cargo\\.toml|go\\.(mod|work)|package\\.json"
-            + "|deno\\.jsonc?|pyproject\\.toml|setup\\.py|pom\\.xml|(build|settings)\\.gradle(\\.kts)?|build\\.sbt"
-            + "|project\\.clj|deps\\.edn|mix\\.exs|rebar\\.config|gleam\\.toml|Gemfile"
-            + "|composer\\.json|stack\\.yaml|dune-project"
-            + "|CMakeLists\\.txt|meson\\.build|build\\.zig|Package\\.swift|pubspec\\.yaml|shard\\.yml|Project\\.toml"
-            + "|.*\\.(csproj|fsproj|sln|slnx|cabal|nimble|rockspec|opam)");
+    private static final Pattern PROJECT_FILE =
+            Pattern.compile(
+                    "Cargo\\.toml|go\\.(mod|work)|package\\.json"
+                            + "|deno\\.jsonc?|pyproject\\.toml|setup\\.py|pom\\.xml|(build|settings)\\.gradle(\\.kts)?|build\\.sbt"
+                            + "|project\\.clj|deps\\.edn|mix\\.exs|rebar\\.config|gleam\\.toml|Gemfile"
+                            + "|composer\\.json|stack\\.yaml|dune-project"
+                            + "|CMakeLists\\.txt|meson\\.build|build\\.zig|Package\\.swift|pubspec\\.yaml|shard\\.yml|Project\\.toml"
+                            + "|.*\\.(csproj|fsproj|sln|slnx|cabal|nimble|rockspec|opam)");
 
     /** Folders with parts of programs, with what tools have fetched, and with the results of runs. */
-    private static final Set<String> LEFT_OUT = Set.of("store", "lib", "node_modules", "vendor", "venv", "env", "deps",
-            "site-packages", "__pycache__", "__MACOSX", "incremental", "CMakeFiles", "obj", "test", "tests", "spec",
-            "doc", "docs", "examples", "benches", "scripts", "tools");
+    private static final Set<String> LEFT_OUT =
+            Set.of(
+                    "store",
+                    "lib",
+                    "node_modules",
+                    "vendor",
+                    "venv",
+                    "env",
+                    "deps",
+                    "site-packages",
+                    "__pycache__",
+                    "__MACOSX",
+                    "incremental",
+                    "CMakeFiles",
+                    "obj",
+                    "test",
+                    "tests",
+                    "spec",
+                    "doc",
+                    "docs",
+                    "examples",
+                    "benches",
+                    "scripts",
+                    "tools");
 
     /** Swift builds into this one. */
     private static final String HIDDEN_OUTPUT = ".build";
 
     /** On a drive of Windows, every file has the run bit. */
-    private static final Pattern DATA = Pattern.compile("(?i).*\\.(md|markdown|txt|rst|adoc|toml|json|jsonl|lock|ya?ml"
-            + "|xml|ini|cfg|csv|tsv|html?|css|png|jpe?g|gif|svg|pdf|docx?|pptx?|xlsx?|ipynb|zip|t?gz|tar|log|edn"
-            + "|scenario|o|a|so(\\.[0-9]+)*|dylib|rlib|rmeta|d|pdb|class|hi|cm[ioxat]+|beam|pyc)"
-            + "|(?i)[^.]*(readme|license|makefile)");
+    private static final Pattern DATA =
+            Pattern.compile(
+                    "(?i).*\\.(md|markdown|txt|rst|adoc|toml|json|jsonl|lock|ya?ml"
+                            + "|xml|ini|cfg|csv|tsv|html?|css|png|jpe?g|gif|svg|pdf|docx?|pptx?|xlsx?|ipynb|zip|t?gz|tar|log|edn"
+                            + "|scenario|o|a|so(\\.[0-9]+)*|dylib|rlib|rmeta|d|pdb|class|hi|cm[ioxat]+|beam|pyc)"
+                            + "|(?i)[^.]*(readme|license|makefile)");
 
     /** A script that starts Maelstrom is not a node. But a node may quote that command in a comment. */
     private static final Pattern TESTER = Pattern.compile("(?m)^[^#\\n]*\\bmaelstrom\\S*\\s+test\\s");
@@ -87,8 +116,7 @@ public final class ProgramFinder {
     private static final int DEEPEST = 12;
     private static final int MAX_FILES = 20_000;
 
-    private ProgramFinder() {
-    }
+    private ProgramFinder() {}
 
     /** Whether a folder is the top of a project. */
     public static boolean isProject(Path folder) throws IOException {
@@ -100,14 +128,19 @@ public final class ProgramFinder {
     /** The programs in a folder, sorted by name; also those that lack the run bit, and Go's files and folders. */
     public static List<Path> allIn(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> !FileTree.isFinderFile(file)
-                    && (GoSource.of(file, List.of()).isPresent() || isScriptOrExecutable(file))).sorted().toList();
+            return files.filter(file ->
+                            !FileTree.isFinderFile(file)
+                                    && (GoSource.of(file, List.of()).isPresent() || isScriptOrExecutable(file)))
+                    .sorted()
+                    .toList();
         }
     }
 
     private static boolean isScriptOrExecutable(Path file) {
-        return Files.isRegularFile(file) && (file.toString().endsWith(".java") || Files.isExecutable(file)
-                || LenientText.headOrEmpty(file, 10).startsWith("#!"));
+        return Files.isRegularFile(file)
+                && (file.toString().endsWith(".java")
+                        || Files.isExecutable(file)
+                        || LenientText.headOrEmpty(file, 10).startsWith("#!"));
     }
 
     /** The programs in this folder, and below it if asked for. */
@@ -122,13 +155,14 @@ public final class ProgramFinder {
         }
         List<Found> named = new ArrayList<>();
         for (Path file : files(folder, isDeep)) {
-            of(file, file.getParent().equals(folder), context).ifPresent(program -> found.putIfAbsent(program.file(),
-                    program));
+            of(file, file.getParent().equals(folder), context)
+                    .ifPresent(program -> found.putIfAbsent(program.file(), program));
             named.addAll(ManifestEntryPoints.of(file));
         }
         return Stream.concat(found.values().stream(), named.stream())
                 .map(program -> PythonEnvironment.applyTo(program, top, context))
-                .map(program -> PythonPath.addIfNeeded(program, top, context)).toList();
+                .map(program -> PythonPath.addIfNeeded(program, top, context))
+                .toList();
     }
 
     /** The programs in and below one folder of a repository, even if that folder is usually left out. */
@@ -138,38 +172,47 @@ public final class ProgramFinder {
 
     /** The files in and below this folder that may belong to a project. Those of a folder come before deeper ones. */
     public static List<Path> projectFiles(Path top) throws IOException {
-        return files(top, true).stream().sorted(Comparator.comparing(Path::getParent).thenComparing(Path::getFileName))
+        return files(top, true).stream()
+                .sorted(Comparator.comparing(Path::getParent).thenComparing(Path::getFileName))
                 .toList();
     }
 
     private static List<Path> files(Path top, boolean isDeep) throws IOException {
         List<Path> files = new ArrayList<>();
-        Files.walkFileTree(top, Set.of(), isDeep ? DEEPEST : 1, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path each, BasicFileAttributes attributes) {
-                return each.equals(top) || !isLeftOut(each) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
-            }
+        Files.walkFileTree(
+                top,
+                Set.of(),
+                isDeep ? DEEPEST : 1,
+                new SimpleFileVisitor<>() {
+                    @Override
+                    public FileVisitResult preVisitDirectory(Path each, BasicFileAttributes attributes) {
+                        return each.equals(top) || !isLeftOut(each)
+                                ? FileVisitResult.CONTINUE
+                                : FileVisitResult.SKIP_SUBTREE;
+                    }
 
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                if (!FileTree.isFinderFile(file)) {
-                    files.add(file);
-                }
-                return files.size() < MAX_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
-            }
+                    @Override
+                    public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                        if (!FileTree.isFinderFile(file)) {
+                            files.add(file);
+                        }
+                        return files.size() < MAX_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
+                    }
 
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException why) {
-                return FileVisitResult.CONTINUE;
-            }
-        });
+                    @Override
+                    public FileVisitResult visitFileFailed(Path file, IOException why) {
+                        return FileVisitResult.CONTINUE;
+                    }
+                });
         return files;
     }
 
     private static boolean isLeftOut(Path folder) {
         String name = folder.getFileName().toString();
-        return name.startsWith(".") && !name.equals(HIDDEN_OUTPUT) || LEFT_OUT.contains(name)
-                || isUpstreamMaelstrom(folder) || upstreamDemos(folder.getParent()).equals(Optional.of(folder))
+        return name.startsWith(".") && !name.equals(HIDDEN_OUTPUT)
+                || LEFT_OUT.contains(name)
+                || isUpstreamMaelstrom(folder)
+                || upstreamDemos(folder.getParent()).equals(Optional.of(folder))
                 || Files.exists(folder.resolve("workload/echo.clj")) // upstream's own source
                 || name.equals("build") && folder.getParent().endsWith("debug") // Cargo's own
                 || name.equals("build") && folder.getParent().endsWith("release");
@@ -192,28 +235,39 @@ public final class ProgramFinder {
         if (name.endsWith(".go") && Files.isRegularFile(file) && !GoPackage.isInPackage(file)) {
             return Optional.empty();
         } else if (name.endsWith(".go") || Files.isDirectory(file)) {
-            boolean isOne = GoSource.of(file, List.of()).isPresent() && (isOnTop || GoSource.hasMain(file))
-                    && GoPackage.filesIn(file).stream().filter(GoSource::hasMain).count() < 2; // else each file is one
+            boolean isOne =
+                    GoSource.of(file, List.of()).isPresent()
+                            && (isOnTop || GoSource.hasMain(file))
+                            && GoPackage.filesIn(file).stream().filter(GoSource::hasMain).count()
+                                    < 2; // else each file is one
             Path program = isOnTop ? file : GoSource.alone(file);
             return isOne ? Optional.of(found(program, List.of(program.toString()), Sign.CERTAIN)) : Optional.empty();
         }
-        if (!Files.isRegularFile(file) || !Files.isReadable(file) && !Files.isExecutable(file)
-                || DATA.matcher(name).matches() || hasDotnetLauncher(file)) {
+        if (!Files.isRegularFile(file)
+                || !Files.isReadable(file) && !Files.isExecutable(file)
+                || DATA.matcher(name).matches()
+                || hasDotnetLauncher(file)) {
             return Optional.empty();
         }
         if (name.endsWith(".java")) {
             boolean isPart = !isOnTop && PACKAGE.matcher(LenientText.head(file, HEAD_BYTES)).find();
-            return isPart && !NodeRecognizer.hasMain(file) ? Optional.empty()
+            return isPart && !NodeRecognizer.hasMain(file)
+                    ? Optional.empty()
                     : Optional.of(found(file, List.of(file.toString()), isPart ? Sign.UNBUILT : Sign.CERTAIN));
         }
-        Optional<Found> program = ExecDiagnostics.starter(file, context).map(starter -> found(file,
-                Stream.concat(starter.stream(), Stream.of(file.toString())).toList(),
-                ExecDiagnostics.isProgram(file) ? Sign.CERTAIN : Sign.SOURCE));
+        Optional<Found> program =
+                ExecDiagnostics.starter(file, context)
+                        .map(starter ->
+                                found(
+                                        file,
+                                        Stream.concat(starter.stream(), Stream.of(file.toString())).toList(),
+                                        ExecDiagnostics.isProgram(file) ? Sign.CERTAIN : Sign.SOURCE));
         if (program.isPresent()) {
             return isTester(file) ? Optional.empty() : program;
         }
         return ExecDiagnostics.isUnbuilt(file, context)
-                ? Optional.of(found(file, List.of(file.toString()), Sign.UNBUILT)) : Optional.empty();
+                ? Optional.of(found(file, List.of(file.toString()), Sign.UNBUILT))
+                : Optional.empty();
     }
 
     /** .NET builds each program twice: as an assembly, and as an executable that starts it. */

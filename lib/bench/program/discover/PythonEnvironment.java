@@ -12,27 +12,33 @@ final class PythonEnvironment {
     private static final Pattern ENV_SHEBANG = Pattern.compile("\\A#! *\\S*/env +(?:-S +)?(.+)");
     private static final int SHEBANG_BYTES = 200;
 
-    private PythonEnvironment() {
-    }
+    private PythonEnvironment() {}
 
     /** Replaces the Python that the program would take from the PATH, if its project has an environment. */
     static Found applyTo(Found program, Path top, Context context) {
-        return interpreter(program.file(), top, context).map(python -> {
-            List<String> command = explicitCommand(program);
-            return PYTHON.matcher(command.getFirst()).matches()
-                    ? program.startedBy(Stream.concat(python.stream(), command.stream().skip(1)).toList()) : program;
-        }).orElse(program);
+        return interpreter(program.file(), top, context)
+                .map(python -> {
+                    List<String> command = explicitCommand(program);
+                    return PYTHON.matcher(command.getFirst()).matches()
+                            ? program.startedBy(Stream.concat(python.stream(), command.stream().skip(1)).toList())
+                            : program;
+                })
+                .orElse(program);
     }
 
     /** The command for the Python of the nearest environment, from the file's folder up to the repository's top. */
     static Optional<List<String>> interpreter(Path file, Path top, Context context) {
         return Stream.iterate(file.getParent(), folder -> folder != null && folder.startsWith(top), Path::getParent)
-                .flatMap(folder -> existing(folder).or(() -> madeByUv(folder, context)).stream()).findFirst();
+                .flatMap(folder -> existing(folder).or(() -> madeByUv(folder, context)).stream())
+                .findFirst();
     }
 
     private static Optional<List<String>> existing(Path project) {
-        return Stream.of(".venv/bin/python", "venv/bin/python").map(project::resolve).filter(Files::isExecutable)
-                .findFirst().map(python -> List.of(python.toString()));
+        return Stream.of(".venv/bin/python", "venv/bin/python")
+                .map(project::resolve)
+                .filter(Files::isExecutable)
+                .findFirst()
+                .map(python -> List.of(python.toString()));
     }
 
     private static Optional<List<String>> madeByUv(Path project, Context context) {
@@ -46,8 +52,11 @@ final class PythonEnvironment {
         if (program.words().size() > 1) {
             return program.words();
         }
-        Stream<String> interpreter = ENV_SHEBANG.matcher(LenientText.headOrEmpty(program.file(), SHEBANG_BYTES))
-                .results().flatMap(line -> Stream.of(line.group(1).split("\\s+")));
+        Stream<String> interpreter =
+                ENV_SHEBANG
+                        .matcher(LenientText.headOrEmpty(program.file(), SHEBANG_BYTES))
+                        .results()
+                        .flatMap(line -> Stream.of(line.group(1).split("\\s+")));
         return Stream.concat(interpreter, program.words().stream()).toList();
     }
 }

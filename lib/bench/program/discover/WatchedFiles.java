@@ -11,16 +11,31 @@ import bench.program.java.Sources;
 public final class WatchedFiles {
 
     /** Folders with what tools have made or fetched, and with the results of runs. */
-    private static final Set<String> LEFT_OUT = Set.of("store", "target", "build", "dist", "out", "bin", "obj", "deps",
-            "node_modules", "vendor", "venv", "__pycache__", "_build");
-    private static final Pattern SOURCE = Pattern.compile(".*\\.(?:py|rb|pl|php|lua|jl|[cm]?[jt]sx?|exs?|erl|gleam|go"
-            + "|clj[cs]?|rs|java|kts?|scala|cs|fsx?|[ch]|cc|[ch]pp|hs|zig|swift|mli?|nim|cr|dart|lisp|scm|rkt|sh"
-            + "|toml)");
+    private static final Set<String> LEFT_OUT =
+            Set.of(
+                    "store",
+                    "target",
+                    "build",
+                    "dist",
+                    "out",
+                    "bin",
+                    "obj",
+                    "deps",
+                    "node_modules",
+                    "vendor",
+                    "venv",
+                    "__pycache__",
+                    "_build");
+
+    private static final Pattern SOURCE =
+            Pattern.compile(
+                    ".*\\.(?:py|rb|pl|php|lua|jl|[cm]?[jt]sx?|exs?|erl|gleam|go"
+                            + "|clj[cs]?|rs|java|kts?|scala|cs|fsx?|[ch]|cc|[ch]pp|hs|zig|swift|mli?|nim|cr|dart|lisp|scm|rkt|sh"
+                            + "|toml)");
     private static final int MAX_FILES = 500;
     private static final int DEEPEST = 8;
 
-    private WatchedFiles() {
-    }
+    private WatchedFiles() {}
 
     /**
      * The files that a program names, or a script includes. If it names none but what is installed, or a folder in Go,
@@ -30,14 +45,15 @@ public final class WatchedFiles {
         if (program instanceof Program.JavaFile) {
             return Sources.mentionedBy(program.file(), context);
         }
-        Stream<Path> classes = JavaCommand.of(program, program.args(), context).stream()
-                .flatMap(command -> command.files().stream());
-        List<Path> own = Stream.concat(program.files().stream(), classes).filter(file -> !isInstalled(file, context))
-                .toList();
+        Stream<Path> classes =
+                JavaCommand.of(program, program.args(), context).stream().flatMap(command -> command.files().stream());
+        List<Path> own =
+                Stream.concat(program.files().stream(), classes).filter(file -> !isInstalled(file, context)).toList();
         boolean isPackage = program instanceof Program.GoPackage && Files.isDirectory(program.file());
         if (own.isEmpty() || isPackage) {
             return Stream.concat(program.files().stream(), sourcesIn(context.absoluteFolder()).stream())
-                    .distinct().toList();
+                    .distinct()
+                    .toList();
         }
         return own.stream().flatMap(file -> withImports(file, context.absoluteFolder())).distinct().toList();
     }
@@ -46,8 +62,11 @@ public final class WatchedFiles {
     private static Stream<Path> withImports(Path file, Path folder) {
         boolean isGoProject = Files.exists(folder.resolve("go.mod")) || Files.exists(folder.resolve("go.work"));
         if (file.toString().endsWith(".go") && isGoProject) {
-            return Stream.concat(Stream.of(file), sourcesIn(folder).stream()
-                    .filter(other -> other.toString().endsWith(".go") && !other.getParent().equals(file.getParent())));
+            return Stream.concat(
+                    Stream.of(file),
+                    sourcesIn(folder).stream()
+                            .filter(other ->
+                                    other.toString().endsWith(".go") && !other.getParent().equals(file.getParent())));
         }
         return isSource(file) ? LocalImports.of(folder.resolve(file), folder).stream() : Stream.of(file);
     }
@@ -69,15 +88,18 @@ public final class WatchedFiles {
 
     /** What a node writes, such as its state, is no source: a run would never end. */
     private static Stream<Path> in(Path folder, int depth) {
-        return FileTree.children(folder).sorted()
+        return FileTree.children(folder)
+                .sorted()
                 .flatMap(file -> {
                     String name = file.getFileName().toString();
                     if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-                        return depth == 1 || name.startsWith(".") || LEFT_OUT.contains(name) ? Stream.of()
+                        return depth == 1 || name.startsWith(".") || LEFT_OUT.contains(name)
+                                ? Stream.of()
                                 : in(file, depth - 1);
                     }
                     return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS) && SOURCE.matcher(name).matches()
-                            ? Stream.of(file) : Stream.of();
+                            ? Stream.of(file)
+                            : Stream.of();
                 });
     }
 }

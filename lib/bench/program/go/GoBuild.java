@@ -16,6 +16,7 @@ public record GoBuild(Context context, Cache cache) {
     private static final String ADDED = "zz_linked_dynamically.go";
     private static final String NEEDS_C = "package main\n\nimport \"C\"\n";
     private static final int LONGEST_COMPLAINT = 10;
+
     /** The file in {@code ./main.go:26:7: undefined: x}, relative to the folder where Go was started. */
     private static final Pattern PLACE = Pattern.compile("^\\S+\\.go(?=:\\d)");
 
@@ -27,11 +28,21 @@ public record GoBuild(Context context, Cache cache) {
             // Real time needs no library. The simulator calls buildDynamic, and reports the reason.
             GoCommand.Result result = go(command(source), source, List.of(), source.targets());
             if (!result.isSuccess()) {
-                throw new BuildException(result.errors().lines().filter(line -> !line.startsWith("go: downloading "))
-                        .limit(LONGEST_COMPLAINT)
-                        .map(line -> PLACE.matcher(line).replaceFirst(place -> Matcher.quoteReplacement(
-                                context.shown(source.folder().resolve(place.group()).normalize()).toString())))
-                        .collect(Collectors.joining("\n")));
+                throw new BuildException(
+                        result.errors()
+                                .lines()
+                                .filter(line -> !line.startsWith("go: downloading "))
+                                .limit(LONGEST_COMPLAINT)
+                                .map(line ->
+                                        PLACE.matcher(line)
+                                                .replaceFirst(place ->
+                                                        Matcher.quoteReplacement(
+                                                                context.shown(
+                                                                                source.folder()
+                                                                                        .resolve(place.group())
+                                                                                        .normalize())
+                                                                        .toString())))
+                                .collect(Collectors.joining("\n")));
             }
             return built(source);
         }
@@ -51,18 +62,21 @@ public record GoBuild(Context context, Cache cache) {
         boolean isFile = target.toString().endsWith(".go");
         Path added = isFile ? target.resolveSibling(ADDED) : target.resolve(ADDED);
         Path file = Files.writeString(folder.resolve("dynamic.go"), NEEDS_C);
-        Path overlay = Files.writeString(folder.resolve("overlay.json"), "{\"Replace\":{%s:%s}}".formatted(
-                quoted(source.folder().resolve(added).normalize()), quoted(file)));
+        Path overlay =
+                Files.writeString(
+                        folder.resolve("overlay.json"),
+                        "{\"Replace\":{%s:%s}}"
+                                .formatted(quoted(source.folder().resolve(added).normalize()), quoted(file)));
         List<String> targets = new ArrayList<>(source.targets());
         if (isFile) {
             targets.add(added.toString());
         }
-        GoCommand.Result result = go(command(source).with("CGO_ENABLED", "1"), source,
-                List.of("-overlay", overlay.toString()), targets);
+        GoCommand.Result result =
+                go(command(source).with("CGO_ENABLED", "1"), source, List.of("-overlay", overlay.toString()), targets);
         if (!result.isSuccess()) {
             throw new NotSimulatableException(
                     "must be built with cgo to load the library for virtual time, and that fails: "
-                    + result.firstError());
+                            + result.firstError());
         }
         return built(source);
     }
@@ -73,9 +87,13 @@ public record GoBuild(Context context, Cache cache) {
     }
 
     private GoCommand command(Program.GoPackage source) {
-        Path go = context.onPath("go").orElseThrow(() -> new BuildException(
-                context.shown(source.file()) + " is a program in Go, and there is no go on the PATH to build it: "
-                        + "https://go.dev/dl"));
+        Path go =
+                context.onPath("go")
+                        .orElseThrow(() ->
+                                new BuildException(
+                                        context.shown(source.file())
+                                                + " is a program in Go, and there is no go on the PATH to build it: "
+                                                + "https://go.dev/dl"));
         return new GoCommand(context.in(source.folder()), go, Map.of());
     }
 

@@ -16,11 +16,12 @@ import bench.program.ShellWords;
  * @param looksForRaces whether Go has built a race detector into it
  * @param files         the user's source files that it was built from
  */
-public record GoBuildInfo(String name, Path source, List<String> flags, boolean isCurrent, boolean looksForRaces,
-                          List<Path> files) {
+public record GoBuildInfo(
+        String name, Path source, List<String> flags, boolean isCurrent, boolean looksForRaces, List<Path> files) {
 
     /** What Go writes down of a build, as {@code go version -m} shows it, begins like this. */
     private static final String MARK = "\u00FF Go buildinf:";
+
     private static final Pattern PACKAGE = Pattern.compile("\\Wpath\t([^\n\0]+)\n(?:mod|dep|build)\t");
     private static final Pattern FLAG = Pattern.compile("\nbuild\t(-(?:tags|ldflags|gcflags)=)(?:\"(.*)\"|(.*))");
     private static final Pattern LOST_FLAG = Pattern.compile("\nbuild\t-(?:race|overlay)=");
@@ -28,6 +29,7 @@ public record GoBuildInfo(String name, Path source, List<String> flags, boolean 
 
     /** The names of source files end like this. Before each one is the end of another. */
     private static final String FILE_END = ".go\0";
+
     private static final String RUNTIME = "/runtime/proc.go";
     private static final String MODULES = "/pkg/mod/";
 
@@ -46,15 +48,22 @@ public record GoBuildInfo(String name, Path source, List<String> flags, boolean 
         }
         List<Path> files = ownFiles(text);
         Path source = files.stream().filter(GoSource::hasMain).findFirst().map(GoSource::alone).orElse(null);
-        List<String> flags = FLAG.matcher(text).results().map(flag -> flag.group(1)
-                + (flag.group(2) == null ? flag.group(3) : flag.group(2).replaceAll("\\\\(.)", "$1"))).toList();
+        List<String> flags =
+                FLAG.matcher(text)
+                        .results()
+                        .map(flag ->
+                                flag.group(1)
+                                        + (flag.group(2) == null
+                                                ? flag.group(3)
+                                                : flag.group(2).replaceAll("\\\\(.)", "$1")))
+                        .toList();
         FileTime built = Files.getLastModifiedTime(program);
         boolean isCurrent = source != null && !LOST_FLAG.matcher(text).find();
         for (Path file : files) {
             isCurrent &= Files.exists(file) && Files.getLastModifiedTime(file).compareTo(built) <= 0;
         }
-        return Optional.of(new GoBuildInfo(name.group(1), source, flags, isCurrent, text.contains(RACE_DETECTOR),
-                files));
+        return Optional.of(
+                new GoBuildInfo(name.group(1), source, flags, isCurrent, text.contains(RACE_DETECTOR), files));
     }
 
     /** The files that it was built from, without Go's own and those of other modules. */
@@ -63,13 +72,22 @@ public record GoBuildInfo(String name, Path source, List<String> flags, boolean 
         for (int end = text.indexOf(FILE_END); end >= 0; end = text.indexOf(FILE_END, end + 1)) {
             int begin = text.lastIndexOf('\0', end) + 1;
             if (text.charAt(begin) == '/') {
-                files.add(new String(text.substring(begin, end + FILE_END.length() - 1)
-                        .getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8));
+                files.add(
+                        new String(
+                                text.substring(begin, end + FILE_END.length() - 1)
+                                        .getBytes(StandardCharsets.ISO_8859_1),
+                                StandardCharsets.UTF_8));
             }
         }
-        String library = files.stream().filter(file -> file.endsWith(RUNTIME)).findFirst()
-                .map(file -> file.substring(0, file.length() - RUNTIME.length() + 1)).orElse(MODULES);
-        return files.stream().filter(file -> !file.startsWith(library) && !file.contains(MODULES)).map(Path::of)
+        String library =
+                files.stream()
+                        .filter(file -> file.endsWith(RUNTIME))
+                        .findFirst()
+                        .map(file -> file.substring(0, file.length() - RUNTIME.length() + 1))
+                        .orElse(MODULES);
+        return files.stream()
+                .filter(file -> !file.startsWith(library) && !file.contains(MODULES))
+                .map(Path::of)
                 .toList();
     }
 
@@ -84,12 +102,16 @@ public record GoBuildInfo(String name, Path source, List<String> flags, boolean 
         if (name.equals("cmd/go")) {
             return "it is the go command. Give --bin the source that follows go run, and maelstrom builds it";
         }
-        String folder = source == null ? "FOLDER"
-                : (context.shown(source).isAbsolute() ? "" : "./") + context.shown(source);
-        String bin = flags.isEmpty() ? folder : ShellWords.join(Stream.of(List.of("go", "run"), flags, List.of(folder))
-                .flatMap(List::stream).toList());
+        String folder =
+                source == null ? "FOLDER" : (context.shown(source).isAbsolute() ? "" : "./") + context.shown(source);
+        String bin =
+                flags.isEmpty()
+                        ? folder
+                        : ShellWords.join(
+                                Stream.of(List.of("go", "run"), flags, List.of(folder)).flatMap(List::stream).toList());
         return (source == null ? "its source was not found" : "its source has changed since it was built")
-                + ". Name its source instead, and maelstrom builds it: --bin " + ShellWords.join(List.of(bin))
+                + ". Name its source instead, and maelstrom builds it: --bin "
+                + ShellWords.join(List.of(bin))
                 + (source == null ? ", where FOLDER has the package " + name : "");
     }
 }

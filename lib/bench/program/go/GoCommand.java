@@ -20,8 +20,11 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
     public record Result(boolean isSuccess, String out, String errors) {
 
         public String firstError() {
-            return errors.lines().filter(NO_ERROR.asMatchPredicate().negate()).findFirst()
-                    .orElse("go failed without a message").strip();
+            return errors.lines()
+                    .filter(NO_ERROR.asMatchPredicate().negate())
+                    .findFirst()
+                    .orElse("go failed without a message")
+                    .strip();
         }
     }
 

@@ -9,6 +9,7 @@ public final class GoModules {
 
     private final Path main;
     private final Context context;
+
     /** By the folder of each module that was asked about. */
     private final Map<Path, Boolean> isOwn = new HashMap<>();
 
@@ -31,8 +32,11 @@ public final class GoModules {
     private boolean isInWorkspace(Path module) {
         try {
             return context.onPath("go").orElse(null) instanceof Path go
-                    && new GoCommand(context.in(main), go, Map.of()).run(List.of("list", "-m", "-f", "{{.Dir}}")).out()
-                            .lines().anyMatch(folder -> FileTree.isSameFile(Path.of(folder), module));
+                    && new GoCommand(context.in(main), go, Map.of())
+                            .run(List.of("list", "-m", "-f", "{{.Dir}}"))
+                            .out()
+                            .lines()
+                            .anyMatch(folder -> FileTree.isSameFile(Path.of(folder), module));
         } catch (IOException e) {
             return false; // its lines are then left out, like those of a library
         }

@@ -11,15 +11,27 @@ public final class GoSideEffects {
      * How the names of such functions begin. {@code syscall.Open} is missing, because every program reads the time zone
      * with it. Files that a program opens itself go through the package {@code os}.
      */
-    private static final List<String> FUNCTIONS = List.of("os.OpenFile", "os.openFileNolog", "os.OpenRoot",
-            "syscall.socket", "syscall.forkExec", "syscall.Exec", "syscall.Flock", "syscall.FcntlFlock",
-            "syscall.Mk", "syscall.Link", "syscall.Symlink", "syscall.Rename", "syscall.Unlink", "golang.org/x/sys/");
+    private static final List<String> FUNCTIONS =
+            List.of(
+                    "os.OpenFile",
+                    "os.openFileNolog",
+                    "os.OpenRoot",
+                    "syscall.socket",
+                    "syscall.forkExec",
+                    "syscall.Exec",
+                    "syscall.Flock",
+                    "syscall.FcntlFlock",
+                    "syscall.Mk",
+                    "syscall.Link",
+                    "syscall.Symlink",
+                    "syscall.Rename",
+                    "syscall.Unlink",
+                    "golang.org/x/sys/");
 
     /** If this name is not found, the list has a format that this class cannot read. */
     private static final String MAIN = "\0main.main\0";
 
-    private GoSideEffects() {
-    }
+    private GoSideEffects() {}
 
     /** @param binary was built without cgo */
     public static boolean arePossible(Path binary) throws IOException {

@@ -9,18 +9,35 @@ import bench.program.Program.GoPackage;
 public final class GoSource {
 
     /** The flags of {@code go build} that have a value in the next word. */
-    private static final Set<String> WITH_VALUE = Set.of("-C", "-p", "-asmflags", "-buildmode", "-compiler",
-            "-gccgoflags", "-gcflags", "-installsuffix", "-ldflags", "-mod", "-modfile", "-overlay", "-pgo", "-pkgdir",
-            "-tags", "-toolexec", "-exec");
+    private static final Set<String> WITH_VALUE =
+            Set.of(
+                    "-C",
+                    "-p",
+                    "-asmflags",
+                    "-buildmode",
+                    "-compiler",
+                    "-gccgoflags",
+                    "-gcflags",
+                    "-installsuffix",
+                    "-ldflags",
+                    "-mod",
+                    "-modfile",
+                    "-overlay",
+                    "-pgo",
+                    "-pkgdir",
+                    "-tags",
+                    "-toolexec",
+                    "-exec");
 
     private static final Pattern MAIN = Pattern.compile("(?m)^func\\s+main\\s*\\(");
+
     /** Go 1.21 to 1.24 added these packages. An older module of such a name now builds only as a list of files. */
-    private static final Pattern SHADOWED_MODULE = Pattern.compile(
-            "(?m)^module\\s+(cmp|iter|maps|slices|structs|unique|weak)\\s*$");
+    private static final Pattern SHADOWED_MODULE =
+            Pattern.compile("(?m)^module\\s+(cmp|iter|maps|slices|structs|unique|weak)\\s*$");
+
     private static final int LONGEST_FILE = 1 << 20;
 
-    private GoSource() {
-    }
+    private GoSource() {}
 
     /** The words after {@code go run}; empty if this is something that only Go itself understands. */
     public static Optional<GoPackage> run(List<String> words, Path folder) {
@@ -35,8 +52,15 @@ public final class GoSource {
         List<String> files = rest.stream().takeWhile(word -> word.endsWith(".go")).toList();
         List<String> targets = files.isEmpty() ? List.of(rest.getFirst()) : files;
         Path named = folder.resolve(targets.getFirst()).toAbsolutePath().normalize();
-        return !Files.exists(named) ? Optional.empty() : Optional.of(new GoPackage(named, rest.subList(targets.size(),
-                rest.size()), folder.toAbsolutePath().normalize(), targets, words.subList(0, target)));
+        return !Files.exists(named)
+                ? Optional.empty()
+                : Optional.of(
+                        new GoPackage(
+                                named,
+                                rest.subList(targets.size(), rest.size()),
+                                folder.toAbsolutePath().normalize(),
+                                targets,
+                                words.subList(0, target)));
     }
 
     /** The program in a folder, or behind one of its files; empty if there is none. */
@@ -50,9 +74,14 @@ public final class GoSource {
         }
         // A folder may have several small programs, one a file.
         boolean isAlone = !isFolder && mains.size() > 1;
-        List<String> targets = isAlone ? List.of(file.getFileName().toString())
-                : isInModule(folder) && !contains(folder.resolve("go.mod"), SHADOWED_MODULE) ? List.of(".")
-                : GoPackage.filesIn(folder).stream().map(each -> each.getFileName().toString()).toList();
+        List<String> targets =
+                isAlone
+                        ? List.of(file.getFileName().toString())
+                        : isInModule(folder) && !contains(folder.resolve("go.mod"), SHADOWED_MODULE)
+                                ? List.of(".")
+                                : GoPackage.filesIn(folder).stream()
+                                        .map(each -> each.getFileName().toString())
+                                        .toList();
         return Optional.of(new GoPackage(file, args, folder, targets, List.of()));
     }
 

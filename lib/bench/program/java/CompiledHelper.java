@@ -25,7 +25,10 @@ record CompiledHelper(Path source, Path jar) {
             throws IOException {
         Path jar = context.installation().built("lib/helper.jar").orElse(null);
         List<Path> similar = sources.files().stream().filter(file -> mayHaveHelperClass(sources, file)).toList();
-        if (jar == null || similar.size() != 1 || !options.equals(OPTIONS) || classpath.isEmpty()
+        if (jar == null
+                || similar.size() != 1
+                || !options.equals(OPTIONS)
+                || classpath.isEmpty()
                 || !classpath.stream().allMatch(library -> library.startsWith(jar.getParent()))) {
             return Optional.empty();
         }
@@ -33,7 +36,8 @@ record CompiledHelper(Path source, Path jar) {
         try (JarFile file = new JarFile(jar.toFile())) {
             byte[] compiled = file.getInputStream(file.getEntry(SOURCE_ENTRY)).readAllBytes();
             boolean isSame = source.endsWith("Maelstrom.java") && Arrays.equals(compiled, sources.content(source));
-            return isSame && !source.equals(sources.script) ? Optional.of(new CompiledHelper(source, jar))
+            return isSame && !source.equals(sources.script)
+                    ? Optional.of(new CompiledHelper(source, jar))
                     : Optional.empty();
         }
     }

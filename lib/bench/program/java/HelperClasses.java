@@ -6,11 +6,19 @@ import module java.base;
 public final class HelperClasses {
 
     /** The top-level classes of {@code lib/Maelstrom.java}, and of all its earlier versions. */
-    private static final Set<String> NAMES = Set.of("Maelstrom", "MaelstromHost", "MaelstromKv", "MaelstromLambdas",
-            "MaelstromNames", "MaelstromParcels", "MaelstromProcess", "MaelstromProtocol", "MaelstromScheduler");
+    private static final Set<String> NAMES =
+            Set.of(
+                    "Maelstrom",
+                    "MaelstromHost",
+                    "MaelstromKv",
+                    "MaelstromLambdas",
+                    "MaelstromNames",
+                    "MaelstromParcels",
+                    "MaelstromProcess",
+                    "MaelstromProtocol",
+                    "MaelstromScheduler");
 
-    private HelperClasses() {
-    }
+    private HelperClasses() {}
 
     /** @param name a binary name, such as {@code Maelstrom$Node} */
     public static boolean contains(String name) {

@@ -14,17 +14,17 @@ public final class HelperInternals {
             Set.of("Maelstrom$Node", "Maelstrom$Kv", "Maelstrom$KvClient", "MaelstromKv");
 
     /** The fields that lead from a node to its alarms. They are in its event loop, or in older helpers in itself. */
-    private static final ClassValue<List<Field>> WAY_TO_ALARMS = new ClassValue<>() {
-        @Override
-        protected List<Field> computeValue(Class<?> node) {
-            Optional<Field> loop = field(node, "events");
-            Optional<Field> alarms = field(loop.isPresent() ? loop.get().getType() : node, "alarms");
-            return Stream.concat(loop.stream(), alarms.stream()).toList();
-        }
-    };
+    private static final ClassValue<List<Field>> WAY_TO_ALARMS =
+            new ClassValue<>() {
+                @Override
+                protected List<Field> computeValue(Class<?> node) {
+                    Optional<Field> loop = field(node, "events");
+                    Optional<Field> alarms = field(loop.isPresent() ? loop.get().getType() : node, "alarms");
+                    return Stream.concat(loop.stream(), alarms.stream()).toList();
+                }
+            };
 
-    private HelperInternals() {
-    }
+    private HelperInternals() {}
 
     /** The static field with the JSON mapper of the bench's own helper. */
     public static Field mapper() throws ReflectiveOperationException {
@@ -34,8 +34,9 @@ public final class HelperInternals {
     /** The static field that takes a helper's host. In two older versions, it is in a class of its own. */
     public static Field hostKey(ClassLoader helper) throws ReflectiveOperationException {
         boolean hasHostClass = helper.getResource("MaelstromHost.class") != null;
-        return accessible(Class.forName(hasHostClass ? "MaelstromHost" : "Maelstrom", true, helper)
-                .getDeclaredField(hasHostClass ? "CURRENT" : "HOST"));
+        return accessible(
+                Class.forName(hasHostClass ? "MaelstromHost" : "Maelstrom", true, helper)
+                        .getDeclaredField(hasHostClass ? "CURRENT" : "HOST"));
     }
 
     public static boolean isHandle(Class<?> type) {
@@ -78,10 +79,13 @@ public final class HelperInternals {
 
     /** The method in which a thread waits, such as {@code node.rpc}. It is the nearest caller that a script knows. */
     public static Optional<String> waitingCall(StackTraceElement[] stack) {
-        return Stream.of(stack).filter(frame -> HelperClasses.contains(frame.getClassName()))
-                .map(StackTraceElement::getMethodName).dropWhile(name -> !name.equals("await"))
+        return Stream.of(stack)
+                .filter(frame -> HelperClasses.contains(frame.getClassName()))
+                .map(StackTraceElement::getMethodName)
+                .dropWhile(name -> !name.equals("await"))
                 .filter(name -> !name.startsWith("await") && !name.startsWith("lambda$"))
-                .findFirst().map("node."::concat);
+                .findFirst()
+                .map("node."::concat);
     }
 
     private static boolean isInHelper(StackTraceElement frame, String method) {
@@ -89,7 +93,9 @@ public final class HelperInternals {
     }
 
     private static Optional<Field> field(Class<?> owner, String name) {
-        return Stream.of(owner.getDeclaredFields()).filter(field -> field.getName().equals(name)).findFirst()
+        return Stream.of(owner.getDeclaredFields())
+                .filter(field -> field.getName().equals(name))
+                .findFirst()
                 .map(HelperInternals::accessible);
     }
 

@@ -13,6 +13,7 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
 
     /** Java 8 calls itself 1.8. */
     private static final Pattern VERSION = Pattern.compile("(?:^|version \")(?:1\\.)?(\\d{1,3})");
+
     /** The major version of a class file is this much higher than the version of its Java. */
     private static final int MAJOR_VERSION_OFFSET = 44;
 
@@ -25,7 +26,8 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
     public static Optional<Path> onPath(String name, Map<String, String> environment, Path folder) {
         return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(entry -> folder.resolve(entry, name))
-                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file)).findFirst();
+                .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
+                .findFirst();
     }
 
     /** Present if it is missing, or too old for the main class. */
@@ -35,9 +37,11 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
         }
         int installed = version(file.get());
         int needed = neededVersion();
-        return installed == 0 || installed >= needed ? Optional.empty()
-                : Optional.of("the script calls %s, which is Java %d, and %s needs Java %d"
-                        .formatted(file.get(), installed, command.mainClass(), needed));
+        return installed == 0 || installed >= needed
+                ? Optional.empty()
+                : Optional.of(
+                        "the script calls %s, which is Java %d, and %s needs Java %d"
+                                .formatted(file.get(), installed, command.mainClass(), needed));
     }
 
     /** 0 if it is unknown. The launcher of macOS or of a version manager lies in no JDK, and must be asked. */
@@ -46,8 +50,8 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
         if (real.endsWith("bin/java") && Files.exists(real.resolveSibling("../release"))) {
             return versionIn(Build.Jdk.at(real.resolveSibling("..")).version());
         }
-        ProcessBuilder builder = new ProcessBuilder(java.toString(), "-version")
-                .directory(command.folder().orElseThrow().toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(java.toString(), "-version").directory(command.folder().orElseThrow().toFile());
         builder.environment().putAll(command.environment());
         builder.environment().keySet().removeAll(JavaCommand.OPTION_VARIABLES); // an agent may wait for a debugger
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
@@ -64,8 +68,9 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
     private int neededVersion() throws IOException {
         for (Path entry : command.classpath()) {
             try (FileSystem jar = Files.isDirectory(entry) ? null : FileSystems.newFileSystem(entry)) {
-                Path main = (jar == null ? entry : jar.getPath("/"))
-                        .resolve(command.mainClass().replace('.', '/') + ".class");
+                Path main =
+                        (jar == null ? entry : jar.getPath("/"))
+                                .resolve(command.mainClass().replace('.', '/') + ".class");
                 if (Files.exists(main)) {
                     try (DataInputStream header = new DataInputStream(Files.newInputStream(main))) {
                         header.skipNBytes(Integer.BYTES + Short.BYTES); // the magic number and the minor version

@@ -18,8 +18,14 @@ import java.util.jar.Attributes;
  * @param otherJdk  the JDK that the program asks for, unless the bench's will do
  * @param folder    the working folder, if a shell script has chosen it
  */
-public record JavaCommand(List<Path> classpath, String mainClass, List<String> args, List<String> options,
-                          Map<String, String> environment, Optional<Build.Jdk> otherJdk, Optional<Path> folder) {
+public record JavaCommand(
+        List<Path> classpath,
+        String mainClass,
+        List<String> args,
+        List<String> options,
+        Map<String, String> environment,
+        Optional<Build.Jdk> otherJdk,
+        Optional<Path> folder) {
 
     /** The variables of the environment that add options. */
     public static final List<String> OPTION_VARIABLES = UserOptions.VARIABLES;
@@ -28,20 +34,32 @@ public record JavaCommand(List<Path> classpath, String mainClass, List<String> a
     public static final String SCRIPT_ASSERTIONS = "-ea:...";
 
     private static final Set<String> CLASSPATH_OPTIONS = Set.of("-cp", "-classpath", "--class-path");
-    private static final Pattern TAKES_VALUE = Pattern.compile(
-            "-p|--(add-\\w+|(upgrade-)?module-path|limit-modules|patch-module|enable-native-access)");
+    private static final Pattern TAKES_VALUE =
+            Pattern.compile("-p|--(add-\\w+|(upgrade-)?module-path|limit-modules|patch-module|enable-native-access)");
+
     /** A module, a source file, or a file with further arguments. */
     private static final Pattern OTHER_FORM = Pattern.compile("-m|--module(=.*)?|--source|@.*|[^-].*\\.java");
+
     private static final List<String> MANIFEST_OPTIONS = List.of("Launcher-Agent-Class", "Add-Opens", "Add-Exports");
     private static final Pattern JAVA_DIRECTIVE = Pattern.compile("(?m)^//JAVA\\s+(\\d{1,3})(\\+?)");
 
     /** The command of a JBang script. */
     public static JavaCommand of(Build build, List<String> args, Context context) throws IOException {
-        boolean fits = build.jdk().equals(Build.Jdk.current())
-                || JAVA_DIRECTIVE.matcher(LenientText.read(build.script())).results().allMatch(JavaCommand::allowsOurs);
+        boolean fits =
+                build.jdk().equals(Build.Jdk.current())
+                        || JAVA_DIRECTIVE
+                                .matcher(LenientText.read(build.script()))
+                                .results()
+                                .allMatch(JavaCommand::allowsOurs);
         List<String> options = Stream.concat(Stream.of(SCRIPT_ASSERTIONS), build.options().stream()).toList();
-        return new JavaCommand(build.classpath(), build.mainClass(), args, options, context.environment(),
-                fits ? Optional.empty() : Optional.of(build.jdk()), Optional.empty());
+        return new JavaCommand(
+                build.classpath(),
+                build.mainClass(),
+                args,
+                options,
+                context.environment(),
+                fits ? Optional.empty() : Optional.of(build.jdk()),
+                Optional.empty());
     }
 
     private static boolean allowsOurs(MatchResult directive) {
@@ -70,7 +88,8 @@ public record JavaCommand(List<Path> classpath, String mainClass, List<String> a
             }
             List<String> ofGradle = GradleStartScript.javaArguments(file, environment);
             ofGradle.reversed().forEach(words::push);
-            return ofGradle.isEmpty() ? Optional.empty()
+            return ofGradle.isEmpty()
+                    ? Optional.empty()
                     : parse(words, environment, Optional.empty(), context.absoluteFolder());
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             return Optional.empty(); // such as a broken jar: the command is started, and Java says what is wrong
@@ -80,9 +99,16 @@ public record JavaCommand(List<Path> classpath, String mainClass, List<String> a
     /** The command of a shell script that has called {@code java} with these arguments. */
     public static Optional<JavaCommand> ofCall(List<String> args, Map<String, String> environment, Path folder) {
         try {
-            return parse(new ArrayDeque<>(args), environment, Optional.empty(), folder).map(call -> new JavaCommand(
-                    call.classpath, call.mainClass, call.args, call.options, environment, call.otherJdk,
-                    Optional.of(folder)));
+            return parse(new ArrayDeque<>(args), environment, Optional.empty(), folder)
+                    .map(call ->
+                            new JavaCommand(
+                                    call.classpath,
+                                    call.mainClass,
+                                    call.args,
+                                    call.options,
+                                    environment,
+                                    call.otherJdk,
+                                    Optional.of(folder)));
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             return Optional.empty(); // such as a missing jar: the script is started, and Java says what is wrong
         }
@@ -101,8 +127,9 @@ public record JavaCommand(List<Path> classpath, String mainClass, List<String> a
         return jdk.equals(Build.Jdk.current()) ? Optional.empty() : Optional.of(jdk);
     }
 
-    private static Optional<JavaCommand> parse(Deque<String> words, Map<String, String> environment,
-                                               Optional<Build.Jdk> jdk, Path folder) throws IOException {
+    private static Optional<JavaCommand> parse(
+            Deque<String> words, Map<String, String> environment, Optional<Build.Jdk> jdk, Path folder)
+            throws IOException {
         List<String> options = new ArrayList<>();
         String path = environment.getOrDefault("CLASSPATH", ".");
         boolean isJar = false;
@@ -128,24 +155,41 @@ public record JavaCommand(List<Path> classpath, String mainClass, List<String> a
         }
         if (isJar) {
             Attributes manifest = manifest(folder.resolve(main));
-            MANIFEST_OPTIONS.stream().filter(name -> manifest.getValue(name) != null)
+            MANIFEST_OPTIONS.stream()
+                    .filter(name -> manifest.getValue(name) != null)
                     .forEach(name -> options.add(name + ": " + manifest.getValue(name)));
             main = manifest.getValue(Attributes.Name.MAIN_CLASS);
         }
-        return main == null ? Optional.empty() : Optional.of(new JavaCommand(List.copyOf(classpath),
-                main.strip().replace('/', '.'), List.copyOf(words), options, environment, jdk, Optional.empty()));
+        return main == null
+                ? Optional.empty()
+                : Optional.of(
+                        new JavaCommand(
+                                List.copyOf(classpath),
+                                main.strip().replace('/', '.'),
+                                List.copyOf(words),
+                                options,
+                                environment,
+                                jdk,
+                                Optional.empty()));
     }
 
     private static List<Path> expand(String classpath, Path folder) {
-        return Stream.of(classpath.split(File.pathSeparator, -1)).flatMap(entry -> entry.matches("(.*/)?\\*")
-                ? FileTree.children(folder.resolve(entry.substring(0, entry.length() - 1))).sorted()
-                        .filter(file -> file.toString().matches(".*\\.(jar|JAR)"))
-                : Stream.of(folder.resolve(entry))).toList();
+        return Stream.of(classpath.split(File.pathSeparator, -1))
+                .flatMap(entry ->
+                        entry.matches("(.*/)?\\*")
+                                ? FileTree.children(folder.resolve(entry.substring(0, entry.length() - 1)))
+                                        .sorted()
+                                        .filter(file -> file.toString().matches(".*\\.(jar|JAR)"))
+                                : Stream.of(folder.resolve(entry)))
+                .toList();
     }
 
     private static void addWithDependencies(Path entry, Set<Path> classpath) throws IOException {
-        if (Files.exists(entry) && classpath.add(entry) && Files.isRegularFile(entry)
-                && manifest(entry).getValue(Attributes.Name.CLASS_PATH) instanceof String urls && !urls.isBlank()) {
+        if (Files.exists(entry)
+                && classpath.add(entry)
+                && Files.isRegularFile(entry)
+                && manifest(entry).getValue(Attributes.Name.CLASS_PATH) instanceof String urls
+                && !urls.isBlank()) {
             for (String url : urls.strip().split("\\s+")) {
                 URI dependency = entry.toRealPath().toUri().resolve(url);
                 if (dependency.getScheme().equals("file")) {
@@ -175,24 +219,32 @@ public record JavaCommand(List<Path> classpath, String mainClass, List<String> a
 
     /** The words that start the program on the bench's JDK, up to its arguments. */
     public List<String> startOnOurJdk() {
-        return Stream.of(List.of(Build.Jdk.current().java().toString(), "-XX:TieredStopAtLevel=1"), options,
-                List.of("-cp", Compiler.join(classpath), mainClass)).flatMap(List::stream).toList();
+        return Stream.of(
+                        List.of(Build.Jdk.current().java().toString(), "-XX:TieredStopAtLevel=1"),
+                        options,
+                        List.of("-cp", Compiler.join(classpath), mainClass))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** The jars and class files, which change when the program is built again. */
     public List<Path> files() {
-        return classpath.stream().flatMap(entry -> Files.isDirectory(entry) ? classesIn(entry) : Stream.of(entry))
+        return classpath.stream()
+                .flatMap(entry -> Files.isDirectory(entry) ? classesIn(entry) : Stream.of(entry))
                 .toList();
     }
 
     /** Enters only folders that can be packages: with {@code -cp .}, there are also stored runs and {@code .git}. */
     private static Stream<Path> classesIn(Path folder) {
-        return FileTree.children(folder).sorted().flatMap(file -> {
-            String name = file.getFileName().toString();
-            if (Character.isJavaIdentifierStart(name.charAt(0)) && Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-                return classesIn(file);
-            }
-            return name.endsWith(".class") ? Stream.of(file) : Stream.empty();
-        });
+        return FileTree.children(folder)
+                .sorted()
+                .flatMap(file -> {
+                    String name = file.getFileName().toString();
+                    if (Character.isJavaIdentifierStart(name.charAt(0))
+                            && Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                        return classesIn(file);
+                    }
+                    return name.endsWith(".class") ? Stream.of(file) : Stream.empty();
+                });
     }
 }

@@ -12,15 +12,20 @@ import bench.base.Context;
  */
 public record MavenOrGradleProject(Path folder, String build, String program) {
 
-    private record Layout(List<String> buildFiles, String build, String program) { }
+    private record Layout(List<String> buildFiles, String build, String program) {}
 
     /** The first that fits counts. After {@code gradle init}, the top folder has only the settings. */
-    private static final List<Layout> LAYOUTS = List.of(
-            new Layout(List.of("pom.xml"), "mvn package", "target/NAME.jar"),
-            new Layout(List.of("build.gradle", "build.gradle.kts"), "gradle installDist",
-                    "build/install/NAME/bin/NAME"),
-            new Layout(List.of("settings.gradle", "settings.gradle.kts"), "gradle installDist",
-                    "NAME/build/install/NAME/bin/NAME"));
+    private static final List<Layout> LAYOUTS =
+            List.of(
+                    new Layout(List.of("pom.xml"), "mvn package", "target/NAME.jar"),
+                    new Layout(
+                            List.of("build.gradle", "build.gradle.kts"),
+                            "gradle installDist",
+                            "build/install/NAME/bin/NAME"),
+                    new Layout(
+                            List.of("settings.gradle", "settings.gradle.kts"),
+                            "gradle installDist",
+                            "NAME/build/install/NAME/bin/NAME"));
 
     /** The project whose build file is in this very folder. */
     public static Optional<MavenOrGradleProject> in(Path folder) {
@@ -42,7 +47,7 @@ public record MavenOrGradleProject(Path folder, String build, String program) {
     public String advice(Context context) {
         String shown = context.shown(folder).toString();
         return "It belongs to the project in %s: build that (%s), and give --bin the result, such as %s. "
-                .formatted(shown.isEmpty() ? "this folder" : shown, build, exampleOption(context))
+                        .formatted(shown.isEmpty() ? "this folder" : shown, build, exampleOption(context))
                 + "How to add the helper to a project: lib/docs/install.md";
     }
 

@@ -8,12 +8,15 @@ import bench.launch.UserOptions;
 /** Starts further JVMs of the bench that is running, without a shell. */
 public final class OwnJvm {
 
-    private OwnJvm() {
-    }
+    private OwnJvm() {}
 
     public static BenchJvm of(Context context) {
         Context.Installation bench = context.installation();
-        return new BenchJvm(bench.home().toAbsolutePath(), bench.build(), bench.cache(), bench.archive(),
+        return new BenchJvm(
+                bench.home().toAbsolutePath(),
+                bench.build(),
+                bench.cache(),
+                bench.archive(),
                 new UserOptions(context.environment()));
     }
 

@@ -17,14 +17,16 @@ public final class Snapshot {
     private static final String HEADER = "#!/bin/sh\n# Written by maelstrom build.\n";
 
     /** It writes nothing and starts no process but the JVM, so any number of nodes can start at once. */
-    private static final String LAUNCHER = HEADER + """
-            for file in %s; do
-              if [ ! -r "$file" ]; then
-                printf '%%s: %%s is missing; make this file again with maelstrom build\\n' "$0" "$file" >&2
-                exit 1
-              fi
-            done
-            """;
+    private static final String LAUNCHER =
+            HEADER
+                    + """
+                    for file in %s; do
+                      if [ ! -r "$file" ]; then
+                        printf '%%s: %%s is missing; make this file again with maelstrom build\\n' "$0" "$file" >&2
+                        exit 1
+                      fi
+                    done
+                    """;
 
     private final Context context;
     private final Cache snapshots;
@@ -48,13 +50,20 @@ public final class Snapshot {
     }
 
     private String launcher(Build build, List<String> arguments) throws IOException {
-        Build copy = new Build(build.script(), copy(build.jar()), build.libraries().stream().map(this::copy).toList(),
-                build.mainClass(), build.options(), build.jdk(), build.usesHelper());
+        Build copy =
+                new Build(
+                        build.script(),
+                        copy(build.jar()),
+                        build.libraries().stream().map(this::copy).toList(),
+                        build.mainClass(),
+                        build.options(),
+                        build.jdk(),
+                        build.usesHelper());
         Optional<Path> helper = FastStart.helper(context, build).map(this::copy);
         List<String> command = new ArrayList<>(new FastStart(context, copy, snapshots, helper).preparedCommand());
         command.addAll(arguments);
-        List<String> required = Stream.concat(Stream.of(copy.jdk().java()), copy.classpath().stream())
-                .map(Path::toString).toList();
+        List<String> required =
+                Stream.concat(Stream.of(copy.jdk().java()), copy.classpath().stream()).map(Path::toString).toList();
         return LAUNCHER.formatted(ShellWords.join(required)) + GarbageCollector.script(command);
     }
 

@@ -10,18 +10,23 @@ public final class TestScript {
     /** The groups of the libraries that come with the bench. Only others need JBang and a network. */
     private static final Pattern BUNDLED = Pattern.compile("(org\\.junit\\.jupiter|tools\\.jackson\\.core):[^\\s,;]+");
 
-    private TestScript() {
-    }
+    private TestScript() {}
 
     /** Compiles into an existing folder. Returns the class path that the tests need in addition to the bench's. */
     public static List<Path> compile(Context context, Path script, Path classes) throws IOException {
         Sources sources = Sources.of(script.toAbsolutePath().normalize(), context);
-        List<Path> libraries = sources.dependencies().stream().allMatch(BUNDLED.asMatchPredicate()) ? List.of()
-                : resolve(context, sources.script);
+        List<Path> libraries =
+                sources.dependencies().stream().allMatch(BUNDLED.asMatchPredicate())
+                        ? List.of()
+                        : resolve(context, sources.script);
         Stream<Path> bench = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of);
         try {
-            Compiler.compileClasses(context, sources, Stream.concat(bench, libraries.stream()).toList(),
-                    List.of("-g", "-parameters"), classes);
+            Compiler.compileClasses(
+                    context,
+                    sources,
+                    Stream.concat(bench, libraries.stream()).toList(),
+                    List.of("-g", "-parameters"),
+                    classes);
         } catch (BuildException e) {
             throw new BuildException(Compiler.firstErrors(e.getMessage()));
         }

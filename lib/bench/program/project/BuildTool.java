@@ -12,7 +12,6 @@ import bench.program.discover.ProgramFinder.Found;
 
 /** A tool that builds a project inside the project's folder, with the command that its author would type. */
 public enum BuildTool {
-
     MAVEN("pom\\.xml", "mvnw", "mvn --batch-mode --quiet package -DskipTests"),
     GRADLE("(build|settings)\\.gradle(\\.kts)?", "gradlew", "gradle --quiet --no-daemon installDist"),
     DOTNET(".*\\.(slnx?|[cf]sproj)", null, "dotnet build -v:quiet -nodeReuse:false -p:UseSharedCompilation=false"),
@@ -27,38 +26,48 @@ public enum BuildTool {
 
     /** What {@code JAVA_HOME} was before {@code lib/bin/maelstrom} set it. Empty selects the Java on the PATH. */
     private static final String USER_JAVA_HOME = "MAELSTROM_USER_JAVA_HOME";
+
     /** Enough for a first build with its downloads. A build that hangs must not block a class. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
     /** The lines that tell most, in this order: a compiler's error, a linker's, a tool's summary, any error. */
-    private static final List<Pattern> ERRORS = List.of(
-            Pattern.compile(".*\\.\\w+:[\\d:]+ (fatal )?error: .*|(\\[ERROR]|e:) \\S+\\.\\w+:.*"),
-            Pattern.compile(".*(undefined reference to|multiple definition of|cannot find -l).*"),
-            Pattern.compile("\\* What went wrong: .*|CMake Error.*"),
-            Pattern.compile("(?i).*\\b(error|err!|not found)\\W.*[a-z]{3}.*[^:]"));
+    private static final List<Pattern> ERRORS =
+            List.of(
+                    Pattern.compile(".*\\.\\w+:[\\d:]+ (fatal )?error: .*|(\\[ERROR]|e:) \\S+\\.\\w+:.*"),
+                    Pattern.compile(".*(undefined reference to|multiple definition of|cannot find -l).*"),
+                    Pattern.compile("\\* What went wrong: .*|CMake Error.*"),
+                    Pattern.compile("(?i).*\\b(error|err!|not found)\\W.*[a-z]{3}.*[^:]"));
+
     /** An error of several lines. Gradle prints a paragraph below its heading, and CMake one line. */
-    private static final Pattern MULTILINE_ERROR = Pattern.compile(
-            "What went wrong:(\n.+){1,5}|(CMake Error.*:|requested file:)\n\\s*");
+    private static final Pattern MULTILINE_ERROR =
+            Pattern.compile("What went wrong:(\n.+){1,5}|(CMake Error.*:|requested file:)\n\\s*");
+
     private static final Pattern OLD_JDK = Pattern.compile("invalid (source|target) release|release version \\d+ not");
 
     /** Only the first one makes a jar that includes its dependencies. */
     private static final List<String> GRADLE_JAR_TASKS = List.of("shadowJar", "assemble");
+
     private static final Pattern UNKNOWN_TASK = Pattern.compile("Task '\\w+' not found");
 
     /** The first target of a Makefile may also install packages or start Maelstrom. It may have only these commands. */
-    private static final Pattern COMPILING = Pattern.compile(
-            "((/\\S*/)?([\\w-]+-)?(cc|gcc|clang|[cg]\\+\\+|clang\\+\\+|ar|ranlib)(-\\d+)?|mkdir|echo) [^;&|`<>$]*"
-                    + "|make: .*|\\S+:\\d+: warning: .*");
+    private static final Pattern COMPILING =
+            Pattern.compile(
+                    "((/\\S*/)?([\\w-]+-)?(cc|gcc|clang|[cg]\\+\\+|clang\\+\\+|ar|ranlib)(-\\d+)?|mkdir|echo) [^;&|`<>$]*"
+                            + "|make: .*|\\S+:\\d+: warning: .*");
+
     /** Make runs such a command even in a dry run. */
     private static final Pattern ALWAYS_RUN = Pattern.compile("(?m)^\\t[@-]*\\+.*|.*\\$[({]MAKE[)}].*");
+
     private static final String OTHER_WORK = "make may do more than compile (%s), so build it yourself";
     private static final int MANIFEST_BYTES = 1 << 20;
-    private static final Pattern HAS_DEPENDENCIES = Pattern.compile(
-            "\"dependencies\"\\s*:\\s*\\{\\s*\"|\"(typescript|ts-node|tsx)\"\\s*:");
+    private static final Pattern HAS_DEPENDENCIES =
+            Pattern.compile("\"dependencies\"\\s*:\\s*\\{\\s*\"|\"(typescript|ts-node|tsx)\"\\s*:");
 
     private final Pattern manifest;
+
     /** The script with which a project may bring its own version of the tool; null if there is no such thing. */
     private final String wrapper;
+
     private final List<String> commands;
 
     BuildTool(String manifest, String wrapper, String... commands) {
@@ -69,19 +78,22 @@ public enum BuildTool {
 
     /** The tool that this file describes a project for. */
     public static Optional<BuildTool> of(Path file) {
-        return Stream.of(values()).filter(tool -> tool.manifest.matcher(file.getFileName().toString()).matches())
+        return Stream.of(values())
+                .filter(tool -> tool.manifest.matcher(file.getFileName().toString()).matches())
                 .findFirst();
     }
 
     /** @param mains the project's source files with a main function that must be compiled */
     public boolean isNeededBy(Path manifest, List<Found> mains) throws IOException {
         return switch (this) {
-            case NPM -> HAS_DEPENDENCIES.matcher(LenientText.head(manifest, MANIFEST_BYTES)).find()
-                    && FileTree.nearestWith("node_modules", manifest.getParent()).isEmpty();
+            case NPM ->
+                    HAS_DEPENDENCIES.matcher(LenientText.head(manifest, MANIFEST_BYTES)).find()
+                            && FileTree.nearestWith("node_modules", manifest.getParent()).isEmpty();
             // Many people do not commit go.sum, and Go builds nothing without it.
-            case GO_MODULE -> LenientText.head(manifest, MANIFEST_BYTES).contains("\nrequire")
-                    && Stream.of("go.sum", "vendor").map(manifest::resolveSibling).noneMatch(Files::exists)
-                    && FileTree.nearestWith("go.work", manifest.getParent()).isEmpty();
+            case GO_MODULE ->
+                    LenientText.head(manifest, MANIFEST_BYTES).contains("\nrequire")
+                            && Stream.of("go.sum", "vendor").map(manifest::resolveSibling).noneMatch(Files::exists)
+                            && FileTree.nearestWith("go.work", manifest.getParent()).isEmpty();
             default -> mains.stream().anyMatch(this::compiles);
         };
     }
@@ -93,19 +105,23 @@ public enum BuildTool {
 
     /** Whether a program may need the build: a source, or a script that starts what is built from it. */
     public boolean isNeededFor(Found program) {
-        return compiles(program) || !program.name().contains(".") && Files.isRegularFile(program.file())
-                && !ExecDiagnostics.isNative(program.file());
+        return compiles(program)
+                || !program.name().contains(".")
+                        && Files.isRegularFile(program.file())
+                        && !ExecDiagnostics.isNative(program.file());
     }
 
     private boolean compiles(Found source) {
-        return source.name().matches(switch (this) {
-            case MAVEN, GRADLE -> ".*\\.(java|kt|scala)";
-            case DOTNET -> ".*\\.[cf]s";
-            case CMAKE, MAKE -> ".*\\.(c|cc|cpp|cxx)";
-            case GO_MODULE -> ".*\\.go";
-            case NPM -> ".*\\.[cm]?[jt]s";
-            case TYPESCRIPT -> ".*\\.ts";
-        });
+        return source.name()
+                .matches(
+                        switch (this) {
+                            case MAVEN, GRADLE -> ".*\\.(java|kt|scala)";
+                            case DOTNET -> ".*\\.[cf]s";
+                            case CMAKE, MAKE -> ".*\\.(c|cc|cpp|cxx)";
+                            case GO_MODULE -> ".*\\.go";
+                            case NPM -> ".*\\.[cm]?[jt]s";
+                            case TYPESCRIPT -> ".*\\.ts";
+                        });
     }
 
     /**
@@ -161,8 +177,12 @@ public enum BuildTool {
             return Optional.of(OTHER_WORK.formatted(alwaysRun.group().strip()));
         }
         Output plan = run("make", List.of(make.getFirst(), "--dry-run"), project);
-        return plan.error("make").or(() -> plan.lines.stream().filter(COMPILING.asMatchPredicate().negate()).findFirst()
-                .map(OTHER_WORK::formatted));
+        return plan.error("make")
+                .or(() ->
+                        plan.lines.stream()
+                                .filter(COMPILING.asMatchPredicate().negate())
+                                .findFirst()
+                                .map(OTHER_WORK::formatted));
     }
 
     private static Output run(String name, List<String> command, Context project)
@@ -170,15 +190,18 @@ public enum BuildTool {
         try (TemporaryFolder work = TemporaryFolder.create("build-");
                 var _ = project.activities().begin("building with " + name)) {
             Path log = work.path().resolve("log");
-            Process process = Children.start(project.process(command).redirectErrorStream(true)
-                    .redirectOutput(log.toFile()));
+            Process process =
+                    Children.start(project.process(command).redirectErrorStream(true).redirectOutput(log.toFile()));
             process.getOutputStream().close();
             OptionalInt status = Children.await(process, TIMEOUT);
             String text = new String(Files.readAllBytes(log), StandardCharsets.UTF_8).replace("\\\n", " ");
-            text = MULTILINE_ERROR.matcher(text)
-                    .replaceAll(error -> Matcher.quoteReplacement(error.group().replaceAll("\n\\s*", " ")));
-            return new Output(status, Printable.colourless(text).lines().map(String::strip)
-                    .filter(line -> !line.isEmpty()).toList());
+            text =
+                    MULTILINE_ERROR
+                            .matcher(text)
+                            .replaceAll(error -> Matcher.quoteReplacement(error.group().replaceAll("\n\\s*", " ")));
+            return new Output(
+                    status,
+                    Printable.colourless(text).lines().map(String::strip).filter(line -> !line.isEmpty()).toList());
         }
     }
 
@@ -189,10 +212,14 @@ public enum BuildTool {
             if (status.isEmpty()) {
                 return Optional.of("%s did not finish within %d minutes".formatted(name, TIMEOUT.toMinutes()));
             }
-            return status.getAsInt() == 0 ? Optional.empty() : Optional.of(ERRORS.stream()
-                    .flatMap(error -> lines.stream().filter(error.asMatchPredicate())).findFirst()
-                    .or(() -> lines.stream().reduce((_, last) -> last))
-                    .orElse(name + " exited with status " + status.getAsInt()));
+            return status.getAsInt() == 0
+                    ? Optional.empty()
+                    : Optional.of(
+                            ERRORS.stream()
+                                    .flatMap(error -> lines.stream().filter(error.asMatchPredicate()))
+                                    .findFirst()
+                                    .or(() -> lines.stream().reduce((_, last) -> last))
+                                    .orElse(name + " exited with status " + status.getAsInt()));
         }
     }
 }

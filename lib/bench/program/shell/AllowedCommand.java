@@ -17,8 +17,11 @@ enum AllowedCommand {
     SORT("sort", "-[nrV]+"),
     GIT("git", "-.*", "(-C \\S+ )?rev-parse .*"),
     /** Options, {@code s/pattern/replacement/flags}, and files. The flags {@code w} and {@code e} write and execute. */
-    SED("sed", "-[nEr]*e?", "(-\\w+ )*(\\d*s([^\\w\\s])(\\\\\\S|\\[[^]\\s]*]|(?!\\3)\\S)*+\\3(\\\\\\S|(?!\\3)\\S)*+\\3"
-            + "[gpiI\\d]*(;_*|;? (-e )?))+(?<= )(?<! -e )([^-\\s]\\S* )*"),
+    SED(
+            "sed",
+            "-[nEr]*e?",
+            "(-\\w+ )*(\\d*s([^\\w\\s])(\\\\\\S|\\[[^]\\s]*]|(?!\\3)\\S)*+\\3(\\\\\\S|(?!\\3)\\S)*+\\3"
+                    + "[gpiI\\d]*(;_*|;? (-e )?))+(?<= )(?<! -e )([^-\\s]\\S* )*"),
     /** Only as queries: a limit that a script sets would not hold for in-process nodes. */
     LIMIT("umask|ulimit", "-\\w+", "(-\\w+ )*"),
 
@@ -60,9 +63,14 @@ enum AllowedCommand {
 
     /** Matches the arguments as one line. A blank follows each, and an underscore stands for a blank inside one. */
     static boolean haveForm(List<Values> args, String form) {
-        return args.stream().map(arg -> arg.map(value -> Values.fields(value.replaceAll("\\s", "_"))
-                .map(field -> field + " ").collect(Collectors.joining())))
-                .reduce(Values.EMPTY, Values::concat).matches("(?s)" + form);
+        return args.stream()
+                .map(arg ->
+                        arg.map(value ->
+                                Values.fields(value.replaceAll("\\s", "_"))
+                                        .map(field -> field + " ")
+                                        .collect(Collectors.joining())))
+                .reduce(Values.EMPTY, Values::concat)
+                .matches("(?s)" + form);
     }
 
     static Optional<AllowedCommand> named(String name) {
@@ -73,9 +81,12 @@ enum AllowedCommand {
     boolean allows(List<Values> args) {
         boolean runsAnother = this == SOURCE || this == SHELL || this == EXEC || this == PREFIX;
         int own = runsAnother ? args.size() - operands(args).size() + 1 : args.size();
-        return haveForm(args, form) && args.stream().limit(own).flatMap(arg -> arg.all().stream())
-                .flatMap(value -> Values.fields(value).limit(runsAnother ? 1 : Long.MAX_VALUE))
-                .allMatch(field -> !field.startsWith("-") || options.matcher(field).matches());
+        return haveForm(args, form)
+                && args.stream()
+                        .limit(own)
+                        .flatMap(arg -> arg.all().stream())
+                        .flatMap(value -> Values.fields(value).limit(runsAnother ? 1 : Long.MAX_VALUE))
+                        .allMatch(field -> !field.startsWith("-") || options.matcher(field).matches());
     }
 
     /** The arguments after the options. The only option with a value is {@code nice -n}. */

@@ -73,8 +73,10 @@ final class ShellParser {
             return new FunctionDefinition(in.group(1), command());
         }
         List<Redirection> redirections = new ArrayList<>();
-        Command command = in.accept(WordParser.ARITHMETIC + "|\\(|" + keyword("\\{|if|while|until|for|case|\\[\\["))
-                ? compound(in.group(0)) : simple(redirections);
+        Command command =
+                in.accept(WordParser.ARITHMETIC + "|\\(|" + keyword("\\{|if|while|until|for|case|\\[\\["))
+                        ? compound(in.group(0))
+                        : simple(redirections);
         addRedirections(redirections);
         return redirections.isEmpty() ? command : new Redirected(line, command, redirections);
     }
@@ -109,11 +111,12 @@ final class ShellParser {
     private Command ifClause() {
         Command condition = listUntil("then");
         Command consequence = list();
-        Command alternative = switch (in.expect("elif|else|fi")) {
-            case "elif" -> ifClause();
-            case "else" -> listUntil("fi");
-            default -> NOTHING;
-        };
+        Command alternative =
+                switch (in.expect("elif|else|fi")) {
+                    case "elif" -> ifClause();
+                    case "else" -> listUntil("fi");
+                    default -> NOTHING;
+                };
         return sequence(condition, new Choice(List.of(consequence, alternative)));
     }
 

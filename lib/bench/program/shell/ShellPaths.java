@@ -21,8 +21,8 @@ record ShellPaths(ShellState state) {
     }
 
     Values absolute(Values names) {
-        return names.flatMap(name -> name.startsWith("/") ? Values.of(name)
-                : state.get(Slot.FOLDER).concat(Values.of("/" + name)));
+        return names.flatMap(
+                name -> name.startsWith("/") ? Values.of(name) : state.get(Slot.FOLDER).concat(Values.of("/" + name)));
     }
 
     /** With and without following symbolic links, because options choose between the two. */
@@ -41,23 +41,31 @@ record ShellPaths(ShellState state) {
 
     /** If a folder is missing now, {@code cd} may fail, or the script may have made it by then. */
     void changeFolder(Values names) {
-        Values folders = normalized(names).flatMap(folder -> new File(folder).isDirectory() ? Values.of(folder)
-                : Values.of(folder).or(state.get(Slot.FOLDER)));
+        Values folders =
+                normalized(names)
+                        .flatMap(folder ->
+                                new File(folder).isDirectory()
+                                        ? Values.of(folder)
+                                        : Values.of(folder).or(state.get(Slot.FOLDER)));
         state.set(Slot.FOLDER, folders);
         state.set("PWD", folders);
     }
 
     /** The files of this name in the folders of the PATH. */
     List<String> onPath(String name) {
-        return folders(state.get("PATH")).flatMap(folder -> absolute(Values.of(folder + "/" + name)).all().stream())
-                .filter(file -> new File(file).isFile()).distinct().toList();
+        return folders(state.get("PATH"))
+                .flatMap(folder -> absolute(Values.of(folder + "/" + name)).all().stream())
+                .filter(file -> new File(file).isFile())
+                .distinct()
+                .toList();
     }
 
     /** Whether a file is a program of the system, or lies on the PATH that the script has started with. */
     boolean isInstalled(String file) {
         String folder = dirname(file);
-        return SYSTEM_FOLDERS.contains(folder) || folder.startsWith("/")
-                && folders(state.initial("PATH")).map(File::new).anyMatch(new File(folder)::equals);
+        return SYSTEM_FOLDERS.contains(folder)
+                || folder.startsWith("/")
+                        && folders(state.initial("PATH")).map(File::new).anyMatch(new File(folder)::equals);
     }
 
     private static Stream<String> folders(Values path) {

@@ -11,6 +11,7 @@ final class ShellScanner {
     private int line;
     private int position;
     private MatchResult match;
+
     /** Where the next line begins, if a here-document lies before it; otherwise 0. */
     private int afterHereDocument;
 
@@ -89,7 +90,8 @@ final class ShellScanner {
 
     private Matcher matcher(String regex) {
         return PATTERNS.computeIfAbsent(regex, _ -> Pattern.compile(regex, Pattern.DOTALL | Pattern.UNIX_LINES))
-                .matcher(text).region(position, text.length());
+                .matcher(text)
+                .region(position, text.length());
     }
 
     private void moveTo(int next) {

@@ -6,19 +6,27 @@ import module java.base;
 final class ShellState {
 
     /** The variables that a shell sets by itself. Any other one comes from the environment, or is empty. */
-    private static final Pattern SET_BY_SHELL = Pattern.compile("\\d+|[@*#?$!_-]|(ZSH|KSH|EPOCH|HOST|FUNC)\\w*"
-            + "|BASH(?!_ENV)\\w*|(OS|MACH)TYPE|OLDPWD|S?RANDOM|SECONDS|LINENO|E?UID|PPID|SHLVL");
+    private static final Pattern SET_BY_SHELL =
+            Pattern.compile(
+                    "\\d+|[@*#?$!_-]|(ZSH|KSH|EPOCH|HOST|FUNC)\\w*"
+                            + "|BASH(?!_ENV)\\w*|(OS|MACH)TYPE|OLDPWD|S?RANDOM|SECONDS|LINENO|E?UID|PPID|SHLVL");
 
     private final Map<String, String> environment;
+
     /** By the name of a variable, or by a {@link Slot}. */
     private Map<Object, Values> known = new HashMap<>();
+
     private boolean isReachable = true;
+
     /** The states from which the script has jumped to the end of the current shell, function or iteration. */
     private Map<Jump, List<Map<Object, Values>>> jumps = new EnumMap<>(Jump.class);
 
     /** What is tracked besides variables. Each is empty at first. */
     enum Slot {
-        FOLDER, STDIN, STDOUT, STDERR,
+        FOLDER,
+        STDIN,
+        STDOUT,
+        STDERR,
         /** What the current command substitution has printed. */
         CAPTURED,
         /** The line that has printed to the node's stdout. */
@@ -27,11 +35,16 @@ final class ShellState {
         JAVA_AT;
 
         static final List<Slot> STREAMS = List.of(STDIN, STDOUT, STDERR);
+
         /** These outlast a subshell. */
         static final List<Slot> EFFECTS = List.of(CAPTURED, PRINTED_AT, JAVA_AT);
     }
 
-    enum Jump { EXIT, RETURN, CONTINUE }
+    enum Jump {
+        EXIT,
+        RETURN,
+        CONTINUE
+    }
 
     ShellState(Map<String, String> environment) {
         this.environment = environment;
@@ -73,7 +86,7 @@ final class ShellState {
         Map<Object, Values> before;
         do {
             before = Map.copyOf(known);
-            branch(List.<Runnable>of(() -> until(Jump.CONTINUE, body), () -> { }), Runnable::run);
+            branch(List.<Runnable>of(() -> until(Jump.CONTINUE, body), () -> {}), Runnable::run);
         } while (!known.equals(before));
     }
 

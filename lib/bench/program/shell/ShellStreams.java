@@ -13,6 +13,7 @@ record ShellStreams(ShellState state) {
     private static final String SUBSTITUTION = "substitution";
     private static final String FILE = "file";
     private static final String PIPE = "pipe";
+
     /** A closed stream, or {@code /dev/null}. */
     private static final String ELSEWHERE = "elsewhere";
 
@@ -29,7 +30,8 @@ record ShellStreams(ShellState state) {
     /** Returns whether this may open a file for writing. */
     boolean redirect(Redirection redirection, Values targets) {
         Values names = redirection.isCopy() ? targets.map("/dev/fd/"::concat) : targets;
-        state.set(Slot.STREAMS.get(redirection.descriptor()),
+        state.set(
+                Slot.STREAMS.get(redirection.descriptor()),
                 names.flatMap(name -> device(name).orElse(Values.of(FILE))));
         return redirection.descriptor() > 0 && names.all().stream().anyMatch(name -> device(name).isEmpty());
     }
@@ -78,7 +80,8 @@ record ShellStreams(ShellState state) {
 
     /** Whether a program gets the node's stdin and stdout, and its log stays out of the messages. */
     boolean carryOnlyMessages() {
-        return state.get(Slot.STDIN).is(NODE_STDIN) && printsToNodeStdout()
+        return state.get(Slot.STDIN).is(NODE_STDIN)
+                && printsToNodeStdout()
                 && !state.get(Slot.STDERR).mayBe(NODE_STDOUT);
     }
 }

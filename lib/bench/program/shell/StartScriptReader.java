@@ -27,15 +27,19 @@ public final class StartScriptReader {
 
     /** Several times the size of a generated start script. A jar may follow the text. */
     public static final int MAX_BYTES = 65_536;
+
     public static final String VARIES = "depends on the time or on a random number";
+
     /** Of calls of functions and scripts. Only recursion gets further. */
     private static final int MAX_DEPTH = 16;
 
     /** A line of text, which names a shell if it names an interpreter. A login shell would read further files. */
-    private static final Pattern FIRST_LINE = Pattern.compile("(?!#!)[^\\x00]*"
-            + "|#! *(\\S*/env +(-S +)?)?(\\S*/)?(ba|da|k|z)?sh( +(-[efouvx]*|pipefail))* *");
+    private static final Pattern FIRST_LINE =
+            Pattern.compile(
+                    "(?!#!)[^\\x00]*" + "|#! *(\\S*/env +(-S +)?)?(\\S*/)?(ba|da|k|z)?sh( +(-[efouvx]*|pipefail))* *");
+
     private static final String ASSIGNMENT = "(?s)\\w+=.*";
-    private static final Runnable NOTHING = () -> { };
+    private static final Runnable NOTHING = () -> {};
 
     private final String diskVariable;
     private final ShellState state;
@@ -43,24 +47,28 @@ public final class StartScriptReader {
     private final ShellStreams streams;
     private final WordExpander expander;
     private final Map<String, Set<Definition>> functions = new HashMap<>();
+
     /** The variables that depend on the time or on a random number. */
-    private final Set<String> varying = new TreeSet<>(Set.of("EPOCHSECONDS", "EPOCHREALTIME", "SECONDS", "RANDOM",
-            "SRANDOM"));
+    private final Set<String> varying =
+            new TreeSet<>(Set.of("EPOCHSECONDS", "EPOCHREALTIME", "SECONDS", "RANDOM", "SRANDOM"));
+
     private Place place;
     private int depth;
+
     /** What follows if the command or word at hand reads the time or a random number. Two starts may not show it. */
     private Runnable onVariation = () -> require(false, VARIES);
+
     private boolean mayRedirectStderr;
 
-    public sealed interface Result { }
+    public sealed interface Result {}
 
     /** The line starts Java, which must inherit none of the varying variables. */
-    public record OnlyStartsJava(String line, boolean mayRedirectStderr, Set<String> varying) implements Result { }
+    public record OnlyStartsJava(String line, boolean mayRedirectStderr, Set<String> varying) implements Result {}
 
     /** @param reason a sentence that names a line, without its full stop */
-    public record Refused(String reason) implements Result { }
+    public record Refused(String reason) implements Result {}
 
-    private record Definition(Place place, Command body) { }
+    private record Definition(Place place, Command body) {}
 
     /** @param line 0 in the command that the user has typed */
     private record Place(String file, String text, int line) {
@@ -71,8 +79,14 @@ public final class StartScriptReader {
 
         @Override
         public String toString() {
-            return line == 0 ? "The command" : Printable.text("%s:%d (%s)".formatted(ShellPaths.basename(file), line,
-                    Printable.truncated(text.split("\n", -1)[line - 1].strip(), 70)));
+            return line == 0
+                    ? "The command"
+                    : Printable.text(
+                            "%s:%d (%s)"
+                                    .formatted(
+                                            ShellPaths.basename(file),
+                                            line,
+                                            Printable.truncated(text.split("\n", -1)[line - 1].strip(), 70)));
         }
     }
 
@@ -88,10 +102,14 @@ public final class StartScriptReader {
         this.state = new ShellState(environment);
         this.paths = new ShellPaths(state);
         this.streams = new ShellStreams(state);
-        this.expander = new WordExpander(state, command -> streams.capture(() -> follow(command)), name -> {
-            use(name);
-            varyIf(varying.contains(name));
-        });
+        this.expander =
+                new WordExpander(
+                        state,
+                        command -> streams.capture(() -> follow(command)),
+                        name -> {
+                            use(name);
+                            varyIf(varying.contains(name));
+                        });
         this.place = new Place("", "", 0);
     }
 
@@ -130,10 +148,12 @@ public final class StartScriptReader {
             case Choice(List<Command> branches) -> state.branch(branches, this::follow);
             case Loop(Command body) -> state.repeat(() -> follow(body));
             case Subshell(Command body) -> state.inSubshell(() -> follow(body));
-            case Pipeline(List<Command> commands) -> commands.forEach(each -> state.inSubshell(() -> {
-                streams.connectToPipe(each == commands.getLast() ? Slot.STDIN : Slot.STDOUT);
-                follow(each);
-            }));
+            case Pipeline(List<Command> commands) ->
+                    commands.forEach(each ->
+                            state.inSubshell(() -> {
+                                streams.connectToPipe(each == commands.getLast() ? Slot.STDIN : Slot.STDOUT);
+                                follow(each);
+                            }));
             case FunctionDefinition(String name, Command body) -> {
                 functions.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(new Definition(place, body));
                 state.set(name + "()", Values.of("defined"));
@@ -150,11 +170,18 @@ public final class StartScriptReader {
             assignAll.run();
             return;
         }
-        AllowedCommand named = words.getFirst().parts().stream().findFirst().orElse(null) instanceof Text(String name)
-                ? AllowedCommand.named(name).orElse(null) : null;
+        AllowedCommand named =
+                words.getFirst().parts().stream().findFirst().orElse(null) instanceof Text(String name)
+                        ? AllowedCommand.named(name).orElse(null)
+                        : null;
         boolean isForLog = named == AllowedCommand.MKDIR || named == AllowedCommand.ECHO && !streams.isReadBack();
-        List<Values> command = words.stream().map(word -> named == AllowedCommand.DECLARE && word.isAssignment()
-                ? expandAssignment(word) : expand(word, isForLog ? NOTHING : onVariation)).toList();
+        List<Values> command =
+                words.stream()
+                        .map(word ->
+                                named == AllowedCommand.DECLARE && word.isAssignment()
+                                        ? expandAssignment(word)
+                                        : expand(word, isForLog ? NOTHING : onVariation))
+                        .toList();
         place = place.at(simple.line());
         if (assignments.isEmpty()) {
             call(command, this::callFunctionOrProgram);
@@ -168,16 +195,21 @@ public final class StartScriptReader {
 
     private void followRedirected(Redirected redirected) {
         place = place.at(redirected.line());
-        boolean lasts = redirected.command() instanceof Simple(_, List<Word> words)
-                && words.equals(List.of(Word.of(new Text("exec"))));
-        state.restoring(lasts ? List.of() : Slot.STREAMS, () -> {
-            for (Redirection redirection : redirected.redirections()) {
-                boolean isLog = redirection.descriptor() == 2;
-                Values target = expand(redirection.target(), isLog ? NOTHING : onVariation);
-                require(!streams.redirect(redirection, target) || isLog && !mayHaveStartedJava(), "writes to a file");
-            }
-            follow(redirected.command());
-        });
+        boolean lasts =
+                redirected.command() instanceof Simple(_, List<Word> words)
+                        && words.equals(List.of(Word.of(new Text("exec"))));
+        state.restoring(
+                lasts ? List.of() : Slot.STREAMS,
+                () -> {
+                    for (Redirection redirection : redirected.redirections()) {
+                        boolean isLog = redirection.descriptor() == 2;
+                        Values target = expand(redirection.target(), isLog ? NOTHING : onVariation);
+                        require(
+                                !streams.redirect(redirection, target) || isLog && !mayHaveStartedJava(),
+                                "writes to a file");
+                    }
+                    follow(redirected.command());
+                });
     }
 
     private Values expandAssignment(Word word) {
@@ -194,11 +226,13 @@ public final class StartScriptReader {
 
     private void assign(Values assignments) {
         require(assignments.matches(ASSIGNMENT), "sets variables whose names the script does not show");
-        state.branch(assignments.all(), assignment -> {
-            String[] parts = assignment.split("=", 2);
-            use(parts[0]);
-            state.set(parts[0], Values.of(parts[1]));
-        });
+        state.branch(
+                assignments.all(),
+                assignment -> {
+                    String[] parts = assignment.split("=", 2);
+                    use(parts[0]);
+                    state.set(parts[0], Values.of(parts[1]));
+                });
     }
 
     private void use(String variable) {
@@ -218,23 +252,30 @@ public final class StartScriptReader {
         if (command.isEmpty()) {
             return;
         }
-        state.branch(command.getFirst().all(), first -> {
-            List<String> fields = Values.fields(first).toList();
-            List<Values> args = Stream.concat(fields.stream().skip(1).map(Values::of), command.stream().skip(1))
-                    .toList();
-            if (fields.isEmpty()) {
-                call(args, callee);
-            } else if (!fields.getFirst().startsWith("-")) { // what is left of "$JAVA -jar" without $JAVA only fails
-                callee.accept(fields.getFirst(), args);
-            }
-        });
+        state.branch(
+                command.getFirst().all(),
+                first -> {
+                    List<String> fields = Values.fields(first).toList();
+                    List<Values> args =
+                            Stream.concat(fields.stream().skip(1).map(Values::of), command.stream().skip(1)).toList();
+                    if (fields.isEmpty()) {
+                        call(args, callee);
+                    } else if (!fields.getFirst()
+                            .startsWith("-")) { // what is left of "$JAVA -jar" without $JAVA only fails
+                        callee.accept(fields.getFirst(), args);
+                    }
+                });
     }
 
     private void callFunctionOrProgram(String name, List<Values> args) {
         List<Runnable> callees = new ArrayList<>();
         for (Definition function : functions.getOrDefault(name, Set.of())) {
-            callees.add(() -> enter(function.place(),
-                    () -> state.withLocalVariables(() -> state.until(Jump.RETURN, () -> follow(function.body())))));
+            callees.add(() ->
+                    enter(
+                            function.place(),
+                            () ->
+                                    state.withLocalVariables(
+                                            () -> state.until(Jump.RETURN, () -> follow(function.body())))));
         }
         if (callees.isEmpty() || state.get(name + "()").mayBe("") && !paths.onPath(name).isEmpty()) {
             callees.add(() -> callProgram(name, args));
@@ -246,10 +287,14 @@ public final class StartScriptReader {
         AllowedCommand allowed = AllowedCommand.named(ShellPaths.basename(name)).orElse(null);
         if (!name.contains("/")) {
             List<Runnable> callees = new ArrayList<>();
-            paths.onPath(name).stream().filter(file -> !paths.isInstalled(file))
+            paths.onPath(name).stream()
+                    .filter(file -> !paths.isInstalled(file))
                     .forEach(own -> callees.add(() -> callProgram(own, args)));
-            require(allowed != null, "calls %s, which may do more than start Java"
-                    .formatted(Values.isKnown(name) ? Printable.brief(name) : "a command that it does not name"));
+            require(
+                    allowed != null,
+                    "calls %s, which may do more than start Java"
+                            .formatted(
+                                    Values.isKnown(name) ? Printable.brief(name) : "a command that it does not name"));
             callees.add(() -> callAllowed(allowed, name, args));
             state.branch(callees, Runnable::run);
         } else if (allowed != null && paths.isInstalled(name) || allowed == AllowedCommand.JAVA && !mayBeScript(name)) {
@@ -260,7 +305,8 @@ public final class StartScriptReader {
     }
 
     private boolean mayBeScript(String name) {
-        return paths.absolute(Values.of(name)).all().stream().filter(Values::isKnown)
+        return paths.absolute(Values.of(name)).all().stream()
+                .filter(Values::isKnown)
                 .anyMatch(file -> LenientText.headOrEmpty(Path.of(file), 2).equals("#!"));
     }
 
@@ -278,17 +324,21 @@ public final class StartScriptReader {
         List<Values> operands = command.operands(args);
         Values operand = operands.size() == 1 ? operands.getFirst() : Values.UNKNOWN;
         switch (command) {
-            case SILENT -> { }
+            case SILENT -> {}
             case CD -> paths.changeFolder(operand);
             case PWD -> streams.printLine(state.get(Slot.FOLDER));
             case DIRNAME -> streams.printLine(operand.mapKnown(ShellPaths::dirname));
-            case REALPATH -> streams.printLine(name.equals("realpath") || args.size() > 1 ? paths.normalized(operand)
-                    : Values.UNKNOWN);
+            case REALPATH ->
+                    streams.printLine(
+                            name.equals("realpath") || args.size() > 1 ? paths.normalized(operand) : Values.UNKNOWN);
             case WHICH -> streams.printLine(operand.map(each -> Values.ANY + "/" + ShellPaths.basename(each)));
             case READER, JAVA_CONFIG, FIND, SORT, SED, LIMIT -> streams.printLine(Values.UNKNOWN);
-            case GIT -> streams.printLine(!args.getLast().is("--show-toplevel") ? Values.UNKNOWN
-                    : paths.normalized(args.getFirst().is("-C") ? args.get(1) : Values.of("."))
-                            .mapKnown(ShellPaths::workTree));
+            case GIT ->
+                    streams.printLine(
+                            !args.getLast().is("--show-toplevel")
+                                    ? Values.UNKNOWN
+                                    : paths.normalized(args.getFirst().is("-C") ? args.get(1) : Values.of("."))
+                                            .mapKnown(ShellPaths::workTree));
             case ECHO -> {
                 varyIf(streams.isReadBack() && name.equals("printf") && AllowedCommand.haveForm(args, ".*%.*\\)T.*"));
                 echo(name.equals("echo") && args.size() == 1 ? operand : Values.UNKNOWN);
@@ -308,21 +358,26 @@ public final class StartScriptReader {
                 require(!operands.isEmpty(), otherUse);
                 call(operands, (script, _) -> callScript(script, Optional.of(name)));
             }
-            case EXEC -> call(operands, (program, rest) -> {
-                callProgram(program, rest);
-                state.jump(Jump.EXIT);
-            });
-            case PREFIX -> state.withLocalVariables(() -> {
-                operands.stream().takeWhile(each -> each.matches(ASSIGNMENT)).forEach(this::assign);
-                call(operands.stream().dropWhile(each -> each.matches(ASSIGNMENT)).toList(), this::callProgram);
-            });
+            case EXEC ->
+                    call(
+                            operands,
+                            (program, rest) -> {
+                                callProgram(program, rest);
+                                state.jump(Jump.EXIT);
+                            });
+            case PREFIX ->
+                    state.withLocalVariables(() -> {
+                        operands.stream().takeWhile(each -> each.matches(ASSIGNMENT)).forEach(this::assign);
+                        call(operands.stream().dropWhile(each -> each.matches(ASSIGNMENT)).toList(), this::callProgram);
+                    });
             case JAVA -> startJava();
         }
     }
 
     /** A name alone keeps its value after {@code export}, and loses it after {@code local}. */
     private Values declared(String operand) {
-        return !operand.matches("\\w+") ? Values.of(operand)
+        return !operand.matches("\\w+")
+                ? Values.of(operand)
                 : Values.of(operand + "=").concat(state.get(operand).or(Values.EMPTY));
     }
 
@@ -355,13 +410,16 @@ public final class StartScriptReader {
     private void callScript(String name, Optional<String> shell) {
         state.inOtherShell(() -> {
             state.set("0", Values.of(name));
-            source(name, firstLine -> {
-                require(shell.isPresent() || FIRST_LINE.matcher(firstLine).matches(),
-                        "runs something other than a plain shell script");
-                if (shell.orElse(firstLine).matches("bash|#!.*\\bbash\\b.*") && !state.get("BASH_ENV").is("")) {
-                    state.branch(state.get("BASH_ENV").all(), this::sourceBashEnv);
-                }
-            });
+            source(
+                    name,
+                    firstLine -> {
+                        require(
+                                shell.isPresent() || FIRST_LINE.matcher(firstLine).matches(),
+                                "runs something other than a plain shell script");
+                        if (shell.orElse(firstLine).matches("bash|#!.*\\bbash\\b.*") && !state.get("BASH_ENV").is("")) {
+                            state.branch(state.get("BASH_ENV").all(), this::sourceBashEnv);
+                        }
+                    });
         });
     }
 
@@ -372,7 +430,7 @@ public final class StartScriptReader {
     }
 
     private void sourceHere(String name) {
-        state.until(Jump.RETURN, () -> source(name, _ -> { }));
+        state.until(Jump.RETURN, () -> source(name, _ -> {}));
     }
 
     /** A file that is missing does nothing, and no allowed command can write it. */
@@ -380,17 +438,23 @@ public final class StartScriptReader {
         Set<String> files = new TreeSet<>(paths.absolute(Values.of(name)).all());
         files.addAll(name.contains("/") ? List.of() : paths.onPath(name));
         require(files.stream().allMatch(Values::isKnown), "runs a file whose name the script does not show");
-        require(name.contains("/") || state.get("PATH").all().stream().allMatch(Values::isKnown)
-                || files.stream().map(File::new).anyMatch(File::exists), "needs a PATH that the script does not show");
-        state.branch(files, file -> {
-            if (Files.exists(Path.of(file))) {
-                require(Files.isRegularFile(Path.of(file)) && Files.isReadable(Path.of(file)),
-                        "runs something that is no readable file");
-                String text = LenientText.headOrEmpty(Path.of(file), MAX_BYTES);
-                onFirstLine.accept(text.split("\n", 2)[0]);
-                enter(new Place(file, text, 1), this::followFile);
-            }
-        });
+        require(
+                name.contains("/")
+                        || state.get("PATH").all().stream().allMatch(Values::isKnown)
+                        || files.stream().map(File::new).anyMatch(File::exists),
+                "needs a PATH that the script does not show");
+        state.branch(
+                files,
+                file -> {
+                    if (Files.exists(Path.of(file))) {
+                        require(
+                                Files.isRegularFile(Path.of(file)) && Files.isReadable(Path.of(file)),
+                                "runs something that is no readable file");
+                        String text = LenientText.headOrEmpty(Path.of(file), MAX_BYTES);
+                        onFirstLine.accept(text.split("\n", 2)[0]);
+                        enter(new Place(file, text, 1), this::followFile);
+                    }
+                });
     }
 
     private void followFile() {
@@ -406,10 +470,12 @@ public final class StartScriptReader {
         Place caller = place;
         place = callee;
         depth++;
-        state.restoring(List.of("BASH_SOURCE"), () -> {
-            state.set("BASH_SOURCE", Values.of(callee.file()));
-            commands.run();
-        });
+        state.restoring(
+                List.of("BASH_SOURCE"),
+                () -> {
+                    state.set("BASH_SOURCE", Values.of(callee.file()));
+                    commands.run();
+                });
         depth--;
         place = caller;
     }

@@ -7,6 +7,7 @@ record Values(SortedSet<String> all) {
 
     /** In a string, this stands for any text. No argument or variable can contain it. */
     static final String ANY = "\0";
+
     /** In a string, this marks where the shell splits it into arguments. */
     static final String SPLIT = "\1";
 

@@ -24,19 +24,26 @@ record WordExpander(ShellState state, Function<Command, Values> outputOf, Consum
     private Values expand(Word word, boolean splits) {
         Values result = Values.EMPTY;
         for (Part part : word.parts()) {
-            result = result.concat(switch (part) {
-                case Text(String text) -> Values.of(text);
-                case Unknown(Word inputs) -> expand(inputs, false).flatMap(_ -> Values.UNKNOWN);
-                case Parameter parameter -> splitIf(splits && !parameter.isQuoted(), valuesOf(parameter));
-                case Substitution(Command command, boolean isQuoted) -> splitIf(splits && !isQuoted,
-                        outputOf.apply(command).map(output -> output.replaceFirst("\n+\\z", "")));
-            });
+            result =
+                    result.concat(
+                            switch (part) {
+                                case Text(String text) -> Values.of(text);
+                                case Unknown(Word inputs) -> expand(inputs, false).flatMap(_ -> Values.UNKNOWN);
+                                case Parameter parameter ->
+                                        splitIf(splits && !parameter.isQuoted(), valuesOf(parameter));
+                                case Substitution(Command command, boolean isQuoted) ->
+                                        splitIf(
+                                                splits && !isQuoted,
+                                                outputOf.apply(command)
+                                                        .map(output -> output.replaceFirst("\n+\\z", "")));
+                            });
         }
         return result;
     }
 
     private static Values splitIf(boolean isUnquoted, Values values) {
-        return !isUnquoted ? values
+        return !isUnquoted
+                ? values
                 : values.map(value -> value.replaceAll("\\s+", Values.SPLIT).replaceAll("[*?\\[]", Values.ANY));
     }
 
@@ -45,14 +52,15 @@ record WordExpander(ShellState state, Function<Command, Values> outputOf, Consum
         onUse.accept(parameter.name());
         Values own = state.get(parameter.name());
         Values operand = expand(parameter.operand(), false);
-        Values result = switch (parameter.operator()) {
-            case "", "?", ":?" -> own;
-            case ":-", ":=" -> own.flatMap(value -> value.isEmpty() ? operand : Values.of(value));
-            case "-", "=" -> own.mayBe("") ? own.or(operand) : own;
-            case "+", ":+" -> operand.or(Values.EMPTY);
-            case "%/*" -> own.mapKnown(value -> value.replaceFirst("/[^/]*\\z", ""));
-            default -> Values.UNKNOWN;
-        };
+        Values result =
+                switch (parameter.operator()) {
+                    case "", "?", ":?" -> own;
+                    case ":-", ":=" -> own.flatMap(value -> value.isEmpty() ? operand : Values.of(value));
+                    case "-", "=" -> own.mayBe("") ? own.or(operand) : own;
+                    case "+", ":+" -> operand.or(Values.EMPTY);
+                    case "%/*" -> own.mapKnown(value -> value.replaceFirst("/[^/]*\\z", ""));
+                    default -> Values.UNKNOWN;
+                };
         if (parameter.operator().endsWith("=")) {
             state.set(parameter.name(), result);
         }

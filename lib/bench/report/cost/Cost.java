@@ -20,8 +20,9 @@ public record Cost(Profile profile, Figures figures) {
             return metrics;
         }
         List<Row> swaps = profile.messages().stream().filter(row -> row.type().equals("cas")).toList();
-        metrics.put("failed compare-and-sets (%)", percent(swaps,
-                row -> row.refused().getOrDefault(PRECONDITION_FAILED, 0L), Row::count));
+        metrics.put(
+                "failed compare-and-sets (%)",
+                percent(swaps, row -> row.refused().getOrDefault(PRECONDITION_FAILED, 0L), Row::count));
         metrics.put("failed requests (%)", percent(profile.requests(), Latency::failed, Latency::count));
         profile.requests().forEach(latency -> put(metrics, latency.type(), latency));
         profile.pollLag().ifPresent(lag -> put(metrics, "lag of polls", lag));

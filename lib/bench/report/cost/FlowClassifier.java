@@ -18,8 +18,10 @@ final class FlowClassifier implements Journal {
 
     final SequencedMap<Long, Sent> messages = new LinkedHashMap<>();
     final Map<Flow, List<Sent>> flows = new LinkedHashMap<>();
+
     /** The requests of clients' operations, without those of the final phase. */
     final List<Sent> requests = new ArrayList<>();
+
     final Map<String, Integer> requestCounts = new HashMap<>();
     final PollLag pollLag = new PollLag();
     long operations;
@@ -43,7 +45,7 @@ final class FlowClassifier implements Journal {
         }
     }
 
-    private record ContentKey(String src, String dest, Digest body) { }
+    private record ContentKey(String src, String dest, Digest body) {}
 
     FlowClassifier(MessageGraph graph) {
         this.graph = graph;
@@ -65,7 +67,7 @@ final class FlowClassifier implements Journal {
                     busyClients.remove(client);
                 }
             }
-            default -> { }
+            default -> {}
         }
     }
 
@@ -102,9 +104,14 @@ final class FlowClassifier implements Journal {
     private void classify(Sent message, Event.Send send, Optional<Sent> cause) {
         boolean isToService = Service.NAMES.contains(send.dest());
         String service = isToService ? send.dest() : Service.NAMES.contains(send.src()) ? send.src() : "";
-        message.flow = new Flow(message.header.type(), service, message.header.isReply(),
-                isToService ? keyForm(message.header.key()) : "", cause.isEmpty() ? "" : cause.get().header.type(),
-                message.origin);
+        message.flow =
+                new Flow(
+                        message.header.type(),
+                        service,
+                        message.header.isReply(),
+                        isToService ? keyForm(message.header.key()) : "",
+                        cause.isEmpty() ? "" : cause.get().header.type(),
+                        message.origin);
         flows.computeIfAbsent(message.flow, _ -> new ArrayList<>()).add(message);
         message.bytes = bodyBytes.get(send);
         if (!message.header.isReply()) {

@@ -11,8 +11,10 @@ import tools.jackson.databind.JsonNode;
  */
 final class PollLag {
     private final Map<Sent, String> open = new HashMap<>();
+
     /** By key and offset, when the message was acknowledged. */
     private final Map<String, NavigableMap<Long, Long>> acknowledged = new HashMap<>();
+
     private final LongStream.Builder lags = LongStream.builder();
 
     void request(Sent request, String body) {
@@ -36,8 +38,8 @@ final class PollLag {
         long lag = 0;
         for (Map.Entry<String, JsonNode> asked : offsets.properties()) {
             JsonNode pairs = polled.path(asked.getKey());
-            long next = pairs.isEmpty() ? asked.getValue().asLong(0)
-                    : pairs.path(pairs.size() - 1).path(0).asLong(0) + 1;
+            long next =
+                    pairs.isEmpty() ? asked.getValue().asLong(0) : pairs.path(pairs.size() - 1).path(0).asLong(0) + 1;
             if (log(asked.getKey()).ceilingEntry(next) instanceof Map.Entry<Long, Long> missing) {
                 lag = Math.max(lag, nanos - missing.getValue());
             }

@@ -12,9 +12,14 @@ import module java.base;
  * @param slowestValues of a set: first those that some node lacks at the end
  * @param listing       the lines that it names, with their indentation, and those next to them
  */
-public record Profile(long operations, List<Row> messages, List<Latency> requests,
-                      Optional<Latency> pollLag, Optional<Route> medianValue, List<Route> slowestValues,
-                      List<SourceLine> listing) {
+public record Profile(
+        long operations,
+        List<Row> messages,
+        List<Latency> requests,
+        Optional<Latency> pollLag,
+        Optional<Route> medianValue,
+        List<Route> slowestValues,
+        List<SourceLine> listing) {
 
     public Profile {
         listing = Objects.requireNonNullElse(listing, List.of()); // earlier releases stored none
@@ -33,26 +38,39 @@ public record Profile(long operations, List<Row> messages, List<Latency> request
      * @param timedOut   of a script: the replies for which nothing waited any more. Many of these, or of
      *                   {@code afterRetry}, suggest that the sender's timeout is shorter than a round trip
      */
-    public record Row(String type, String service, boolean isReply, List<SourceLine> sentAt, long count,
-                      double perOperation, double bytesPerOperation, long lost, long repeated,
-                      Map<String, Long> refused, long afterRetry, Map<String, Double> perRequest, Share useless,
-                      Share timedOut) {
-    }
+    public record Row(
+            String type,
+            String service,
+            boolean isReply,
+            List<SourceLine> sentAt,
+            long count,
+            double perOperation,
+            double bytesPerOperation,
+            long lost,
+            long repeated,
+            Map<String, Long> refused,
+            long afterRetry,
+            Map<String, Double> perRequest,
+            Share useless,
+            Share timedOut) {}
 
-    public record SourceLine(String file, int line, String text) {
-    }
+    public record SourceLine(String file, int line, String text) {}
 
     /** How many messages of a sample have a property. */
-    public record Share(int count, int sampled) {
-    }
+    public record Share(int count, int sampled) {}
 
     /** @param failed the requests that got an error, or no reply. The times leave them out */
     public record Latency(String type, int count, int failed, double medianMillis, double worstMillis) {
 
         static Latency of(String type, long[] nanos, int failed) {
             long[] sorted = LongStream.of(nanos).sorted().toArray();
-            return sorted.length == 0 ? new Latency(type, failed, failed, 0, 0)
-                    : new Latency(type, sorted.length + failed, failed, sorted[sorted.length / 2] / 1e6,
+            return sorted.length == 0
+                    ? new Latency(type, failed, failed, 0, 0)
+                    : new Latency(
+                            type,
+                            sorted.length + failed,
+                            failed,
+                            sorted[sorted.length / 2] / 1e6,
                             sorted[sorted.length - 1] / 1e6);
         }
     }

@@ -11,11 +11,10 @@ import tools.jackson.databind.node.ObjectNode;
 /** The format of a profile in a run's folder, in the report and in {@code --json}. */
 public final class ProfileFile {
     private static final String NAME = "profile.json";
-    private static final JsonMapper JSON = JsonMapper.builder()
-            .propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE).build();
+    private static final JsonMapper JSON =
+            JsonMapper.builder().propertyNamingStrategy(PropertyNamingStrategies.KEBAB_CASE).build();
 
-    private ProfileFile() {
-    }
+    private ProfileFile() {}
 
     public static ObjectNode toJson(Profile profile) {
         return JSON.valueToTree(profile);
@@ -23,8 +22,13 @@ public final class ProfileFile {
 
     /** @param level that of which this is an official run */
     public static void write(Path folder, Profile profile, Optional<String> level) throws IOException {
-        Files.write(folder.resolve(NAME), JSON.writeValueAsBytes(JSON.createObjectNode()
-                .put(Version.FIELD, Version.FILES).put("level", level.orElse(null)).setAll(toJson(profile))));
+        Files.write(
+                folder.resolve(NAME),
+                JSON.writeValueAsBytes(
+                        JSON.createObjectNode()
+                                .put(Version.FIELD, Version.FILES)
+                                .put("level", level.orElse(null))
+                                .setAll(toJson(profile))));
     }
 
     /** Empty if the run has no such file, or a full disk has damaged it. Its journal still gives one without lines. */
@@ -44,7 +48,8 @@ public final class ProfileFile {
 
     /** Empty unless the folder has the official run of this level. */
     public static Optional<Profile> ofLevel(Path folder, String level) {
-        return readJson(folder).filter(json -> json.path("level").asString("").equals(level))
+        return readJson(folder)
+                .filter(json -> json.path("level").asString("").equals(level))
                 .map(json -> JSON.treeToValue(json, Profile.class));
     }
 }

@@ -19,11 +19,12 @@ import bench.report.graph.MessageGraph;
 public final class Profiler {
     /** A replay of this many senders shows a leader and its followers, or three levels of a tree. */
     private static final int MAX_SAMPLED_NODES = 3;
+
     /** A replay ends before a node has sent this many messages. */
     private static final int MAX_SAMPLED_MESSAGES = 500;
 
-    private static final Comparator<Row> LARGEST_FIRST = Comparator.comparingLong(Row::count).reversed()
-            .thenComparing(Row::isReply).thenComparing(Row::type);
+    private static final Comparator<Row> LARGEST_FIRST =
+            Comparator.comparingLong(Row::count).reversed().thenComparing(Row::isReply).thenComparing(Row::type);
 
     private final MessageGraph graph;
     private final FlowClassifier linked;
@@ -46,19 +47,25 @@ public final class Profiler {
         Map<Flow, SequencedMap<String, Long>> firsts = new LinkedHashMap<>();
         Map<String, Integer> counts = new HashMap<>();
         for (Sent message : linked.messages.values()) {
-            if (counts.merge(message.src, 1, Integer::sum) <= MAX_SAMPLED_MESSAGES && message.flow != null
+            if (counts.merge(message.src, 1, Integer::sum) <= MAX_SAMPLED_MESSAGES
+                    && message.flow != null
                     && !message.src.equals(message.flow.service())) {
                 firsts.computeIfAbsent(message.flow, _ -> new LinkedHashMap<>()).putIfAbsent(message.src, message.id);
             }
         }
         Set<String> nodes = new LinkedHashSet<>();
         List<Long> examples = new ArrayList<>();
-        firsts.keySet().stream().sorted(Comparator.comparingInt(flow -> -flows.get(flow).size())).map(firsts::get)
+        firsts.keySet().stream()
+                .sorted(Comparator.comparingInt(flow -> -flows.get(flow).size()))
+                .map(firsts::get)
                 .forEach(bySender -> {
                     if (Collections.disjoint(nodes, bySender.keySet()) && nodes.size() < MAX_SAMPLED_NODES) {
                         nodes.add(bySender.firstEntry().getKey());
                     }
-                    nodes.stream().filter(bySender::containsKey).map(bySender::get).min(Long::compare)
+                    nodes.stream()
+                            .filter(bySender::containsKey)
+                            .map(bySender::get)
+                            .min(Long::compare)
                             .ifPresent(examples::add);
                 });
         return examples;
@@ -67,8 +74,11 @@ public final class Profiler {
     /** The messages that have carried a typical and a slow value, those that waited longest first. */
     public List<Long> slowHops() {
         return Stream.concat(propagation.median().stream(), propagation.slowestKnown().stream())
-                .flatMap(route -> route.hops().stream()).filter(hop -> hop.waitedNanos() > 0)
-                .sorted(Comparator.comparingLong(Route.Hop::waitedNanos).reversed()).map(Route.Hop::message).toList();
+                .flatMap(route -> route.hops().stream())
+                .filter(hop -> hop.waitedNanos() > 0)
+                .sorted(Comparator.comparingLong(Route.Hop::waitedNanos).reversed())
+                .map(Route.Hop::message)
+                .toList();
     }
 
     public Profile profile(Sample sample) {
@@ -86,21 +96,43 @@ public final class Profiler {
     private Profile profile(Sample sample, Predicate<Flow> hasLines) {
         Map<Flow, SortedSet<SourceLine>> lines = new HashMap<>();
         Comparator<SourceLine> inOrder = Comparator.comparing(SourceLine::file).thenComparingInt(SourceLine::line);
-        sample.sentAt().forEach((id, line) -> flowOf(id).stream().flatMap(flow -> Stream.of(flow, flow.withAnyCause()))
-                .forEach(flow -> lines.computeIfAbsent(flow, _ -> new TreeSet<>(inOrder)).add(line)));
-        Function<Flow, List<SourceLine>> linesOf = flow -> !hasLines.test(flow) ? List.of()
-                : List.copyOf(lines.getOrDefault(flow, lines.getOrDefault(flow.withAnyCause(), new TreeSet<>())));
+        sample.sentAt()
+                .forEach((id, line) ->
+                        flowOf(id).stream()
+                                .flatMap(flow -> Stream.of(flow, flow.withAnyCause()))
+                                .forEach(flow -> lines.computeIfAbsent(flow, _ -> new TreeSet<>(inOrder)).add(line)));
+        Function<Flow, List<SourceLine>> linesOf =
+                flow ->
+                        !hasLines.test(flow)
+                                ? List.of()
+                                : List.copyOf(
+                                        lines.getOrDefault(
+                                                flow, lines.getOrDefault(flow.withAnyCause(), new TreeSet<>())));
         Map<List<Object>, List<Flow>> rows = new LinkedHashMap<>();
-        flows.keySet().forEach(flow -> rows.computeIfAbsent(
-                List.of(flow.type(), flow.service(), flow.isReply(), linesOf.apply(flow)), _ -> new ArrayList<>())
-                .add(flow));
-        UnaryOperator<Route> located = route -> route.withHops(hop -> hop.with(
-                sample.sentAt().get(hop.message()) instanceof SourceLine own ? List.of(own)
-                        : flowOf(hop.message()).map(linesOf).orElse(List.of()), wakerOf(hop, sample)));
-        return new Profile(linked.operations,
-                rows.values().stream().map(row -> row(row, linesOf.apply(row.getFirst()), sample))
-                        .sorted(LARGEST_FIRST).toList(),
-                latencies(), pollLag, propagation.median().map(located), propagation.slowest().stream().map(located).toList(),
+        flows.keySet()
+                .forEach(flow ->
+                        rows.computeIfAbsent(
+                                        List.of(flow.type(), flow.service(), flow.isReply(), linesOf.apply(flow)),
+                                        _ -> new ArrayList<>())
+                                .add(flow));
+        UnaryOperator<Route> located =
+                route ->
+                        route.withHops(hop ->
+                                hop.with(
+                                        sample.sentAt().get(hop.message()) instanceof SourceLine own
+                                                ? List.of(own)
+                                                : flowOf(hop.message()).map(linesOf).orElse(List.of()),
+                                        wakerOf(hop, sample)));
+        return new Profile(
+                linked.operations,
+                rows.values().stream()
+                        .map(row -> row(row, linesOf.apply(row.getFirst()), sample))
+                        .sorted(LARGEST_FIRST)
+                        .toList(),
+                latencies(),
+                pollLag,
+                propagation.median().map(located),
+                propagation.slowest().stream().map(located).toList(),
                 sample.listing().stream().sorted(inOrder).toList());
     }
 
@@ -111,17 +143,23 @@ public final class Profiler {
         } else if (sample.wakers().containsKey(hop.message())) {
             return Optional.of(sample.wakers().get(hop.message()));
         }
-        List<Route.Waker> ofFlow = sample.wakers().keySet().stream()
-                .filter(id -> flowOf(id).equals(flowOf(hop.message()))).map(sample.wakers()::get).distinct().toList();
+        List<Route.Waker> ofFlow =
+                sample.wakers().keySet().stream()
+                        .filter(id -> flowOf(id).equals(flowOf(hop.message())))
+                        .map(sample.wakers()::get)
+                        .distinct()
+                        .toList();
         LinkedMessage message = graph.get(hop.message());
         if (ofFlow.size() == 1) {
             return Optional.of(ofFlow.getFirst());
         } else if (message.attribution().cause() == Cause.TIMER) {
             return Optional.of(new Route.Waker(Route.Waker.TIMER, Optional.empty()));
         }
-        return graph.causeOf(message).map(cause -> new Route.Waker(
-                cause.type() + " from " + (Message.isClient(cause.src()) ? "a client" : cause.src()),
-                Optional.empty()));
+        return graph.causeOf(message)
+                .map(cause ->
+                        new Route.Waker(
+                                cause.type() + " from " + (Message.isClient(cause.src()) ? "a client" : cause.src()),
+                                Optional.empty()));
     }
 
     private Optional<Flow> flowOf(long id) {
@@ -148,29 +186,50 @@ public final class Profiler {
             }
         }
         Flow first = parts.getFirst();
-        boolean hasOneOrigin = !first.origin().isEmpty()
-                && parts.stream().allMatch(flow -> flow.origin().equals(first.origin()));
+        boolean hasOneOrigin =
+                !first.origin().isEmpty() && parts.stream().allMatch(flow -> flow.origin().equals(first.origin()));
         double operations = Math.max(1, linked.operations);
-        return new Row(first.type(), first.service(), first.isReply(), lines, count, count / operations,
-                bytes / operations, lost, repeated, refused, afterRetry,
-                hasOneOrigin ? Map.of(first.origin(), (double) count / linked.requestCounts.get(first.origin()))
+        return new Row(
+                first.type(),
+                first.service(),
+                first.isReply(),
+                lines,
+                count,
+                count / operations,
+                bytes / operations,
+                lost,
+                repeated,
+                refused,
+                afterRetry,
+                hasOneOrigin
+                        ? Map.of(first.origin(), (double) count / linked.requestCounts.get(first.origin()))
                         : Map.of(),
-                share(sample.isUseless(), parts), share(sample.isTimedOut(), parts));
+                share(sample.isUseless(), parts),
+                share(sample.isTimedOut(), parts));
     }
 
     private Share share(Map<Long, Boolean> sample, List<Flow> parts) {
-        List<Boolean> own = sample.keySet().stream().filter(id -> flowOf(id).filter(parts::contains).isPresent())
-                .map(sample::get).toList();
+        List<Boolean> own =
+                sample.keySet().stream()
+                        .filter(id -> flowOf(id).filter(parts::contains).isPresent())
+                        .map(sample::get)
+                        .toList();
         return new Share(Collections.frequency(own, true), own.size());
     }
 
     private List<Latency> latencies() {
-        Map<String, List<Sent>> byType = linked.requests.stream()
-                .collect(Collectors.groupingBy(request -> request.header.type(), TreeMap::new, Collectors.toList()));
+        Map<String, List<Sent>> byType =
+                linked.requests.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        request -> request.header.type(), TreeMap::new, Collectors.toList()));
         List<Latency> latencies = new ArrayList<>();
         byType.forEach((type, requests) -> {
-            long[] nanos = requests.stream().filter(request -> request.reply != null && !request.reply.header.isError())
-                    .mapToLong(request -> request.reply.nanos - request.nanos).toArray();
+            long[] nanos =
+                    requests.stream()
+                            .filter(request -> request.reply != null && !request.reply.header.isError())
+                            .mapToLong(request -> request.reply.nanos - request.nanos)
+                            .toArray();
             latencies.add(Latency.of(type, nanos, requests.size() - nanos.length));
         });
         return latencies;

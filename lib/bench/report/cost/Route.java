@@ -14,15 +14,30 @@ import bench.report.cost.Profile.SourceLine;
  * @param missingAt  the nodes that lack it at the end
  * @param lost       the first and the last message with it that were lost on their way to a target that lacks it
  */
-public record Route(String value, String origin, long addedNanos, String target, long tookNanos, List<Hop> hops,
-                    List<String> missingAt, List<Long> lost) {
+public record Route(
+        String value,
+        String origin,
+        long addedNanos,
+        String target,
+        long tookNanos,
+        List<Hop> hops,
+        List<String> missingAt,
+        List<Long> lost) {
 
     /**
      * @param waitedNanos how long the sender had had the value
      * @param endedBy     what ended that wait, if there was one, and if that is known
      */
-    public record Hop(long message, String type, String src, String dest, long sentNanos, long waitedNanos,
-                      long travelledNanos, List<SourceLine> sentAt, Optional<Waker> endedBy) {
+    public record Hop(
+            long message,
+            String type,
+            String src,
+            String dest,
+            long sentNanos,
+            long waitedNanos,
+            long travelledNanos,
+            List<SourceLine> sentAt,
+            Optional<Waker> endedBy) {
 
         Hop with(List<SourceLine> lines, Optional<Waker> waker) {
             return new Hop(message, type, src, dest, sentNanos, waitedNanos, travelledNanos, lines, waker);
@@ -49,7 +64,7 @@ public record Route(String value, String origin, long addedNanos, String target,
     }
 
     Route withHops(UnaryOperator<Hop> change) {
-        return new Route(value, origin, addedNanos, target, tookNanos, hops.stream().map(change).toList(), missingAt,
-                lost);
+        return new Route(
+                value, origin, addedNanos, target, tookNanos, hops.stream().map(change).toList(), missingAt, lost);
     }
 }

@@ -11,7 +11,11 @@ import bench.report.cost.Profile.SourceLine;
  * @param isTimedOut whether nothing waited for a reply any more
  * @param listing    the lines that are named here, with their indentation, and those next to them
  */
-public record Sample(Map<Long, SourceLine> sentAt, Map<Long, Route.Waker> wakers, Map<Long, Boolean> isUseless,
-                     Map<Long, Boolean> isTimedOut, Set<SourceLine> listing) {
+public record Sample(
+        Map<Long, SourceLine> sentAt,
+        Map<Long, Route.Waker> wakers,
+        Map<Long, Boolean> isUseless,
+        Map<Long, Boolean> isTimedOut,
+        Set<SourceLine> listing) {
     public static final Sample NONE = new Sample(Map.of(), Map.of(), Map.of(), Map.of(), Set.of());
 }

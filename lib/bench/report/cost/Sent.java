@@ -11,15 +11,20 @@ final class Sent {
 
     /** Null for a message from or to a client. */
     Flow flow;
+
     int bytes;
+
     /** The type of the client's request from which it followed at once; empty if a timer came between. */
     String origin = "";
+
     /** What it answers, and its first reply; null if there is none. */
     Sent request;
+
     Sent reply;
     boolean isLost;
     boolean isRepetition;
     boolean isAfterRetry;
+
     /** What it shares with its repetitions; null for a reply. */
     Content content;
 
@@ -40,6 +45,7 @@ final class Sent {
 
     static final class Content {
         int count;
+
         /** The last message with this content that a timer has sent. */
         Sent lastRetry;
     }

@@ -26,27 +26,35 @@ import tools.jackson.databind.json.JsonMapper;
 final class ValueFollower implements Journal {
     /** By the type of a client's request, the field with its value. */
     private static final Map<String, String> ADDITIONS = Map.of("broadcast", "message", "add", "element");
+
     /** A list in a list may be a tuple, so each of its first items is a field of its own. */
     private static final int MAX_TUPLE_ITEMS = 4;
+
     private static final Pattern INTEGER = Pattern.compile("-?\\d{1,18}");
 
     final SequencedMap<Object, Value> values = new LinkedHashMap<>();
     final Map<String, List<Life>> lives = new LinkedHashMap<>();
     final Set<String> nodes = new LinkedHashSet<>();
+
     /** The nodes that were down when the last operation ended. */
     Set<String> downAtEnd = Set.of();
+
     /** Whether a field has turned out to carry no values after it was followed. Then the pass must be repeated. */
     boolean isMisled;
 
     private final Field types;
     private final Set<String> down = new HashSet<>();
+
     /** By client, when its last operation began. */
     private final Map<String, Long> beginnings = new HashMap<>();
+
     /** Vector clocks: by node, how many values of each origin may have reached it. An array is never changed. */
     private final Map<String, int[]> clocks = new HashMap<>();
+
     private final Map<String, Integer> origins = new HashMap<>();
     private final Map<Long, Object> additions = new HashMap<>();
     private final Map<Long, Transit> underWay = new HashMap<>();
+
     /** Gossip often sends one long body to many peers, so the last one is not parsed again. */
     private Content lastSent = new Content("", new int[0], "", List.of());
 
@@ -62,12 +70,12 @@ final class ValueFollower implements Journal {
     }
 
     /** @param news the values in it that its receiver lacked when it was sent */
-    private record Transit(Carrier message, int[] clock, List<Mention> news) { }
+    private record Transit(Carrier message, int[] clock, List<Mention> news) {}
 
     /** What a body holds if its sender has this clock. */
-    private record Content(String body, int[] clock, String type, List<Mention> mentions) { }
+    private record Content(String body, int[] clock, String type, List<Mention> mentions) {}
 
-    private record Mention(Value value, Field field) { }
+    private record Mention(Value value, Field field) {}
 
     ValueFollower(Field types) {
         this.types = types;
@@ -99,9 +107,8 @@ final class ValueFollower implements Journal {
                 down.remove(node);
                 lives.computeIfAbsent(node, _ -> new ArrayList<>()).add(new Life(nanos));
             }
-            case Event.NodeChange(String node, Event.State state, _) when state == Event.State.KILLED ->
-                    down.add(node);
-            default -> { }
+            case Event.NodeChange(String node, Event.State state, _) when state == Event.State.KILLED -> down.add(node);
+            default -> {}
         }
     }
 
@@ -111,7 +118,8 @@ final class ValueFollower implements Journal {
 
     private void request(Event.Send send) {
         if (ADDITIONS.get(Header.of(send.body()).type()) instanceof String field
-                && Json.tree(send.body()).get(field) instanceof JsonNode value && !value.isNull()) {
+                && Json.tree(send.body()).get(field) instanceof JsonNode value
+                && !value.isNull()) {
             additions.put(send.id(), Json.read(value));
         }
     }
@@ -182,10 +190,15 @@ final class ValueFollower implements Journal {
                     walk(parser, isItem && i < MAX_TUPLE_ITEMS ? field.part(i) : rest, true, content);
                 }
             }
-            case VALUE_NUMBER_INT -> see(parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
-                    ? parser.getBigIntegerValue() : (Object) parser.getLongValue(), field, content);
+            case VALUE_NUMBER_INT ->
+                    see(
+                            parser.getNumberType() == JsonParser.NumberType.BIG_INTEGER
+                                    ? parser.getBigIntegerValue()
+                                    : (Object) parser.getLongValue(),
+                            field,
+                            content);
             case VALUE_STRING -> see(parser.getString(), field, content);
-            default -> { }
+            default -> {}
         }
     }
 
@@ -214,7 +227,9 @@ final class ValueFollower implements Journal {
         Life life = life(node);
         for (Mention news : transit.news) {
             if (life.doubted.contains(news.value)) {
-                life.arrivalOf(news.value).flatMap(Arrival::field).filter(first -> first != news.field)
+                life.arrivalOf(news.value)
+                        .flatMap(Arrival::field)
+                        .filter(first -> first != news.field)
                         .ifPresent(this::refute);
             }
             life.gain(news.value, new Arrival(nanos, Optional.of(transit.message), Optional.of(news.field)));

@@ -11,6 +11,7 @@ public final class ValuePropagation {
     private static final int MAX_SLOWEST = 8;
 
     private final ValueFollower followed;
+
     /** Without hops. First those that some node lacks, and then the slowest. */
     private final List<Map.Entry<Value, Route>> ranked;
 
@@ -22,6 +23,7 @@ public final class ValuePropagation {
         private final long addedNanos;
         private final int originIndex;
         private final int number;
+
         /** By node, the first and the last message with it that were lost. */
         private final Map<String, List<Carrier>> lost = new HashMap<>();
 
@@ -43,7 +45,7 @@ public final class ValuePropagation {
         }
     }
 
-    record Carrier(long id, String type, String src, long sentNanos) { }
+    record Carrier(long id, String type, String src, long sentNanos) {}
 
     /** The message and its field are empty if a client has brought the value, or only a read shows it. */
     record Arrival(long nanos, Optional<Carrier> message, Optional<ValueFollower.Field> field) {
@@ -57,6 +59,7 @@ public final class ValuePropagation {
     static final class Life {
         /** The values that the last read lacked, although a message had brought them. */
         final Set<Value> doubted = new HashSet<>();
+
         private final long beginNanos;
         private Arrival[] arrivals = new Arrival[0];
         private int valueCount;
@@ -81,7 +84,8 @@ public final class ValuePropagation {
 
         /** Is asked for each value in each message, so it allocates nothing, and rarely hashes. */
         boolean mayLack(Value value) {
-            return value.index >= arrivals.length || arrivals[value.index] == null
+            return value.index >= arrivals.length
+                    || arrivals[value.index] == null
                     || !doubted.isEmpty() && doubted.contains(value);
         }
 
@@ -99,11 +103,18 @@ public final class ValuePropagation {
             events.accept(pass);
         } while (pass.isMisled);
         followed = pass;
-        ranked = pass.values.values().stream().map(value -> Map.entry(value, toLastNode(value)))
-                .filter(each -> each.getValue().tookNanos() > 0 || !each.getValue().missingAt().isEmpty())
-                .sorted(Map.Entry.comparingByValue(Comparator.<Route>comparingLong(
-                        route -> route.missingAt().isEmpty() ? route.tookNanos() : Long.MAX_VALUE).reversed()))
-                .toList();
+        ranked =
+                pass.values.values().stream()
+                        .map(value -> Map.entry(value, toLastNode(value)))
+                        .filter(each -> each.getValue().tookNanos() > 0 || !each.getValue().missingAt().isEmpty())
+                        .sorted(
+                                Map.Entry.comparingByValue(
+                                        Comparator.<Route>comparingLong(route ->
+                                                        route.missingAt().isEmpty()
+                                                                ? route.tookNanos()
+                                                                : Long.MAX_VALUE)
+                                                .reversed()))
+                        .toList();
     }
 
     private Route toLastNode(Value value) {
@@ -122,8 +133,14 @@ public final class ValuePropagation {
         }
         String target = missingAt.isEmpty() ? last : missingAt.getFirst();
         List<Carrier> lost = missingAt.isEmpty() ? List.of() : value.lost.getOrDefault(target, List.of());
-        return new Route(Json.write(value.json), value.origin, value.addedNanos, target,
-                missingAt.isEmpty() ? lastNanos - value.addedNanos : 0, List.of(), missingAt,
+        return new Route(
+                Json.write(value.json),
+                value.origin,
+                value.addedNanos,
+                target,
+                missingAt.isEmpty() ? lastNanos - value.addedNanos : 0,
+                List.of(),
+                missingAt,
                 lost.stream().map(Carrier::id).toList());
     }
 
@@ -138,8 +155,15 @@ public final class ValuePropagation {
 
     private Route withHops(Map.Entry<Value, Route> entry) {
         Route route = entry.getValue();
-        return new Route(route.value(), route.origin(), route.addedNanos(), route.target(), route.tookNanos(),
-                hops(entry.getKey(), route.target()), route.missingAt(), route.lost());
+        return new Route(
+                route.value(),
+                route.origin(),
+                route.addedNanos(),
+                route.target(),
+                route.tookNanos(),
+                hops(entry.getKey(), route.target()),
+                route.missingAt(),
+                route.lost());
     }
 
     /** Goes back from the target along the first arrivals. None if one of them is not known. */
@@ -152,9 +176,17 @@ public final class ValuePropagation {
             if (before.isEmpty() || before.get().nanos > message.sentNanos || hops.size() == followed.lives.size()) {
                 return List.of();
             }
-            hops.addFirst(new Hop(message.id, message.type, message.src, node, message.sentNanos,
-                    message.sentNanos - before.get().nanos, arrival.get().nanos - message.sentNanos, List.of(),
-                    Optional.empty()));
+            hops.addFirst(
+                    new Hop(
+                            message.id,
+                            message.type,
+                            message.src,
+                            node,
+                            message.sentNanos,
+                            message.sentNanos - before.get().nanos,
+                            arrival.get().nanos - message.sentNanos,
+                            List.of(),
+                            Optional.empty()));
             node = message.src;
             arrival = before;
         }
@@ -163,7 +195,8 @@ public final class ValuePropagation {
 
     /** First those that some node lacks at the end. */
     List<Route> slowest() {
-        return Stream.concat(ranked.stream().limit(MAX_SLOWEST).map(this::withHops), slowestKnown().stream()).distinct()
+        return Stream.concat(ranked.stream().limit(MAX_SLOWEST).map(this::withHops), slowestKnown().stream())
+                .distinct()
                 .toList();
     }
 
@@ -178,8 +211,10 @@ public final class ValuePropagation {
     }
 
     private Optional<Route> firstKnown(Stream<Map.Entry<Value, Route>> routes) {
-        return routes.filter(each -> each.getValue().missingAt().isEmpty()).map(this::withHops)
-                .filter(route -> !route.hops().isEmpty()).findFirst();
+        return routes.filter(each -> each.getValue().missingAt().isEmpty())
+                .map(this::withHops)
+                .filter(route -> !route.hops().isEmpty())
+                .findFirst();
     }
 
     /** The first attempt to bring a value to a node before some time, and the one that succeeded, or else the last. */
@@ -187,20 +222,41 @@ public final class ValuePropagation {
         if (!(followed.values.get(json) instanceof Value value)) {
             return List.of();
         }
-        List<Carrier> lost = value.lost.getOrDefault(node, List.of()).stream()
-                .filter(message -> message.sentNanos < beforeNanos).toList();
-        Stream<Carrier> arrived = firstArrival(value, node).filter(arrival -> arrival.nanos < beforeNanos)
-                .flatMap(Arrival::message).stream();
+        List<Carrier> lost =
+                value.lost.getOrDefault(node, List.of()).stream()
+                        .filter(message -> message.sentNanos < beforeNanos)
+                        .toList();
+        Stream<Carrier> arrived =
+                firstArrival(value, node)
+                        .filter(arrival -> arrival.nanos < beforeNanos)
+                        .flatMap(Arrival::message)
+                        .stream();
         return Stream.concat(lost.stream().limit(1), Stream.concat(arrived, lost.reversed().stream()).limit(1))
-                .sorted(Comparator.comparingLong(Carrier::sentNanos)).map(Carrier::id).distinct().toList();
+                .sorted(Comparator.comparingLong(Carrier::sentNanos))
+                .map(Carrier::id)
+                .distinct()
+                .toList();
     }
 
     /** For the report: the values, and for each start of a node the microsecond at which it got each, or null. */
     public Map<Keyword, Object> toMap() {
         Map<String, Object> lives = new LinkedHashMap<>();
-        followed.nodes.forEach(node -> lives.put(node, followed.lives.get(node).stream().map(life -> Keyword.map(
-                "begun", life.beginNanos, "micros", followed.values.values().stream().map(value -> life.arrivalOf(value)
-                        .map(arrival -> arrival.nanos / 1_000).orElse(null)).toList())).toList()));
+        followed.nodes.forEach(node ->
+                lives.put(
+                        node,
+                        followed.lives.get(node).stream()
+                                .map(life ->
+                                        Keyword.map(
+                                                "begun",
+                                                life.beginNanos,
+                                                "micros",
+                                                followed.values.values().stream()
+                                                        .map(value ->
+                                                                life.arrivalOf(value)
+                                                                        .map(arrival -> arrival.nanos / 1_000)
+                                                                        .orElse(null))
+                                                        .toList()))
+                                .toList()));
         return Keyword.map("values", followed.values.keySet(), "lives", lives);
     }
 }

@@ -17,8 +17,15 @@ import bench.report.explain.trace.Trace;
  * @param source the lines of the program behind it
  * @param trace  the steps that led to it. Only the leading finding of a run has any
  */
-public record Explanation(Finding finding, String label, List<String> text, List<String> hint, String value,
-                          List<String> log, List<SourceExcerpt> source, Trace trace) {
+public record Explanation(
+        Finding finding,
+        String label,
+        List<String> text,
+        List<String> hint,
+        String value,
+        List<String> log,
+        List<SourceExcerpt> source,
+        Trace trace) {
 
     public Explanation(Finding finding, String label, List<String> text, List<String> hint) {
         this(finding, label, text, hint, "", List.of(), List.of(), Trace.NONE);
@@ -77,8 +84,15 @@ public record Explanation(Finding finding, String label, List<String> text, List
     }
 
     public Explanation withSource(List<SourceExcerpt> excerpts) {
-        return new Explanation(finding.withStack(excerpts.stream().map(SourceExcerpt::frame).toList()), label, text,
-                hint, value, log, excerpts, trace);
+        return new Explanation(
+                finding.withStack(excerpts.stream().map(SourceExcerpt::frame).toList()),
+                label,
+                text,
+                hint,
+                value,
+                log,
+                excerpts,
+                trace);
     }
 
     public Explanation with(Trace other) {

@@ -12,8 +12,8 @@ public record Explanations(List<Explanation> ranked) {
     public static final Explanations NONE = new Explanations(List.of());
 
     public Explanations {
-        ranked = ranked.stream().distinct().sorted(Comparator.comparing(Explanation::finding, Finding.BY_RANK))
-                .toList();
+        ranked =
+                ranked.stream().distinct().sorted(Comparator.comparing(Explanation::finding, Finding.BY_RANK)).toList();
     }
 
     /** Renders findings that need no journal for that. */
@@ -47,8 +47,12 @@ public record Explanations(List<Explanation> ranked) {
         List<Explanation> shown = new ArrayList<>(problems());
         if (!errors().isEmpty()) {
             List<String> text = new ArrayList<>(shown.getFirst().text());
-            text.addAll(1, ranked.stream().filter(each -> each.finding().is(Code.BEYOND_FLY_IO))
-                    .map(Explanation::title).toList());
+            text.addAll(
+                    1,
+                    ranked.stream()
+                            .filter(each -> each.finding().is(Code.BEYOND_FLY_IO))
+                            .map(Explanation::title)
+                            .toList());
             shown.set(0, shown.getFirst().withText(text));
         }
         return shown;
@@ -71,8 +75,8 @@ public record Explanations(List<Explanation> ranked) {
 
     /** The problems, for a test that counts as valid all the same. */
     public Explanations asWarnings() {
-        return new Explanations(problems().stream().map(each -> each.with(each.finding().with(Severity.WARNING)))
-                .toList());
+        return new Explanations(
+                problems().stream().map(each -> each.with(each.finding().with(Severity.WARNING))).toList());
     }
 
     /** The labels of all warnings, in one line; empty if there are none. */

@@ -32,7 +32,7 @@ public record FindingText(Finding finding) {
         }
     }
 
-    private record Template(List<String> label, List<String> lines) { }
+    private record Template(List<String> label, List<String> lines) {}
 
     public static Explanation of(Finding finding) {
         return new FindingText(finding).render(TEMPLATES.get(finding.code()));
@@ -40,17 +40,21 @@ public record FindingText(Finding finding) {
 
     private Explanation render(Template template) {
         List<String> text = fill(template.lines.stream().filter(line -> !line.startsWith(ADVICE)));
-        List<String> advice = fill(template.lines.stream().filter(line -> line.startsWith(ADVICE))
-                .map(line -> line.substring(ADVICE.length())));
+        List<String> advice =
+                fill(
+                        template.lines.stream()
+                                .filter(line -> line.startsWith(ADVICE))
+                                .map(line -> line.substring(ADVICE.length())));
         List<String> shown = text.isEmpty() ? List.of(finding.code()) : text;
-        return new Explanation(finding, fill(template.label.stream()).stream().findFirst().orElse(shown.getFirst()),
-                shown, advice);
+        return new Explanation(
+                finding, fill(template.label.stream()).stream().findFirst().orElse(shown.getFirst()), shown, advice);
     }
 
     private List<String> fill(Stream<String> lines) {
         return lines.filter(line -> PLACEHOLDER.matcher(line).results().allMatch(each -> text(each).isPresent()))
                 .map(line -> PLACEHOLDER.matcher(line).replaceAll(each -> Matcher.quoteReplacement(text(each).get())))
-                .flatMap(String::lines).toList();
+                .flatMap(String::lines)
+                .toList();
     }
 
     private Optional<String> text(MatchResult placeholder) {
@@ -84,13 +88,15 @@ public record FindingText(Finding finding) {
             case "time" -> Times.seconds((Long) value);
             case "times" -> Nouns.times((Integer) value);
             case "list" -> Nouns.list(((List<?>) value).stream().map(Object::toString).toList());
-            case "lines" -> ((List<?>) value).stream().limit(MAX_LISTED_LINES).map(Object::toString)
-                    .collect(Collectors.joining("\n"));
-            default -> switch (value) {
-                case Double number -> Figures.digits(number);
-                case IOException error -> Store.reason(error);
-                default -> value.toString();
-            };
+            case "lines" ->
+                    ((List<?>) value)
+                            .stream().limit(MAX_LISTED_LINES).map(Object::toString).collect(Collectors.joining("\n"));
+            default ->
+                    switch (value) {
+                        case Double number -> Figures.digits(number);
+                        case IOException error -> Store.reason(error);
+                        default -> value.toString();
+                    };
         };
     }
 }

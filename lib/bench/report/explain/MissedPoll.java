@@ -11,14 +11,13 @@ import tools.jackson.databind.JsonNode;
 /** Completes the proof of an unseen message. The history does not have the offsets that polls asked for. */
 final class MissedPoll {
 
-    private MissedPoll() {
-    }
+    private MissedPoll() {}
 
     /** The last poll after this send that asked for its offset or a lower one; otherwise the last poll of all. */
     static Optional<Op> find(Op send, Run run) {
         Map.Entry<String, Long> place = OpRecords.of(send).maxOffsets().entrySet().iterator().next();
-        Predicate<Op> isLaterPoll = op -> op.f().equals("poll") && !op.isInvoke()
-                && run.history.invocationOf(op).index() > send.index();
+        Predicate<Op> isLaterPoll =
+                op -> op.f().equals("poll") && !op.isInvoke() && run.history.invocationOf(op).index() > send.index();
         Set<String> asking = new HashSet<>();
         List<Op> polls = new ArrayList<>();
         run.replay((_, event) -> {

@@ -22,11 +22,11 @@ public final class OldCommitNote {
     private static final String COMMIT = "commit_offsets";
     private static final String RULE =
             "Such a commit must be acknowledged, and the node may keep the higher offset. See: maelstrom help kafka";
+
     /** Timeout, and temporarily unavailable. They say that a node cannot serve now, whatever the offset is. */
     private static final Set<Integer> CODES_OF_OUTAGES = Set.of(0, OpError.TEMPORARILY_UNAVAILABLE);
 
-    private OldCommitNote() {
-    }
+    private OldCommitNote() {}
 
     /** A client's request, and the node's reply to it. */
     private record Exchange(Event.Send request, Event.Send reply) {
@@ -49,8 +49,10 @@ public final class OldCommitNote {
     private static final class Commits implements Journal {
 
         private final Map<Long, Event.Send> pending = new HashMap<>();
+
         /** By the id of the request. */
         private final Map<Long, Exchange> answered = new HashMap<>();
+
         /** Of any type. */
         private Optional<Event.Send> lastRequest = Optional.empty();
 
@@ -76,7 +78,9 @@ public final class OldCommitNote {
         long committedBefore(Event.Send message, String key) {
             return answered.values().stream()
                     .filter(commit -> commit.request.id() < message.id() && commit.isAcknowledged())
-                    .mapToLong(commit -> commit.offsets().path(key).asLong(-1)).max().orElse(-1);
+                    .mapToLong(commit -> commit.offsets().path(key).asLong(-1))
+                    .max()
+                    .orElse(-1);
         }
     }
 
@@ -99,8 +103,9 @@ public final class OldCommitNote {
             long offset = failed.offsets().path(key).asLong();
             long committed = commits.committedBefore(failed.reply, key);
             if (offset <= committed) {
-                String fact = "%s refused to commit offset %d of key %s, when %d was committed. That fails the poll."
-                        .formatted(failed.reply.src(), offset, Json.write(key), committed);
+                String fact =
+                        "%s refused to commit offset %d of key %s, when %d was committed. That fails the poll."
+                                .formatted(failed.reply.src(), offset, Json.write(key), committed);
                 Explanation noted = explained.and(List.of(fact, RULE));
                 return isRepeated ? withTitle(noted, failed, offset < committed) : noted;
             }
@@ -119,8 +124,10 @@ public final class OldCommitNote {
         List<Op> polls = detail.violation().operations().stream().filter(op -> op.f().equals("poll")).toList();
         Op before = polls.getFirst();
         Op after = polls.getLast();
-        return history.clientOps().filter(op -> before.index() < op.index() && op.index() < after.index())
-                .filter(op -> op.isFail() && op.f().equals("poll") && op.process() == after.process()).findFirst();
+        return history.clientOps()
+                .filter(op -> before.index() < op.index() && op.index() < after.index())
+                .filter(op -> op.isFail() && op.f().equals("poll") && op.process() == after.process())
+                .findFirst();
     }
 
     private static boolean isRefusal(Exchange commit) {
@@ -130,8 +137,13 @@ public final class OldCommitNote {
     /** Replaces the claim that the node makes no progress. */
     private static Explanation withTitle(Explanation explained, Exchange refused, boolean isOlder) {
         List<String> text = new ArrayList<>(explained.text());
-        text.set(0, "%s must acknowledge a commit of %s, but keeps refusing it with %s.".formatted(refused.reply.src(),
-                isOlder ? "an older offset" : "the same offset again", Phrases.describe(refused.error())));
+        text.set(
+                0,
+                "%s must acknowledge a commit of %s, but keeps refusing it with %s."
+                        .formatted(
+                                refused.reply.src(),
+                                isOlder ? "an older offset" : "the same offset again",
+                                Phrases.describe(refused.error())));
         return explained.withText(text);
     }
 }

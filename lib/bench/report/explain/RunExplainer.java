@@ -33,8 +33,10 @@ public final class RunExplainer {
     private static final int FEW_ATTEMPTS = 5;
 
     public final Run run;
+
     /** By the code and the proof of a finding. Making one takes a pass over the journal. */
     private final Map<List<Object>, Tracer> tracers = new HashMap<>();
+
     /** The nodes whose state in Raft's terms a trace shows. None without {@code --invariants raft}. */
     private final List<String> raftNodes;
 
@@ -52,26 +54,41 @@ public final class RunExplainer {
      * verdicts. That there is nothing to judge is told only alone.
      */
     public List<Finding> findings(Map<String, Verdict> verdicts) {
-        List<Violation> violations = verdicts.values().stream()
-                .flatMap(verdict -> verdict.violations().stream().sorted(CAUSES_FIRST)).toList();
+        List<Violation> violations =
+                verdicts.values().stream()
+                        .flatMap(verdict -> verdict.violations().stream().sorted(CAUSES_FIRST))
+                        .toList();
         Set<String> found = violations.stream().map(Violation::anomaly).collect(Collectors.toSet());
-        Set<Op> neverSucceeded = violations.stream().filter(violation -> violation.anomaly().equals("never-succeeded"))
-                .flatMap(violation -> violation.operations().stream()).collect(Collectors.toSet());
+        Set<Op> neverSucceeded =
+                violations.stream()
+                        .filter(violation -> violation.anomaly().equals("never-succeeded"))
+                        .flatMap(violation -> violation.operations().stream())
+                        .collect(Collectors.toSet());
         boolean isStuck = violations.stream().anyMatch(Recovery::isFailedBy);
         Set<List<Object>> proofs = new HashSet<>(); // two checkers may find the same
-        List<Violation> explained = violations.stream().filter(violation -> !isToldBy(neverSucceeded, violation))
-                .filter(violation -> violation.operations().isEmpty()
-                        || proofs.add(List.of(violation.anomaly(), violation.operations())))
-                .filter(violation -> found.size() == 1 || !violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
-                .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
-                .sorted(Comparator.comparingInt(violation -> rank(violation, isStuck))).toList();
+        List<Violation> explained =
+                violations.stream()
+                        .filter(violation -> !isToldBy(neverSucceeded, violation))
+                        .filter(violation ->
+                                violation.operations().isEmpty()
+                                        || proofs.add(List.of(violation.anomaly(), violation.operations())))
+                        .filter(violation ->
+                                found.size() == 1 || !violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
+                        .filter(violation -> Collections.disjoint(Anomaly.named(violation.anomaly()).causes(), found))
+                        .sorted(Comparator.comparingInt(violation -> rank(violation, isStuck)))
+                        .toList();
         Violation slowest = explained.stream().filter(RunExplainer::isLatencyLimit).findFirst().orElse(null);
         Optional<Verdict> workload = Optional.ofNullable(verdicts.get("workload"));
-        boolean isUnsafe = verdicts.get(Requirement.SAFETY.toString()) instanceof Verdict safety
-                && !safety.violations().isEmpty();
+        boolean isUnsafe =
+                verdicts.get(Requirement.SAFETY.toString()) instanceof Verdict safety && !safety.violations().isEmpty();
         // What the workload's checker accepts must not be called correct beside a violation of safety.
-        return explained.stream().map(violation -> finding(violation,
-                isUnsafe && violation != slowest ? Optional.empty() : workload, violation == slowest)).toList();
+        return explained.stream()
+                .map(violation ->
+                        finding(
+                                violation,
+                                isUnsafe && violation != slowest ? Optional.empty() : workload,
+                                violation == slowest))
+                .toList();
     }
 
     private Finding finding(Violation violation, Optional<Verdict> workload, boolean isSlowest) {
@@ -83,8 +100,10 @@ public final class RunExplainer {
         Optional<Retries> retries = failed.flatMap(end -> Retries.before(end, run));
         Finding.Kind kind = failed.filter(run::wasStuck).isPresent() ? Finding.Kind.HANG : Finding.Kind.VIOLATION;
         List<String> nodes = proof.stream().map(run::nodeOf).filter(Objects::nonNull).distinct().toList();
-        boolean needsOthers = !proof.isEmpty() && run.nodes().size() > 1
-                && (nodes.size() > 1 || proof.getLast().isFinal() || violation.showsAtEnd());
+        boolean needsOthers =
+                !proof.isEmpty()
+                        && run.nodes().size() > 1
+                        && (nodes.size() > 1 || proof.getLast().isFinal() || violation.showsAtEnd());
         return Finding.of(violation.anomaly(), kind, Finding.Severity.ERROR)
                 .with(new ViolationDetail(violation, failed, retries, needsOthers, workload, isSlowest, false))
                 .at(nodes, proof.stream().mapToLong(Op::time).max())
@@ -97,8 +116,8 @@ public final class RunExplainer {
             return finding;
         }
         List<Object> readAndDue = detail.violation().values();
-        boolean isStale = readAndDue.getLast()
-                .equals((Long) readAndDue.getFirst() + Tracer.staleShortfall(run, finding));
+        boolean isStale =
+                readAndDue.getLast().equals((Long) readAndDue.getFirst() + Tracer.staleShortfall(run, finding));
         return isStale ? finding.with(detail.asStaleRead()) : finding;
     }
 
@@ -111,8 +130,12 @@ public final class RunExplainer {
         ViolationDetail detail = finding.detail(ViolationDetail.class).orElseThrow();
         Violation violation = detail.violation();
         Anomaly anomaly = Anomaly.named(violation.anomaly());
-        Explanation proof = new Explanation(finding, anomaly.noun(),
-                violation.proof().lines(run.clients(getsTrace && run.isKnown, Map.of())), anomaly.hint());
+        Explanation proof =
+                new Explanation(
+                        finding,
+                        anomaly.noun(),
+                        violation.proof().lines(run.clients(getsTrace && run.isKnown, Map.of())),
+                        anomaly.hint());
         return UnsupportedOpNote.in(run.isKnown ? withFacts(proof, detail) : proof, detail, run.history)
                 .and(violation.others().lines());
     }
@@ -133,7 +156,8 @@ public final class RunExplainer {
         }
         if (detail.failed().isEmpty() && !finding.operations().isEmpty()) {
             run.silence().filter(_ -> detail.needsOthers()).ifPresent(facts::add);
-            run.leftOver().filter(_ -> !violation.anomaly().equals("left-over"))
+            run.leftOver()
+                    .filter(_ -> !violation.anomaly().equals("left-over"))
                     .ifPresent(value -> facts.add(value.proof().lines(run.clients(false, Map.of())).getFirst()));
         }
         Explanation explained = proof.and(facts);
@@ -146,8 +170,11 @@ public final class RunExplainer {
     /** For those who see only the findings, and not the profile. */
     private Optional<String> mostFrequentType() {
         Profile profile = run.profiler().profile(Sample.NONE);
-        return profile.messages().stream().findFirst().map(row -> "%d %% of them have the type %s."
-                .formatted(100 * row.count() / profile.messageCount(), Phrases.plain(row.type())));
+        return profile.messages().stream()
+                .findFirst()
+                .map(row ->
+                        "%d %% of them have the type %s."
+                                .formatted(100 * row.count() / profile.messageCount(), Phrases.plain(row.type())));
     }
 
     /** What the journal shows about a request that has timed out, beyond its steps. */
@@ -157,11 +184,17 @@ public final class RunExplainer {
         }
         String node = run.nodeOf(end);
         return deafness(end)
-                .or(() -> run.droppedReply(end).map(age -> "The helper dropped the reply, because the request was "
-                        + Times.seconds(age.toNanos()) + " old."))
+                .or(() ->
+                        run.droppedReply(end)
+                                .map(age ->
+                                        "The helper dropped the reply, because the request was "
+                                                + Times.seconds(age.toNanos())
+                                                + " old."))
                 .or(() -> strayReply(run.exchange(end)))
-                .or(() -> run.hungSince(end).stream().mapToObj(nanos -> node + " last replied to a client at "
-                        + Times.seconds(nanos) + ".").findFirst());
+                .or(() ->
+                        run.hungSince(end).stream()
+                                .mapToObj(nanos -> node + " last replied to a client at " + Times.seconds(nanos) + ".")
+                                .findFirst());
     }
 
     private Optional<String> deafness(Op end) {
@@ -173,14 +206,23 @@ public final class RunExplainer {
         if (!(end.error() instanceof OpError.Reply(int code, _)) || code != OpError.UNKNOWN_CODE) {
             return Optional.empty();
         }
-        return run.errorReply(end).filter(body -> !(body.get("code") instanceof Long)).map(body ->
-                "The reply was %s, but an error needs a whole number in \"code\".".formatted(Phrases.brief(body)));
+        return run.errorReply(end)
+                .filter(body -> !(body.get("code") instanceof Long))
+                .map(body ->
+                        "The reply was %s, but an error needs a whole number in \"code\"."
+                                .formatted(Phrases.brief(body)));
     }
 
     private static Optional<String> strayReply(List<Event.Send> exchange) {
-        return exchange.stream().skip(1).findFirst().map(reply -> "%s sent its client %s, but in_reply_to must be %s."
-                .formatted(reply.src(), Phrases.plain(reply.body()),
-                        Json.tree(exchange.getFirst().body()).path("msg_id")));
+        return exchange.stream()
+                .skip(1)
+                .findFirst()
+                .map(reply ->
+                        "%s sent its client %s, but in_reply_to must be %s."
+                                .formatted(
+                                        reply.src(),
+                                        Phrases.plain(reply.body()),
+                                        Json.tree(exchange.getFirst().body()).path("msg_id")));
     }
 
     /** Adds the steps that led to a finding of any kind. */
@@ -199,9 +241,13 @@ public final class RunExplainer {
         }
         List<String> before = detail.violation().proof().lines(run.clients(true, earlier.clients()));
         List<String> after = detail.violation().proof().lines(run.clients(true, traced.trace().clients()));
-        return traced.withText(IntStream.range(0, traced.text().size()).mapToObj(i ->
-                i < before.size() && before.get(i).equals(traced.text().get(i)) ? after.get(i) : traced.text().get(i))
-                .toList());
+        return traced.withText(
+                IntStream.range(0, traced.text().size())
+                        .mapToObj(i ->
+                                i < before.size() && before.get(i).equals(traced.text().get(i))
+                                        ? after.get(i)
+                                        : traced.text().get(i))
+                        .toList());
     }
 
     /** The steps that led to a finding, with what a replay of the run has recorded. */
@@ -214,8 +260,11 @@ public final class RunExplainer {
             // Its explanation adds messages to the proof.
             return trace(explain(violation, true).finding(), replay, crash);
         }
-        Trace trace = tracers.computeIfAbsent(List.of(finding.code(), finding.operations(), finding.messages()),
-                _ -> new Tracer(run, finding)).trace(replay, crash);
+        Trace trace =
+                tracers.computeIfAbsent(
+                                List.of(finding.code(), finding.operations(), finding.messages()),
+                                _ -> new Tracer(run, finding))
+                        .trace(replay, crash);
         return raftNodes.isEmpty() ? trace : RaftTables.addTo(trace, run, raftNodes);
     }
 
@@ -231,8 +280,10 @@ public final class RunExplainer {
         } else if (run.hungSince(violation.operations().getFirst()).isPresent()) {
             return 0;
         }
-        boolean isWeak = violation.anomaly().equals("never-succeeded")
-                && run.history.invocations().filter(op -> violation.values().contains(op.f())).count() < FEW_ATTEMPTS;
+        boolean isWeak =
+                violation.anomaly().equals("never-succeeded")
+                        && run.history.invocations().filter(op -> violation.values().contains(op.f())).count()
+                                < FEW_ATTEMPTS;
         return isWeak ? 2 : 1;
     }
 
@@ -242,8 +293,10 @@ public final class RunExplainer {
 
     /** An operation that failed every time is told once, also where a checker misses its result. */
     private static boolean isToldBy(Set<Op> neverSucceeded, Violation violation) {
-        return !violation.anomaly().equals("never-succeeded") && !violation.operations().isEmpty()
-                && neverSucceeded.containsAll(violation.operations()) && !Recovery.isFailedBy(violation);
+        return !violation.anomaly().equals("never-succeeded")
+                && !violation.operations().isEmpty()
+                && neverSucceeded.containsAll(violation.operations())
+                && !Recovery.isFailedBy(violation);
     }
 
     /** All faults of a run with their times, one line each, such as {@code partition: n2 | n0 n1, 0 to 9.94 s}. */

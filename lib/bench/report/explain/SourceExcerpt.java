@@ -13,8 +13,14 @@ import bench.history.format.Keyword;
  * @param messages   the messages that were sent or handled there
  * @param operations the operations that were handled there
  */
-public record SourceExcerpt(String text, String file, int line, int firstLine, List<String> code, List<Long> messages,
-                            List<Integer> operations) {
+public record SourceExcerpt(
+        String text,
+        String file,
+        int line,
+        int firstLine,
+        List<String> code,
+        List<Long> messages,
+        List<Integer> operations) {
 
     public Frame frame() {
         return new Frame(file, line);
@@ -23,8 +29,9 @@ public record SourceExcerpt(String text, String file, int line, int firstLine, L
     /** The code with line numbers, and with {@code >} in front of the line that is meant. */
     public List<String> listing() {
         String format = "%s %" + Integer.toString(firstLine + code.size() - 1).length() + "d | %s";
-        return IntStream.range(0, code.size()).mapToObj(i ->
-                format.formatted(firstLine + i == line ? ">" : " ", firstLine + i, code.get(i)).stripTrailing())
+        return IntStream.range(0, code.size())
+                .mapToObj(i ->
+                        format.formatted(firstLine + i == line ? ">" : " ", firstLine + i, code.get(i)).stripTrailing())
                 .toList();
     }
 
@@ -38,14 +45,30 @@ public record SourceExcerpt(String text, String file, int line, int firstLine, L
     }
 
     Map<Keyword, Object> toMap() {
-        return Keyword.map("text", text, "file", file, "line", line, "first-line", firstLine, "code", code,
-                "messages", messages, "operations", operations);
+        return Keyword.map(
+                "text",
+                text,
+                "file",
+                file,
+                "line",
+                line,
+                "first-line",
+                firstLine,
+                "code",
+                code,
+                "messages",
+                messages,
+                "operations",
+                operations);
     }
 
     static SourceExcerpt of(EdnMap map) {
-        return new SourceExcerpt(map.get("text", String.class).orElse(""), map.get("file", String.class).orElse(""),
+        return new SourceExcerpt(
+                map.get("text", String.class).orElse(""),
+                map.get("file", String.class).orElse(""),
                 map.get("line", Long.class).orElse(0L).intValue(),
-                map.get("first-line", Long.class).orElse(0L).intValue(), map.list("code", String.class),
+                map.get("first-line", Long.class).orElse(0L).intValue(),
+                map.list("code", String.class),
                 map.list("messages", Long.class),
                 map.list("operations", Long.class).stream().map(Long::intValue).toList());
     }

@@ -18,8 +18,7 @@ public final class StarvationNote {
     private static final String FACT =
             "Every request of this kind fell into a fault, so this run cannot show whether the node serves one.";
 
-    private StarvationNote() {
-    }
+    private StarvationNote() {}
 
     /** Returns the explanation of a violation, with the note at its end if that applies. */
     public static Explanation addTo(Explanation explained, RunResult run) {

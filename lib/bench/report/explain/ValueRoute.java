@@ -11,8 +11,7 @@ import bench.run.result.Judge;
 /** Adds to a finding about a value of a set the messages that carried this value. */
 final class ValueRoute {
 
-    private ValueRoute() {
-    }
+    private ValueRoute() {}
 
     /** The first and the last attempt to bring a lost value to the node that lacks it, or the one that succeeded. */
     static Explanation ofLost(Explanation proof, Violation lost, Run run) {
@@ -26,17 +25,30 @@ final class ValueRoute {
     static Explanation ofSlow(Explanation limit, Violation violation, Run run) {
         boolean isMedian = violation.values().contains(Judge.MEDIAN);
         if (!((isMedian ? run.spread().median() : run.spread().slowestKnown()).orElse(null) instanceof Route route)) {
-            return run.nodes().size() == 1 ? limit : limit.and(List.of("No slow value can be followed from hop to "
-                    + "hop, because the messages do not contain it as a number."));
+            return run.nodes().size() == 1
+                    ? limit
+                    : limit.and(
+                            List.of(
+                                    "No slow value can be followed from hop to "
+                                            + "hop, because the messages do not contain it as a number."));
         }
-        return limit.and(List.of("A %s value, %s, reached the last node in %s: it waited %d ms, and travelled %d ms."
-                        .formatted(isMedian ? "typical" : "slow", route.value(),
-                                Nouns.count(route.hops().size(), "hop"), route.totalMillis(Route.Hop::waitedNanos),
-                                route.totalMillis(Route.Hop::travelledNanos)),
-                        "Its stable latency is shorter, because that ends at the last read that missed it."))
+        return limit.and(
+                        List.of(
+                                "A %s value, %s, reached the last node in %s: it waited %d ms, and travelled %d ms."
+                                        .formatted(
+                                                isMedian ? "typical" : "slow",
+                                                route.value(),
+                                                Nouns.count(route.hops().size(), "hop"),
+                                                route.totalMillis(Route.Hop::waitedNanos),
+                                                route.totalMillis(Route.Hop::travelledNanos)),
+                                "Its stable latency is shorter, because that ends at the last read that missed it."))
                 .withValue(route.value())
-                .withOperations(run.history.invocations()
-                        .filter(op -> route.value().equals(Json.write(op.value()))).limit(1).toList())
+                .withOperations(
+                        run.history
+                                .invocations()
+                                .filter(op -> route.value().equals(Json.write(op.value())))
+                                .limit(1)
+                                .toList())
                 .withMessages(route.hops().stream().map(Route.Hop::message).toList());
     }
 }

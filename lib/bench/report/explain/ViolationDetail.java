@@ -17,8 +17,15 @@ import bench.history.Op;
  * @param isStaleRead whether a wrong number would have been right with the newest values of a store. Only the leading
  *                    finding of a run is examined for that
  */
-public record ViolationDetail(Violation violation, Optional<Op> failed, Optional<Retries> retries, boolean needsOthers,
-                              Optional<Verdict> workload, boolean isSlowest, boolean isStaleRead) implements Detail {
+public record ViolationDetail(
+        Violation violation,
+        Optional<Op> failed,
+        Optional<Retries> retries,
+        boolean needsOthers,
+        Optional<Verdict> workload,
+        boolean isSlowest,
+        boolean isStaleRead)
+        implements Detail {
 
     /** Whether a node that has stopped can be the cause: a request has failed, or a value may not have travelled. */
     public boolean mayFollowFromStop() {

@@ -13,8 +13,16 @@ import bench.net.Header;
  * @param origin    the client's request that it serves, which may be itself
  * @param operation the invocation of that client's operation; empty for the requests of the bench, such as init
  */
-public record LinkedMessage(long id, long nanos, String src, String dest, Header header, Attribution attribution,
-                            OptionalLong request, OptionalLong origin, Optional<Op> operation) {
+public record LinkedMessage(
+        long id,
+        long nanos,
+        String src,
+        String dest,
+        Header header,
+        Attribution attribution,
+        OptionalLong request,
+        OptionalLong origin,
+        Optional<Op> operation) {
 
     public String type() {
         return header.type();

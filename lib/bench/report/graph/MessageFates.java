@@ -50,15 +50,18 @@ public final class MessageFates {
         };
     }
 
-    private record Loss(int position, Event.Lost event) { }
+    private record Loss(int position, Event.Lost event) {}
 
     private final class Reader implements Journal {
         /** For each message that has not arrived, where it was sent, and its first loss. */
         private final Map<Long, Integer> sends = new HashMap<>();
+
         private final Map<Long, Loss> losses = new HashMap<>();
         private final Map<List<String>, Long> newestArrivals = new HashMap<>();
+
         /** By node, where it restarted after its last kill. */
         private final Map<String, Integer> downUntil = new HashMap<>();
+
         private int position;
 
         @Override
@@ -74,7 +77,7 @@ public final class MessageFates {
                         fault.target().nodes().forEach(node -> downUntil.put(node, Integer.MAX_VALUE));
                 case Event.NodeChange change when change.state() == Event.State.STARTED ->
                         downUntil.replace(change.node(), Integer.MAX_VALUE, position);
-                default -> { }
+                default -> {}
             }
             position++;
         }
@@ -90,8 +93,11 @@ public final class MessageFates {
         }
 
         private void finish() {
-            losses.forEach((id, loss) -> faultless.set(loss.position, loss.event.why() == Event.Loss.DEAD
-                    && downUntil.getOrDefault(loss.event.dest(), -1) < sends.get(id)));
+            losses.forEach((id, loss) ->
+                    faultless.set(
+                            loss.position,
+                            loss.event.why() == Event.Loss.DEAD
+                                    && downUntil.getOrDefault(loss.event.dest(), -1) < sends.get(id)));
         }
     }
 }

@@ -15,11 +15,16 @@ import bench.net.Message;
 public final class MessageGraph {
     public final MessageFates fates;
     private final Map<Long, LinkedMessage> messages = new HashMap<>();
+
     /** By request, the first reply. */
     private final Map<Long, LinkedMessage> replies = new HashMap<>();
-    private final Supplier<Set<Map.Entry<String, Long>>> sendsToServers = new Lazy<>(() -> messages.values().stream()
-            .filter(it -> !Message.isClient(it.dest())).map(it -> Map.entry(it.src(), it.nanos()))
-            .collect(Collectors.toSet()));
+
+    private final Supplier<Set<Map.Entry<String, Long>>> sendsToServers =
+            new Lazy<>(() ->
+                    messages.values().stream()
+                            .filter(it -> !Message.isClient(it.dest()))
+                            .map(it -> Map.entry(it.src(), it.nanos()))
+                            .collect(Collectors.toSet()));
 
     /** @param events replays all events of the run to a journal; it is called once */
     public MessageGraph(Consumer<Journal> events) {
@@ -52,6 +57,7 @@ public final class MessageGraph {
     private final class Reader implements Journal {
         /** By client, the operation that it waits for, and its last request. */
         private final Map<String, Op> operations = new HashMap<>();
+
         private final Map<String, LinkedMessage> lastRequests = new HashMap<>();
         private final BodyMemo<Header> headers = new BodyMemo<>(send -> Header.of(send.body()));
 
@@ -74,8 +80,17 @@ public final class MessageGraph {
                 origin = OptionalLong.of(send.id());
                 operation = Optional.ofNullable(operations.get(send.src()));
             }
-            LinkedMessage message = new LinkedMessage(send.id(), nanos, send.src(), send.dest(), header,
-                    send.attribution(), send.request(), origin, operation);
+            LinkedMessage message =
+                    new LinkedMessage(
+                            send.id(),
+                            nanos,
+                            send.src(),
+                            send.dest(),
+                            header,
+                            send.attribution(),
+                            send.request(),
+                            origin,
+                            operation);
             messages.put(send.id(), message);
             send.request().ifPresent(request -> replies.putIfAbsent(request, message));
             if (message.isClientRequest()) {
@@ -88,8 +103,10 @@ public final class MessageGraph {
             if (send.request().isPresent()) {
                 return Optional.ofNullable(messages.get(send.request().getAsLong()));
             }
-            if (lastRequests.get(send.src()) instanceof LinkedMessage last && !replies.containsKey(last.id())
-                    && last.operation().isPresent() && last.header().msgId().equals(header.msgId())) {
+            if (lastRequests.get(send.src()) instanceof LinkedMessage last
+                    && !replies.containsKey(last.id())
+                    && last.operation().isPresent()
+                    && last.header().msgId().equals(header.msgId())) {
                 return Optional.of(last); // a node forwards it in the client's name
             }
             return find(send.attribution().owner());

@@ -24,6 +24,7 @@ final class SuggestedCommands {
     private final Report run;
     private final StoredCommand test;
     private final String here;
+
     /** Whether {@code maelstrom why} has already answered. */
     private final boolean isExplained;
 
@@ -50,8 +51,10 @@ final class SuggestedCommands {
         if (run.ending() == Status.INVALID && isSim && !Judge.exceedsOnlyLimits(run.results()) && !isExplained) {
             steps.add(step("Find the step that caused it", "maelstrom why " + options));
         }
-        steps.add(step(isSim ? "The same run again" : "The same test again",
-                "maelstrom test --engine " + test.engine() + " " + options));
+        steps.add(
+                step(
+                        isSim ? "The same run again" : "The same test again",
+                        "maelstrom test --engine " + test.engine() + " " + options));
         return steps;
     }
 
@@ -66,9 +69,13 @@ final class SuggestedCommands {
             return ShellWords.join(words.stream().map(word -> word.replace(here, "")).toList());
         }
         int dashes = words.contains("--") ? words.indexOf("--") : words.size();
-        return Stream.concat(words.subList(0, dashes).stream().map(this::typedHere),
-                words.subList(dashes, words.size()).stream().map(word -> word.startsWith(here)
-                        ? "\"$PWD\"/" + ShellQuoting.word(word.substring(here.length())) : atHome(word)))
+        return Stream.concat(
+                        words.subList(0, dashes).stream().map(this::typedHere),
+                        words.subList(dashes, words.size()).stream()
+                                .map(word ->
+                                        word.startsWith(here)
+                                                ? "\"$PWD\"/" + ShellQuoting.word(word.substring(here.length()))
+                                                : atHome(word)))
                 .collect(Collectors.joining(" "));
     }
 
@@ -86,7 +93,8 @@ final class SuggestedCommands {
 
     private static String atHome(String word) {
         String home = HOME + "/";
-        return word.startsWith(home) ? "~/" + ShellQuoting.word(word.substring(home.length()))
+        return word.startsWith(home)
+                ? "~/" + ShellQuoting.word(word.substring(home.length()))
                 : ShellQuoting.word(word.replace(" " + home, " ~/"));
     }
 }

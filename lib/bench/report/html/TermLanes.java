@@ -15,6 +15,7 @@ final class TermLanes implements Journal {
 
     private final RaftChecker checker;
     private final Map<String, ServerState> latest = new HashMap<>();
+
     /** By node. A change is a list, because a long run has thousands. */
     private final Map<String, List<List<Object>>> changes = new LinkedHashMap<>();
 
@@ -36,8 +37,16 @@ final class TermLanes implements Journal {
         }
         Map<String, List<Long>> beginnings = new LinkedHashMap<>();
         checker.beginningsOfTerms().forEach((term, after) -> beginnings.put(term.toString(), after));
-        return Optional.of(Keyword.map("changes", lanes.changes, "hasLogs", checker.unreadFields().isEmpty(),
-                "base", checker.baseIndex(), "beginnings", beginnings));
+        return Optional.of(
+                Keyword.map(
+                        "changes",
+                        lanes.changes,
+                        "hasLogs",
+                        checker.unreadFields().isEmpty(),
+                        "base",
+                        checker.baseIndex(),
+                        "beginnings",
+                        beginnings));
     }
 
     @Override
@@ -50,8 +59,16 @@ final class TermLanes implements Journal {
 
     private void note(long nanos, String node, ServerState state) {
         if (!state.equals(latest.put(node, state))) {
-            changes.computeIfAbsent(node, _ -> new ArrayList<>()).add(List.of(nanos, state.role(), state.term(),
-                    state.vote(), state.commit(), state.lastTerm(), state.lastIndex()));
+            changes.computeIfAbsent(node, _ -> new ArrayList<>())
+                    .add(
+                            List.of(
+                                    nanos,
+                                    state.role(),
+                                    state.term(),
+                                    state.vote(),
+                                    state.commit(),
+                                    state.lastTerm(),
+                                    state.lastIndex()));
         }
     }
 }

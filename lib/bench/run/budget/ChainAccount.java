@@ -16,10 +16,13 @@ final class ChainAccount {
 
     /** Room for protocols with many rounds, in messages. */
     private static final int FREE_LENGTH = 100;
+
     /** About one second of ping-pong without latency, in messages. */
     private static final int MAX_DEBT = 3_000;
+
     /** Ten times what counts as congestion, beyond the messages that requests have paid for. */
     private static final int MAX_BACKLOG = 1_000;
+
     /** A request and its reply every 10 ms. */
     private static final int MESSAGES_PER_NODE_SECOND = 200;
 
@@ -28,12 +31,16 @@ final class ChainAccount {
 
     private final int nodes;
     private final Predicate<String> isReplyBody;
+
     /** A message and its reply between all pairs of nodes. */
     private final long floodMessages;
+
     private long debt;
     private long longest;
+
     /** The messages that have gone in circles while a client waited, since the last operation ended. */
     private long deferredDebt;
+
     /** The messages that have piled up in the network while others went in circles. */
     private long backlog;
 
@@ -41,6 +48,7 @@ final class ChainAccount {
     private static final class Chain {
         private final Set<Integer> contentHashes = new HashSet<>();
         private long length;
+
         /** Without the messages that were sent for a waiting client. */
         private long chargedLength;
     }

@@ -5,9 +5,12 @@ final class Growth {
 
     /** A smaller rise may be noise. */
     private static final double MIN_FACTOR = 1.1;
+
     /** A quantity that jumps once rises in at most two samples. */
     private static final int RISES_OF_A_JUMP = 2;
+
     private static final int SUSTAINED_RISES = 6;
+
     /** Above the share of its peak at which sustained growth began. */
     private static final double NEAR_PEAK = 0.7;
 

@@ -29,11 +29,15 @@ public final class RunBudget implements Journal {
 
     /** Five nodes need longer than a client's timeout to receive them. It is below the limit that protects the heap. */
     private static final int MAX_IN_FLIGHT = 99_000;
+
     /** More messages in flight than handlers have that wait for each reply. */
     private static final int CONGESTED_IN_FLIGHT = 100;
+
     /** A message may have this length, plus a few copies per node of all that clients have sent. */
     private static final int FREE_CHARACTERS = 100_000;
+
     private static final int COPIES_PER_NODE = 4;
+
     /** The error with which a node gives up on a request before its client does. */
     private static final int TIMEOUT_CODE = 0;
 
@@ -42,10 +46,13 @@ public final class RunBudget implements Journal {
     private final ChainAccount chains;
     private final TimerAccount timers;
     private final Growth messageLength = new Growth();
+
     /** The messages between servers that are in flight, by id. */
     private final Set<Long> inFlight = new HashSet<>();
+
     /** By id, the messages in flight that carry a chain on: those between nodes, and calls to services about them. */
     private final Map<Long, Link> links = new HashMap<>();
+
     private final Set<String> clientsBeingServed = new HashSet<>();
     private final Set<String> activeFaults = new HashSet<>();
     private final Set<String> nodesDown = new HashSet<>();
@@ -53,8 +60,10 @@ public final class RunBudget implements Journal {
     private long requestCharacters;
     private long windowEndNanos = WINDOW_NANOS;
     private long faultUntilNanos = -1;
+
     /** The numbers of the loop's latest events in which a timer fired, and in which a chain's message arrived. */
     private long timerTurn = -1;
+
     private long chainTurn = -1;
     private Link cause = Link.first();
     private boolean hasEnded;
@@ -93,9 +102,10 @@ public final class RunBudget implements Journal {
             case Event.Fault fault when fault.begins() -> activeFaults.add(fault.name());
             case Event.Fault fault -> activeFaults.remove(fault.name());
             case Event.NodeChange(String node, Event.State state, _)
-                    when state == Event.State.STARTED || state == Event.State.RESUMED -> nodesDown.remove(node);
+                    when state == Event.State.STARTED || state == Event.State.RESUMED ->
+                    nodesDown.remove(node);
             case Event.NodeChange change -> nodesDown.add(change.node());
-            default -> { }
+            default -> {}
         }
     }
 
@@ -116,8 +126,9 @@ public final class RunBudget implements Journal {
 
     private void noteEnd(Event.Operation end) {
         clientsBeingServed.remove(end.client());
-        boolean hasTimedOut = end.op().error() instanceof OpError.Timeout
-                || end.op().error() instanceof OpError.Reply(int code, _) && code == TIMEOUT_CODE;
+        boolean hasTimedOut =
+                end.op().error() instanceof OpError.Timeout
+                        || end.op().error() instanceof OpError.Reply(int code, _) && code == TIMEOUT_CODE;
         if (hasTimedOut && !hasFault()) {
             chains.chargeDeferredDebt();
         } else {
@@ -170,8 +181,9 @@ public final class RunBudget implements Journal {
             end(this::storm);
         } else if (messageLength.isSustained()
                 && length > FREE_CHARACTERS + requestCharacters * COPIES_PER_NODE * nodes) {
-            end(() -> new NodeFailure(Kind.MESSAGE_GROWTH, send.src(),
-                    Type.MESSAGE_GROWTH.with(length, requestCharacters)));
+            end(() ->
+                    new NodeFailure(
+                            Kind.MESSAGE_GROWTH, send.src(), Type.MESSAGE_GROWTH.with(length, requestCharacters)));
         } else if (inFlight.size() > MAX_IN_FLIGHT) {
             end(() -> new NodeFailure(Kind.OVERLOAD, busiestNode(), Type.CONGESTION.with(inFlight.size())));
         }
@@ -217,7 +229,9 @@ public final class RunBudget implements Journal {
     }
 
     private NodeFailure timerLeak() {
-        return new NodeFailure(Kind.TIMER_LEAK, busiestNode(),
+        return new NodeFailure(
+                Kind.TIMER_LEAK,
+                busiestNode(),
                 Type.TIMER_LEAK.with(timers.wakeUpsPerSecond(), timers.messagesPerSecond()));
     }
 

@@ -9,20 +9,25 @@ final class TimerAccount {
 
     /** A timer every 4 ms. */
     private static final int WORK_PER_NODE_SECOND = 250;
+
     /** A message to each node every 20 ms. */
     private static final int WORK_PER_LINK_SECOND = 50;
+
     /** Retries have three seconds to end after a fault. */
     private static final int MAX_EXCESSIVE_WINDOWS = 3 * RunBudget.WINDOWS_PER_SECOND;
 
     private final long links;
     private final long idleAllowance;
     private final Growth total = new Growth();
+
     /** The part that retries during a fault do not explain. It also rises when a partition heals. */
     private final Growth unexplained = new Growth();
+
     private Window window = new Window();
     private Window previous = new Window();
     private long expectedTimeouts;
     private int excessiveWindows;
+
     /** Whether the network has been congested ever since a fault. Acknowledgements are late then, and retries grow. */
     private boolean isCatchingUp;
 
@@ -36,8 +41,8 @@ final class TimerAccount {
 
     TimerAccount(int nodes) {
         this.links = (long) nodes * nodes;
-        this.idleAllowance = (nodes * WORK_PER_NODE_SECOND + links * WORK_PER_LINK_SECOND)
-                / RunBudget.WINDOWS_PER_SECOND;
+        this.idleAllowance =
+                (nodes * WORK_PER_NODE_SECOND + links * WORK_PER_LINK_SECOND) / RunBudget.WINDOWS_PER_SECOND;
     }
 
     /** A handler has sent a message, and may have set a timeout for it. That wake-up is free. */

@@ -22,7 +22,11 @@ final class CatchUp {
     private int busy;
 
     /** @param done gets the violation of the first node that has not caught up, if there is one */
-    CatchUp(EventLoop loop, long timeoutMillis, ProgressTimeout timeout, List<Backlog> backlogs,
+    CatchUp(
+            EventLoop loop,
+            long timeoutMillis,
+            ProgressTimeout timeout,
+            List<Backlog> backlogs,
             Consumer<List<Violation>> done) {
         this.loop = loop;
         this.timeoutMillis = timeoutMillis;
@@ -39,30 +43,38 @@ final class CatchUp {
 
     /** Polls may be short, so a node that makes progress is asked again at once, also after the time is up. */
     private void ask(RpcClient client, Backlog backlog, int smallestSize) {
-        perform(client, backlog.node(), backlog.request(), () -> {
-            if (backlog.size() == 0) {
-                timeout.noteProgress();
-                end();
-            } else if (backlog.size() < smallestSize) {
-                timeout.noteProgress();
-                ask(client, backlog, backlog.size());
-            } else if (!timeout.isOver()) {
-                loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(client, backlog, smallestSize));
-            } else {
-                end();
-            }
-        });
+        perform(
+                client,
+                backlog.node(),
+                backlog.request(),
+                () -> {
+                    if (backlog.size() == 0) {
+                        timeout.noteProgress();
+                        end();
+                    } else if (backlog.size() < smallestSize) {
+                        timeout.noteProgress();
+                        ask(client, backlog, backlog.size());
+                    } else if (!timeout.isOver()) {
+                        loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(client, backlog, smallestSize));
+                    } else {
+                        end();
+                    }
+                });
     }
 
     /** Sends a request, and those that follow from its reply, up to the first that fails. */
     private void perform(RpcClient client, String node, ClientStep.Ask ask, Runnable next) {
-        client.call(node, ask.request(), timeout.requestMillis(timeoutMillis), answer -> {
-            if (take(ask, answer).orElse(null) instanceof ClientStep.Ask further) {
-                perform(client, node, further, next);
-            } else {
-                next.run();
-            }
-        });
+        client.call(
+                node,
+                ask.request(),
+                timeout.requestMillis(timeoutMillis),
+                answer -> {
+                    if (take(ask, answer).orElse(null) instanceof ClientStep.Ask further) {
+                        perform(client, node, further, next);
+                    } else {
+                        next.run();
+                    }
+                });
     }
 
     private static Optional<ClientStep> take(ClientStep.Ask ask, RpcClient.Answer answer) {
@@ -75,8 +87,11 @@ final class CatchUp {
 
     private void end() {
         if (--busy == 0) {
-            done.accept(backlogs.stream().flatMap(backlog -> backlog.violation(timeout.nanos()).stream())
-                    .limit(1).toList());
+            done.accept(
+                    backlogs.stream()
+                            .flatMap(backlog -> backlog.violation(timeout.nanos()).stream())
+                            .limit(1)
+                            .toList());
         }
     }
 }

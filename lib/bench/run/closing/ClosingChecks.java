@@ -47,8 +47,14 @@ public final class ClosingChecks {
      * @param beginPhase gets the name of each phase that has anything to ask
      * @param calming    runs the recovery phase as soon as nothing disturbs the network any more
      */
-    public ClosingChecks(TestOptions options, Workload workload, EventLoop loop, Supplier<RpcClient> clients,
-                  Consumer<String> beginPhase, RecoveryPhase recovery, Executor calming) {
+    public ClosingChecks(
+            TestOptions options,
+            Workload workload,
+            EventLoop loop,
+            Supplier<RpcClient> clients,
+            Consumer<String> beginPhase,
+            RecoveryPhase recovery,
+            Executor calming) {
         this.options = options;
         this.mayLag = options.follows(Rule.TOLERATE_LAG);
         this.workload = workload;
@@ -80,13 +86,19 @@ public final class ClosingChecks {
     private void auditCommits(History history, Runnable next) {
         boolean audits = options.follows(Rule.AUDIT_COMMITS) && canRecover();
         List<Backlog> backlogs = audits ? workload.audits().commits().get() : List.of();
-        await("auditing", backlogs, history, lostCommits, () -> {
-            List<String> silent = backlogs.stream().filter(backlog -> backlog.size() > 0).map(Backlog::node).toList();
-            if (lostCommits.isEmpty() && !silent.isEmpty()) {
-                notes.add(Finding.of(Code.COMMITS_UNAUDITED).with("silent", Nouns.list(silent)));
-            }
-            next.run();
-        });
+        await(
+                "auditing",
+                backlogs,
+                history,
+                lostCommits,
+                () -> {
+                    List<String> silent =
+                            backlogs.stream().filter(backlog -> backlog.size() > 0).map(Backlog::node).toList();
+                    if (lostCommits.isEmpty() && !silent.isEmpty()) {
+                        notes.add(Finding.of(Code.COMMITS_UNAUDITED).with("silent", Nouns.list(silent)));
+                    }
+                    next.run();
+                });
     }
 
     /** @param unmet gets the violation of the first node that never shows all of its backlog */
@@ -96,16 +108,24 @@ public final class ClosingChecks {
             return;
         }
         beginPhase.accept(phase);
-        new CatchUp(loop, workload.timeoutMillis(), newTimeout(history), backlogs, violations -> {
-            unmet.addAll(violations);
-            next.run();
-        }).start(clients);
+        new CatchUp(
+                        loop,
+                        workload.timeoutMillis(),
+                        newTimeout(history),
+                        backlogs,
+                        violations -> {
+                            unmet.addAll(violations);
+                            next.run();
+                        })
+                .start(clients);
     }
 
     /** A scenario may end before its faults do, or have requests of its own whose effects nobody knows. */
     private boolean canRecover() {
-        boolean hasFaultsLeft = options.hasPlan() && (!options.plan().faultsAt(loop.now()).isEmpty()
-                || options.plan().faults().stream().anyMatch(change -> change.nanos() > loop.now()));
+        boolean hasFaultsLeft =
+                options.hasPlan()
+                        && (!options.plan().faultsAt(loop.now()).isEmpty()
+                                || options.plan().faults().stream().anyMatch(change -> change.nanos() > loop.now()));
         return !hasFaultsLeft && !options.hasOwnRequests();
     }
 
@@ -115,31 +135,44 @@ public final class ClosingChecks {
 
     /** Runs the workload's audit, if it has one. */
     private void audit(History history, Runnable next) {
-        workload.audits().replicas().ifPresentOrElse(replicas -> {
-            beginPhase.accept("auditing");
-            audit(replicas.apply(history), newTimeout(history), 1, next);
-        }, next);
+        workload.audits()
+                .replicas()
+                .ifPresentOrElse(
+                        replicas -> {
+                            beginPhase.accept("auditing");
+                            audit(replicas.apply(history), newTimeout(history), 1, next);
+                        },
+                        next);
     }
 
     /** Nodes that may be slow, or may still be at work on a write, are audited again while their answers change. */
     private void audit(ReplicaAudit audit, ProgressTimeout timeout, int round, Runnable next) {
         notes.clear();
         boolean findsCycles = options.follows(Rule.CHECK_FINAL_WRITES) && canRecover();
-        loop.after(options.rules().stress().recoveryNanos(), () -> new ClosingAudit(loop, clients, workload, audit,
-                findsCycles, lateReplies, notes::add).ask(nodes(), result -> {
-                    audited = result;
-                    boolean hasChanged = auditedAnswers.addAll(result.answers());
-                    if (hasChanged) {
-                        timeout.noteProgress();
-                    }
-                    boolean maySettle = mayLag ? result.mayLag()
-                            : options.follows(Rule.PATIENT_AUDITS) && result.differsByPendingWrite() && hasChanged;
-                    if (maySettle && !timeout.isOver() && round < MAX_AUDITS) {
-                        audit(audit, timeout, round + 1, next);
-                    } else {
-                        next.run();
-                    }
-                }));
+        loop.after(
+                options.rules().stress().recoveryNanos(),
+                () ->
+                        new ClosingAudit(loop, clients, workload, audit, findsCycles, lateReplies, notes::add)
+                                .ask(
+                                        nodes(),
+                                        result -> {
+                                            audited = result;
+                                            boolean hasChanged = auditedAnswers.addAll(result.answers());
+                                            if (hasChanged) {
+                                                timeout.noteProgress();
+                                            }
+                                            boolean maySettle =
+                                                    mayLag
+                                                            ? result.mayLag()
+                                                            : options.follows(Rule.PATIENT_AUDITS)
+                                                                    && result.differsByPendingWrite()
+                                                                    && hasChanged;
+                                            if (maySettle && !timeout.isOver() && round < MAX_AUDITS) {
+                                                audit(audit, timeout, round + 1, next);
+                                            } else {
+                                                next.run();
+                                            }
+                                        }));
     }
 
     private void recover(History history, Runnable next) {
@@ -152,10 +185,13 @@ public final class ClosingChecks {
         }
         beginPhase.accept("repeating failed requests");
         Executor whenCalm = hasCheckedRecovery ? calming : Runnable::run;
-        whenCalm.execute(() -> recovery.run(history, () -> {
-            recovery.shortfall().ifPresent(notes::add);
-            next.run();
-        }));
+        whenCalm.execute(() ->
+                recovery.run(
+                        history,
+                        () -> {
+                            recovery.shortfall().ifPresent(notes::add);
+                            next.run();
+                        }));
     }
 
     /**
@@ -163,8 +199,10 @@ public final class ClosingChecks {
      * There is nothing to recover from then. A search does not count that failure in its runs under stress.
      */
     private boolean hasNeverWorked(History history) {
-        boolean isDisturbed = options.stress() || history.faults().findAny().isPresent()
-                || options.hasPlan() && options.plan().hasMishaps();
+        boolean isDisturbed =
+                options.stress()
+                        || history.faults().findAny().isPresent()
+                        || options.hasPlan() && options.plan().hasMishaps();
         return !isDisturbed && Judge.checkStats(options, history).valid() == Status.INVALID;
     }
 
@@ -182,8 +220,11 @@ public final class ClosingChecks {
 
     /** The verdict that replaces the checks of liveness and of final reads, if nodes may be slow. */
     public Map<String, Verdict> progressVerdict() {
-        return !mayLag ? Map.of() : Map.of("progress",
-                Verdict.of(Map.of(), Stream.concat(recovery.stuck().stream(), stillMissing.stream()).toList()));
+        return !mayLag
+                ? Map.of()
+                : Map.of(
+                        "progress",
+                        Verdict.of(Map.of(), Stream.concat(recovery.stuck().stream(), stillMissing.stream()).toList()));
     }
 
     /** What the recovery phase adds to the verdict on liveness, unless that on progress has it. */

@@ -28,16 +28,22 @@ final class ProgressProbe {
     private final ProgressTimeout timeout;
     private final FailedRequest failed;
     private final LongSupplier unusedValues;
+
     /** Whatever depends on this is kept only for the runs and verdicts of versions 1 to 4. */
     private final boolean isOfOldVersion;
 
     /** @param endsRound whether the other nodes were asked, too, because each refused like a follower */
-    record LastTry(String node, OpError error, boolean endsRound) {
-    }
+    record LastTry(String node, OpError error, boolean endsRound) {}
 
     /** @param unusedValues for requests that write */
-    ProgressProbe(EventLoop loop, TestOptions options, Workload workload, RpcClient client, ProgressTimeout timeout,
-                  FailedRequest failed, LongSupplier unusedValues) {
+    ProgressProbe(
+            EventLoop loop,
+            TestOptions options,
+            Workload workload,
+            RpcClient client,
+            ProgressTimeout timeout,
+            FailedRequest failed,
+            LongSupplier unusedValues) {
         this.loop = loop;
         this.workload = workload;
         this.nodes = options.get(TestOption.NODES);
@@ -58,22 +64,26 @@ final class ProgressProbe {
         ObjectNode request = failed.ask().request().deepCopy();
         workload.audits().renewal().accept(request, unusedValues);
         boolean isLastRound = timeout.isOver();
-        client.call(node, request, timeout.requestMillis(workload.timeoutMillis()), answer -> {
-            Optional<OpError> error = errorIn(answer);
-            if (error.isEmpty()) {
-                done.accept(Optional.empty());
-                return;
-            }
-            String next = isFollower(error.get()) ? nodes.get((nodes.indexOf(node) + 1) % nodes.size()) : node;
-            boolean continuesRound = !next.equals(node) && !next.equals(failed.node());
-            if (continuesRound && !isOfOldVersion) {
-                ask(next, done);
-            } else if (isOfOldVersion ? timeout.isOver() : isLastRound) {
-                done.accept(Optional.of(new LastTry(node, error.get(), !next.equals(node))));
-            } else {
-                loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(next, done));
-            }
-        });
+        client.call(
+                node,
+                request,
+                timeout.requestMillis(workload.timeoutMillis()),
+                answer -> {
+                    Optional<OpError> error = errorIn(answer);
+                    if (error.isEmpty()) {
+                        done.accept(Optional.empty());
+                        return;
+                    }
+                    String next = isFollower(error.get()) ? nodes.get((nodes.indexOf(node) + 1) % nodes.size()) : node;
+                    boolean continuesRound = !next.equals(node) && !next.equals(failed.node());
+                    if (continuesRound && !isOfOldVersion) {
+                        ask(next, done);
+                    } else if (isOfOldVersion ? timeout.isOver() : isLastRound) {
+                        done.accept(Optional.of(new LastTry(node, error.get(), !next.equals(node))));
+                    } else {
+                        loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(next, done));
+                    }
+                });
     }
 
     /** Empty if the request is served. */

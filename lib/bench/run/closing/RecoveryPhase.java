@@ -31,8 +31,10 @@ public final class RecoveryPhase {
 
     /** Twice a lease or a backoff of one minute. Virtual time costs little. */
     private static final long VIRTUAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
+
     /** In real time, somebody waits for the verdict. */
     private static final long REAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     /** No further request is repeated after this many timeouts, or thousands of slow ones would take hours. */
     private static final int MAX_TIMEOUTS = 5;
 
@@ -47,14 +49,16 @@ public final class RecoveryPhase {
     private final Deque<FailedRequest> unrepeated = new ArrayDeque<>();
     private History history;
     private long operations;
+
     /** The largest value that any request has written. */
     private long largestValue;
+
     private long beginNanos;
     private long limitNanos;
     private Optional<Violation> stuck = Optional.empty();
 
-    public RecoveryPhase(EventLoop loop, TestOptions options, Workload workload, Supplier<RpcClient> clients,
-                  boolean isSimulated) {
+    public RecoveryPhase(
+            EventLoop loop, TestOptions options, Workload workload, Supplier<RpcClient> clients, boolean isSimulated) {
         this.loop = loop;
         this.options = options;
         this.workload = workload;
@@ -83,8 +87,12 @@ public final class RecoveryPhase {
         history = ofRun;
         Stream.concat(lastOfType.values().stream(), lastOfKey.values().stream()).distinct().forEach(unrepeated::add);
         operations = history.invocations().count();
-        largestValue = history.invocations().flatMap(op -> workload.accesses(op).stream())
-                .mapToLong(access -> access.value() instanceof Long value ? value : 0).max().orElse(0);
+        largestValue =
+                history.invocations()
+                        .flatMap(op -> workload.accesses(op).stream())
+                        .mapToLong(access -> access.value() instanceof Long value ? value : 0)
+                        .max()
+                        .orElse(0);
         beginNanos = loop.now();
         limitNanos = isOfOldVersion ? Long.MAX_VALUE : beginNanos + MAX_TIMEOUTS * newTimeout().nanos();
         repeatNext(next);
@@ -97,34 +105,45 @@ public final class RecoveryPhase {
         }
         FailedRequest failed = unrepeated.remove();
         ProgressTimeout timeout = newTimeout();
-        new ProgressProbe(loop, options, workload, clients.get(), timeout, failed, () -> ++largestValue).start(last -> {
-            stuck = last.map(inVain -> violation(failed, inVain, timeout.nanos()));
-            repeatNext(next);
-        });
+        new ProgressProbe(loop, options, workload, clients.get(), timeout, failed, () -> ++largestValue)
+                .start(last -> {
+                    stuck = last.map(inVain -> violation(failed, inVain, timeout.nanos()));
+                    repeatNext(next);
+                });
     }
 
     /** The request may first have failed lawfully, as in a partition, so the claim quotes the last repetition. */
     private Violation violation(FailedRequest failed, ProgressProbe.LastTry last, long waitedNanos) {
         Op first = isOfOldVersion ? failed.end() : onset(failed);
         boolean isSilent = (isOfOldVersion ? first.error() : last.error()) instanceof OpError.Timeout;
-        String claim = "%s makes no progress: after %s without a fault, it still fails a request \"%s\"%s.".formatted(
-                last.endsRound() ? "The cluster" : last.node(), Times.seconds(waitedNanos), failed.type(),
-                Phrases.because(last.error()));
-        String repetition = "After the run, the bench kept repeating one%s, with no other client."
-                .formatted(last.endsRound() ? " on each node in turn" : "");
-        return new Violation(isSilent ? LivenessChecker.NO_ANSWERS : LivenessChecker.FAILED_REQUESTS, List.of(),
-                List.of(first), names -> List.of(claim, "Such a request had failed for " + names.at(first) + ". "
-                        + repetition))
-                .withPremises(first.equals(failed.end()) ? List.of() : List.of(failed.end())).atEnd();
+        String claim =
+                "%s makes no progress: after %s without a fault, it still fails a request \"%s\"%s."
+                        .formatted(
+                                last.endsRound() ? "The cluster" : last.node(),
+                                Times.seconds(waitedNanos),
+                                failed.type(),
+                                Phrases.because(last.error()));
+        String repetition =
+                "After the run, the bench kept repeating one%s, with no other client."
+                        .formatted(last.endsRound() ? " on each node in turn" : "");
+        return new Violation(
+                        isSilent ? LivenessChecker.NO_ANSWERS : LivenessChecker.FAILED_REQUESTS,
+                        List.of(),
+                        List.of(first),
+                        names -> List.of(claim, "Such a request had failed for " + names.at(first) + ". " + repetition))
+                .withPremises(first.equals(failed.end()) ? List.of() : List.of(failed.end()))
+                .atEnd();
     }
 
     /** The first of the node's last operations of this kind that have all failed. It most likely got stuck there. */
     private Op onset(FailedRequest failed) {
         Settings settings = options.settings();
-        List<Op> lastFailures = history.ops().reversed().stream()
-                .filter(op -> op.isClient() && !op.isInvoke() && op.f().equals(failed.end().f()))
-                .filter(op -> settings.nodeOf(op.process()).equals(failed.node()))
-                .takeWhile(op -> op.error() != null && !RegisterCall.isNegativeAnswer(op)).toList();
+        List<Op> lastFailures =
+                history.ops().reversed().stream()
+                        .filter(op -> op.isClient() && !op.isInvoke() && op.f().equals(failed.end().f()))
+                        .filter(op -> settings.nodeOf(op.process()).equals(failed.node()))
+                        .takeWhile(op -> op.error() != null && !RegisterCall.isNegativeAnswer(op))
+                        .toList();
         return lastFailures.contains(failed.end()) ? lastFailures.getLast() : failed.end();
     }
 
@@ -145,7 +164,9 @@ public final class RecoveryPhase {
         if (stuck.isPresent() || unrepeated.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(Finding.of(Code.RECOVERY_CUT_SHORT).with("left", unrepeated.size())
-                .with("limit", Times.seconds(limitNanos - beginNanos)));
+        return Optional.of(
+                Finding.of(Code.RECOVERY_CUT_SHORT)
+                        .with("left", unrepeated.size())
+                        .with("limit", Times.seconds(limitNanos - beginNanos)));
     }
 }

@@ -14,22 +14,27 @@ public record HelperLine(String code, List<String> arguments, String place, Stri
 
     private static final String PLACE = "\\S+\\.java:\\d+";
 
-    private static final Pattern CODE = Pattern.compile("\\[(misuse|handler|blocked|exception \\S*"
-            + "|hidden (?:caught|uncaught|future|periodic) \\S+"
-            + "|error-reply \\S+ -?\\d+|uncaught-error -?\\d{1,18} -?\\d{1,18}|reply-dropped \\S+ \\d{1,9})] ");
+    private static final Pattern CODE =
+            Pattern.compile(
+                    "\\[(misuse|handler|blocked|exception \\S*"
+                            + "|hidden (?:caught|uncaught|future|periodic) \\S+"
+                            + "|error-reply \\S+ -?\\d+|uncaught-error -?\\d{1,18} -?\\d{1,18}|reply-dropped \\S+ \\d{1,9})] ");
     private static final Pattern CODED = Pattern.compile(CODE + "(?:(\\S+\\.\\w+:\\d+): )?(.*)");
 
     /** Released helpers log no codes. Their sentences no longer change, so each can be given its code. */
-    private static final List<Released> RELEASED = List.of(
-            new Released(PLACE + ": mistake: ", "misuse"),
-            new Released(PLACE + ": the handler of ", "handler"),
-            new Released(PLACE + ": .* failed: .* has not answered within (-?\\d+) ms", "uncaught-error 0 $1"),
-            new Released(PLACE + ": .* failed: \\S*RpcError: key does not exist", "uncaught-error 20 0"),
-            new Released(PLACE + ": .* failed: RpcError: ", "uncaught-error -1 0"),
-            new Released(PLACE + ": .* failed: ([\\w.$]*)", "exception $1"),
-            new Released("A message of (\\S+) ends with error (-?\\d+): ", "error-reply $1 $2"),
-            new Released("No reply to (\\S+): its message has no msg_id.*? error (\\d+): ", "error-reply $1 $2"),
-            new Released("No reply: (\\S+) has probably given up, it asked (\\d+) ms ago", "reply-dropped $1 $2"));
+    private static final List<Released> RELEASED =
+            List.of(
+                    new Released(PLACE + ": mistake: ", "misuse"),
+                    new Released(PLACE + ": the handler of ", "handler"),
+                    new Released(PLACE + ": .* failed: .* has not answered within (-?\\d+) ms", "uncaught-error 0 $1"),
+                    new Released(PLACE + ": .* failed: \\S*RpcError: key does not exist", "uncaught-error 20 0"),
+                    new Released(PLACE + ": .* failed: RpcError: ", "uncaught-error -1 0"),
+                    new Released(PLACE + ": .* failed: ([\\w.$]*)", "exception $1"),
+                    new Released("A message of (\\S+) ends with error (-?\\d+): ", "error-reply $1 $2"),
+                    new Released(
+                            "No reply to (\\S+): its message has no msg_id.*? error (\\d+): ", "error-reply $1 $2"),
+                    new Released(
+                            "No reply: (\\S+) has probably given up, it asked (\\d+) ms ago", "reply-dropped $1 $2"));
 
     private record Released(Pattern sentence, String code) {
 

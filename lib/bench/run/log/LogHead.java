@@ -36,9 +36,10 @@ public final class LogHead implements Journal {
         LogReader reader = new LogReader();
         List<Map.Entry<String, Supplier<Thrown>>> found = new ArrayList<>();
         for (Event.Log line : lines) {
-            reader.read(0, line, _ -> { }).ifPresent(thrown -> found.add(Map.entry(line.node(), thrown)));
+            reader.read(0, line, _ -> {}).ifPresent(thrown -> found.add(Map.entry(line.node(), thrown)));
         }
-        return found.stream().min(Comparator.comparing(each -> each.getValue().get().isRpcError()))
+        return found.stream()
+                .min(Comparator.comparing(each -> each.getValue().get().isRpcError()))
                 .map(first -> describe(first.getKey(), first.getValue().get()));
     }
 

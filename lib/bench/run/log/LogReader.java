@@ -15,17 +15,23 @@ public final class LogReader {
     public static final Pattern COPIED_MESSAGE = Pattern.compile("[\\d/:. ]*+(?:Received|Sent|Sending) \\{");
 
     /** What Python, Java, Rust, Ruby and OCaml print when an exception ends a thread, or a task of asyncio. */
-    private static final Pattern THREAD_ENDS = Pattern.compile(
-            "Exception in thread |thread '.*' .*panicked at |terminated with exception|killed on uncaught exception"
-                    + "|future: <Task finished ");
+    private static final Pattern THREAD_ENDS =
+            Pattern.compile(
+                    "Exception in thread |thread '.*' .*panicked at |terminated with exception|killed on uncaught exception"
+                            + "|future: <Task finished ");
+
     /** The class of a Java exception that has ended a thread, begins a line, or is named with its package. */
-    private static final Pattern JAVA_CLASS = Pattern.compile("(?:^Exception in thread \".*?\" "
-            + "|(?:^|(?<=\\s)(?=\\w+\\.|RpcError))(?=[\\w.$]+\\w(?:Exception|Error)\\b))([\\w.$]+)");
+    private static final Pattern JAVA_CLASS =
+            Pattern.compile(
+                    "(?:^Exception in thread \".*?\" "
+                            + "|(?:^|(?<=\\s)(?=\\w+\\.|RpcError))(?=[\\w.$]+\\w(?:Exception|Error)\\b))([\\w.$]+)");
+
     /** It matches any text. */
     private static final Pattern FAILURE = Pattern.compile("(?:(?<task>\\{.*?}|.*?) failed: )?(?<exception>.*)");
 
     private final Map<String, LoggedExceptions> exceptions = new HashMap<>();
     private final Map<String, StackTraces> traces = new HashMap<>();
+
     /** By node, when a recorded exception ended a thread. The stack trace that follows is no further one. */
     private final Map<String, Long> threadEndNanos = new HashMap<>();
 
@@ -66,7 +72,7 @@ public final class LogReader {
      * One that the helper has not logged gets its class and no frames, so it is the same in a process and in this JVM.
      */
     public Optional<Thrown> readJava(long nanos, Event.Log log) {
-        Optional<Thrown> traced = read(nanos, log, _ -> { }).map(Supplier::get);
+        Optional<Thrown> traced = read(nanos, log, _ -> {}).map(Supplier::get);
         Optional<Thrown> logged = exceptionIn(log);
         if (logged.isPresent() || HelperLine.parse(log.line()).isPresent()) {
             return logged;
@@ -81,7 +87,8 @@ public final class LogReader {
 
     /** The exception that the helper or the simulator has logged in this one line. */
     public static Optional<Thrown> exceptionIn(Event.Log log) {
-        return log.thrown().filter(thrown -> thrown.fate() != Fate.ENDED_THREAD)
+        return log.thrown()
+                .filter(thrown -> thrown.fate() != Fate.ENDED_THREAD)
                 .or(() -> HelperLine.parse(log.line()).flatMap(LogReader::exceptionIn));
     }
 
@@ -89,19 +96,41 @@ public final class LogReader {
         List<String> args = line.arguments();
         MatchResult text = line.parts(FAILURE);
         String work = Objects.requireNonNullElse(text.group("task"), "");
-        return Optional.ofNullable(switch (line.code()) {
-            case "hidden" -> new Thrown(Fate.valueOf(args.getFirst().toUpperCase(Locale.ROOT)), args.getLast(),
-                    line.text(), line.stack());
-            case "exception" -> new Thrown(Fate.ENDED_WORK, String.join("", args), text.group("exception"),
-                    line.stack(), work, Optional.empty());
-            case "uncaught-error" -> new Thrown(Fate.ENDED_WORK, "", text.group("exception"), line.stack(), work,
-                    Optional.of(new Thrown.RpcError(Long.parseLong(args.getFirst()), Long.parseLong(args.getLast()))));
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (line.code()) {
+                    case "hidden" ->
+                            new Thrown(
+                                    Fate.valueOf(args.getFirst().toUpperCase(Locale.ROOT)),
+                                    args.getLast(),
+                                    line.text(),
+                                    line.stack());
+                    case "exception" ->
+                            new Thrown(
+                                    Fate.ENDED_WORK,
+                                    String.join("", args),
+                                    text.group("exception"),
+                                    line.stack(),
+                                    work,
+                                    Optional.empty());
+                    case "uncaught-error" ->
+                            new Thrown(
+                                    Fate.ENDED_WORK,
+                                    "",
+                                    text.group("exception"),
+                                    line.stack(),
+                                    work,
+                                    Optional.of(
+                                            new Thrown.RpcError(
+                                                    Long.parseLong(args.getFirst()), Long.parseLong(args.getLast()))));
+                    default -> null;
+                });
     }
 
     private static Thrown printed(String text, String trace) {
-        return new Thrown(THREAD_ENDS.matcher(trace).find() ? Fate.ENDED_THREAD : Fate.PRINTED, "", text,
+        return new Thrown(
+                THREAD_ENDS.matcher(trace).find() ? Fate.ENDED_THREAD : Fate.PRINTED,
+                "",
+                text,
                 SourceLocation.stackIn(trace));
     }
 }

@@ -28,29 +28,37 @@ public final class LoggedExceptions {
      * key (KeyError)}, and the sanitizers of C, C++ and Rust. A leak is none: a node is killed before it can give
      * anything back.
      */
-    private static final Pattern IN_ONE_LINE = Pattern.compile("(?:panic|fatal error): .*"
-            + "|\\S+:\\d+:in .*: .* \\(\\w\\S*\\)"
-            + "|\\*\\* \\([A-Z][\\w.]*\\) .*"
-            + "|Thread \\d+ killed on uncaught exception .*"
-            + "|Unhandled exception in spawn: .*"
-            + "|In procedure \\S+: .+"
-            + "|PHP (?:Warning|Fatal error): .*"
-            + "|(?:\\S*lua\\S*: )?\\S+\\.lua:\\d+: .*"
-            + "|\\S+:\\d+:\\d+: runtime error: .*"
-            + "|SUMMARY: (?!Undefined)\\w+Sanitizer: (?!.* leaked ).*");
+    private static final Pattern IN_ONE_LINE =
+            Pattern.compile(
+                    "(?:panic|fatal error): .*"
+                            + "|\\S+:\\d+:in .*: .* \\(\\w\\S*\\)"
+                            + "|\\*\\* \\([A-Z][\\w.]*\\) .*"
+                            + "|Thread \\d+ killed on uncaught exception .*"
+                            + "|Unhandled exception in spawn: .*"
+                            + "|In procedure \\S+: .+"
+                            + "|PHP (?:Warning|Fatal error): .*"
+                            + "|(?:\\S*lua\\S*: )?\\S+\\.lua:\\d+: .*"
+                            + "|\\S+:\\d+:\\d+: runtime error: .*"
+                            + "|SUMMARY: (?!Undefined)\\w+Sanitizer: (?!.* leaked ).*");
 
     /** Of Perl's lines only the usual errors count, because all that a program warns of ends as they do. */
-    private static final Pattern PERL = Pattern.compile(".*(?:Use of uninitialized value|Can't (?:locate|call|use) "
-            + "|Undefined subroutine|Not an? \\w+ reference|Illegal division by zero|malformed JSON)"
-            + ".* at \\S+ line \\d+.*");
+    private static final Pattern PERL =
+            Pattern.compile(
+                    ".*(?:Use of uninitialized value|Can't (?:locate|call|use) "
+                            + "|Undefined subroutine|Not an? \\w+ reference|Illegal division by zero|malformed JSON)"
+                            + ".* at \\S+ line \\d+.*");
 
     /** What a Go program says that has recovered from a panic, in words of its own around the runtime's. */
-    private static final Pattern RECOVERED = Pattern.compile("[^{]*(?:\\bruntime error: "
-            + "|\\bassignment to entry in nil map|\\binterface conversion: |\\b(?:send on|close of) closed channel"
-            + "|(?i:\\bpanic\\b.*\\brecovered\\b|\\brecovered\\b.*\\bpanic\\b)).*");
+    private static final Pattern RECOVERED =
+            Pattern.compile(
+                    "[^{]*(?:\\bruntime error: "
+                            + "|\\bassignment to entry in nil map|\\binterface conversion: |\\b(?:send on|close of) closed channel"
+                            + "|(?i:\\bpanic\\b.*\\brecovered\\b|\\brecovered\\b.*\\bpanic\\b)).*");
+
     /** Each such line has one of these before any JSON. The pattern is slow on the messages that Go's library logs. */
     private static final List<String> RECOVERY_WORDS =
             List.of("runtime error", "nil map", "interface conversion", "closed channel", "recovered", "panic");
+
     private static final Pattern TIME = Pattern.compile("^\\d{4}[/-]\\d\\d[/-]\\d\\d[T ][\\d:.,]+Z? +");
 
     /** Rust names the place first, and the reason on the next line. */
@@ -59,13 +67,17 @@ public final class LoggedExceptions {
     private static final String GO_RACE = "WARNING: DATA RACE";
     private static final String END_OF_RACE = "==================";
     private static final Pattern ACCESS = Pattern.compile("(?i)(?:previous )?(?:\\w+ )?(?:read|write) at 0x.*");
+
     /** A line of the program itself, and not of Go's library. */
-    private static final Pattern GO_PLACE = Pattern.compile("\\s+(?!\\S*/src/(?:runtime|internal|sync|reflect)/)"
-            + "\\S*?([^/\\s]+\\.go:\\d+) \\+0x.*");
+    private static final Pattern GO_PLACE =
+            Pattern.compile(
+                    "\\s+(?!\\S*/src/(?:runtime|internal|sync|reflect)/)" + "\\S*?([^/\\s]+\\.go:\\d+) \\+0x.*");
 
     /** Valgrind, which names the place later. */
-    private static final Pattern VALGRIND = Pattern.compile("==\\d+== ((?:Invalid |Possible data race "
-            + "|Conditional jump |Use of uninitialised ).*)");
+    private static final Pattern VALGRIND =
+            Pattern.compile(
+                    "==\\d+== ((?:Invalid |Possible data race " + "|Conditional jump |Use of uninitialised ).*)");
+
     private static final Pattern VALGRIND_GOES_ON = Pattern.compile("==\\d+== .*\\S.*");
     private static final Pattern C_PLACE = Pattern.compile("==\\d+== +(?:at|by) 0x\\w+: .* \\((\\S+:\\d+)\\)");
 
@@ -74,13 +86,18 @@ public final class LoggedExceptions {
 
     private String previous = "";
     private String last = "";
+
     /** The last line that was not indented. */
     private String heading = "";
+
     /** Where the text of an exception began that may have several lines; empty after its first frame. */
     private String firstLine = "";
+
     private boolean inTraceback;
+
     /** What a tool has begun to report; null if none has. */
     private String report;
+
     private boolean wantsPlace;
     private final Set<String> places = new LinkedHashSet<>();
 
@@ -117,13 +134,17 @@ public final class LoggedExceptions {
         } else if (line.strip().equals(RACKET)) {
             return Optional.of(heading);
         }
-        return IN_ONE_LINE.matcher(line).matches() || RUST.matcher(line).matches() && !line.endsWith(":")
-                || line.contains(" line ") && PERL.matcher(line).matches() ? Optional.of(line) : recovered(line);
+        return IN_ONE_LINE.matcher(line).matches()
+                        || RUST.matcher(line).matches() && !line.endsWith(":")
+                        || line.contains(" line ") && PERL.matcher(line).matches()
+                ? Optional.of(line)
+                : recovered(line);
     }
 
     private static Optional<String> recovered(String line) {
         String words = line.substring(0, (line + '{').indexOf('{')).toLowerCase(Locale.ROOT);
-        return RECOVERY_WORDS.stream().noneMatch(words::contains) ? Optional.empty()
+        return RECOVERY_WORDS.stream().noneMatch(words::contains)
+                ? Optional.empty()
                 : Optional.of(TIME.matcher(line).replaceFirst("")).filter(text -> RECOVERED.matcher(text).matches());
     }
 
@@ -147,7 +168,9 @@ public final class LoggedExceptions {
 
     /** Whether the last line begins a stack trace and says something that the line before it has not said. */
     private boolean isNew(String exception) {
-        return !exception.isBlank() && !Character.isWhitespace(exception.charAt(0))
-                && !exception.startsWith("Caused by: ") && !previous.endsWith(exception);
+        return !exception.isBlank()
+                && !Character.isWhitespace(exception.charAt(0))
+                && !exception.startsWith("Caused by: ")
+                && !previous.endsWith(exception);
     }
 }

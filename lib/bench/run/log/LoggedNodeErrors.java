@@ -23,6 +23,7 @@ public final class LoggedNodeErrors implements Journal {
 
     /** These take a text of the helper apart for display. Each matches any text. */
     private static final Pattern MISUSE = Pattern.compile("(?:mistake: )?(?<mistake>.*?)(?:\\. (?<advice>.+))?");
+
     private static final Pattern REFUSAL =
             Pattern.compile("(?:.*? error \\d+: )?(?<refusal>(?<general>.*?)(?:(?:; it was| in \\{).*)?)");
 
@@ -33,8 +34,10 @@ public final class LoggedNodeErrors implements Journal {
     private static final int MAX_UNCAUGHT = 1_000;
 
     private static final int MAX_PER_CODE = 3;
+
     /** For each mistake. It bounds the memory for one that is made all the time. */
     private static final int MAX_OCCURRENCES = 10_000;
+
     private static final int MAX_LINE_BYTES = 1 << 16;
 
     /** What something in a log means, by its pattern. */
@@ -53,22 +56,30 @@ public final class LoggedNodeErrors implements Journal {
         }
     }
 
-    private record DroppedReply(String client, long nanos, Duration age) { }
+    private record DroppedReply(String client, long nanos, Duration age) {}
 
     private final LogReader reader = new LogReader();
     private final Map<String, Printed> last = new HashMap<>();
+
     /** By a text that is the same for all occurrences. */
     private final Map<String, Finding> mistakes = new LinkedHashMap<>();
+
     /** The first occurrence of each printed exception, by the same text. */
     private final Map<String, Supplier<Thrown>> printed = new HashMap<>();
+
     private final Map<String, List<Occurrence>> occurrences = new HashMap<>();
+
     /** How long each rpc waited whose timeout nobody caught, by its text. That may pass through several nodes. */
     private final Map<String, Long> timeoutMillis = new LinkedHashMap<>();
+
     /** The text of the last misuse at each line of the script. */
     private final Map<String, String> misuses = new HashMap<>();
+
     private final List<DroppedReply> droppedReplies = new ArrayList<>();
+
     /** By node, when the simulator last logged an exception. The program may print the same one at once. */
     private final Map<String, Long> lastHiddenNanos = new HashMap<>();
+
     private long lineCount;
 
     @Override
@@ -96,8 +107,11 @@ public final class LoggedNodeErrors implements Journal {
 
     private void noteRemark(Occurrence at, HelperLine line) {
         if (line.code().equals("reply-dropped")) {
-            droppedReplies.add(new DroppedReply(line.arguments().getFirst(), at.nanos(),
-                    Duration.ofMillis(Long.parseLong(line.arguments().getLast()))));
+            droppedReplies.add(
+                    new DroppedReply(
+                            line.arguments().getFirst(),
+                            at.nanos(),
+                            Duration.ofMillis(Long.parseLong(line.arguments().getLast()))));
         } else if (line.code().equals("error-reply")) {
             noteErrorReply(at, line);
         } else if (line.place() == null) {
@@ -107,15 +121,28 @@ public final class LoggedNodeErrors implements Journal {
             MatchResult text = line.parts(MISUSE);
             Matcher misread = MISREAD_REPLY.matcher(text.group("mistake"));
             Detail detail = misread.lookingAt() ? new Detail.MisreadReply(misread.group(1)) : Detail.Plain.NONE;
-            note(text.group("mistake"), at.with(Effect.OBJECTED), Finding.of(Code.MISUSE).with(detail)
-                    .with("place", line.place()).with("mistake", text.group("mistake"))
-                    .with("advice", text.group("advice")).withStack(line.stack()));
+            note(
+                    text.group("mistake"),
+                    at.with(Effect.OBJECTED),
+                    Finding.of(Code.MISUSE)
+                            .with(detail)
+                            .with("place", line.place())
+                            .with("mistake", text.group("mistake"))
+                            .with("advice", text.group("advice"))
+                            .withStack(line.stack()));
         } else if (line.code().equals("blocked")) {
-            note(line.sentence(), at.with(Effect.BLOCKED),
+            note(
+                    line.sentence(),
+                    at.with(Effect.BLOCKED),
                     Finding.of(Code.BLOCKING_SLEEP).with("place", line.place()).withStack(line.stack()));
         } else if (line.code().equals("handler")) {
-            note(line.place(), at.with(Effect.ENDED_HANDLER), Finding.of(Code.UNHANDLED_MESSAGE)
-                    .with(Detail.Plain.HANDLER_WARNING).with("handler", line.sentence()).withStack(line.stack()));
+            note(
+                    line.place(),
+                    at.with(Effect.ENDED_HANDLER),
+                    Finding.of(Code.UNHANDLED_MESSAGE)
+                            .with(Detail.Plain.HANDLER_WARNING)
+                            .with("handler", line.sentence())
+                            .withStack(line.stack()));
         }
     }
 
@@ -124,7 +151,9 @@ public final class LoggedNodeErrors implements Journal {
         boolean fitsNoHandler = Set.of("10", "12").contains(line.arguments().getLast());
         if (fitsNoHandler && !Message.isClient(line.arguments().getFirst())) {
             MatchResult text = line.parts(REFUSAL);
-            note(text.group("general"), at.with(Effect.ENDED_HANDLER),
+            note(
+                    text.group("general"),
+                    at.with(Effect.ENDED_HANDLER),
                     Finding.of(Code.UNHANDLED_MESSAGE).with("refusal", text.group("refusal")));
         }
     }
@@ -142,11 +171,14 @@ public final class LoggedNodeErrors implements Journal {
             }
             case CAUGHT, FUTURE, PERIODIC -> {
                 lastHiddenNanos.put(at.node(), at.nanos());
-                note(thrown.place() + thrown.fate(), thrown.fate() == Fate.CAUGHT ? at : at.with(Effect.ENDED_TASK),
-                        located(findingOf(thrown), thrown).with(Finding.nameOf(thrown.fate()), true)
+                note(
+                        thrown.place() + thrown.fate(),
+                        thrown.fate() == Fate.CAUGHT ? at : at.with(Effect.ENDED_TASK),
+                        located(findingOf(thrown), thrown)
+                                .with(Finding.nameOf(thrown.fate()), true)
                                 .with(thrown.fate() == Fate.PERIODIC ? Detail.Plain.ENDED_THREAD : Detail.Plain.NONE));
             }
-            case UNCAUGHT -> { } // its thread prints it next
+            case UNCAUGHT -> {} // its thread prints it next
             case ENDED_WORK -> noteFailure(at, thrown);
         }
     }
@@ -156,11 +188,16 @@ public final class LoggedNodeErrors implements Journal {
         if (thrown.stack().isEmpty() || misuses.getOrDefault(thrown.place(), "").endsWith(message)) {
             return; // the script has no part in it, or the helper has thrown what it had logged
         }
-        thrown.rpcError().filter(error -> error.code() == 0 && timeoutMillis.size() < MAX_UNCAUGHT)
+        thrown.rpcError()
+                .filter(error -> error.code() == 0 && timeoutMillis.size() < MAX_UNCAUGHT)
                 .ifPresent(timeout -> timeoutMillis.putIfAbsent(thrown.text(), timeout.waitedMillis()));
-        Finding finding = timeoutMillis.keySet().stream().filter(thrown.text()::endsWith).map(timeoutMillis::get)
-                .map(ms -> Finding.of(Code.UNCAUGHT_TIMEOUT).with(new Detail.Timeout(ms)).with("timeout", ms))
-                .findFirst().orElseGet(() -> findingOf(thrown));
+        Finding finding =
+                timeoutMillis.keySet().stream()
+                        .filter(thrown.text()::endsWith)
+                        .map(timeoutMillis::get)
+                        .map(ms -> Finding.of(Code.UNCAUGHT_TIMEOUT).with(new Detail.Timeout(ms)).with("timeout", ms))
+                        .findFirst()
+                        .orElseGet(() -> findingOf(thrown));
         Effect effect = thrown.work().startsWith("{") ? Effect.ENDED_HANDLER : Effect.ENDED_TASK;
         note(thrown.place() + finding.code(), at.with(effect), located(finding, thrown).with("task", thrown.work()));
     }
@@ -170,15 +207,18 @@ public final class LoggedNodeErrors implements Journal {
     }
 
     private static Finding located(Finding finding, Thrown thrown) {
-        return finding.with("place", thrown.place()).with("exception", thrown.text())
+        return finding.with("place", thrown.place())
+                .with("exception", thrown.text())
                 .withStack(thrown.stack().stream().limit(1).toList());
     }
 
     /** The age at which the helper dropped a request that this client made between these times. */
     public Optional<Duration> droppedReply(String client, long fromNanos, long toNanos) {
-        return droppedReplies.stream().filter(drop -> drop.client.equals(client))
+        return droppedReplies.stream()
+                .filter(drop -> drop.client.equals(client))
                 .filter(drop -> fromNanos <= drop.nanos && drop.nanos - drop.age.toNanos() < toNanos)
-                .map(DroppedReply::age).findFirst();
+                .map(DroppedReply::age)
+                .findFirst();
     }
 
     public Optional<Printed> lastException(String node) {
@@ -206,8 +246,10 @@ public final class LoggedNodeErrors implements Journal {
             if (printed.containsKey(key)) {
                 Thrown first = printed.get(key).get();
                 boolean endsThread = first.fate() == Fate.ENDED_THREAD;
-                mistake = mistake.withStack(first.stack()).with("ended-thread", endsThread)
-                        .with(endsThread ? Detail.Plain.ENDED_THREAD : Detail.Plain.NONE);
+                mistake =
+                        mistake.withStack(first.stack())
+                                .with("ended-thread", endsThread)
+                                .with(endsThread ? Detail.Plain.ENDED_THREAD : Detail.Plain.NONE);
             }
             all.put(mistake, List.copyOf(occurrences.get(key)));
         }

@@ -18,21 +18,27 @@ import bench.net.Header;
 public final class LostReplies implements Journal {
 
     private static final int CRASH = 13;
+
     /** Reading the clock takes a process a little virtual time, but less than any message takes. */
     private static final long TURN_NANOS = DeliveryCost.NORMAL_NANOS;
+
     /** A process logs on another pipe than it replies on, so its line may be read a little after the reply. */
     private static final long LOG_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /** By client, the oldest first. */
     private final SequencedMap<String, Request> waiting = new LinkedHashMap<>();
+
     private final Map<Cause, Request> byArrival = new HashMap<>();
+
     /** By the index of their ends in the history. */
     private final Map<Integer, Request> failed = new LinkedHashMap<>();
+
     private final Map<String, Arrival> lastArrivals = new HashMap<>();
+
     /** The requests that got the error crash as soon as they had arrived. */
     private final Set<Cause> crashedAtOnce = new HashSet<>();
 
-    private record Arrival(long nanos, Cause cause) { }
+    private record Arrival(long nanos, Cause cause) {}
 
     /** An operation of a client. */
     private static final class Request {
@@ -40,9 +46,12 @@ public final class LostReplies implements Journal {
         private final long beginNanos;
         private Event.Send lastMessage;
         private long endNanos = Long.MAX_VALUE;
+
         /** Null unless it has failed. */
         private OpError error;
+
         private boolean isServedByItsTask;
+
         /** Whether its task has replied to another client, or has logged something after its own reply. */
         private boolean hasFurtherWork;
 
@@ -78,7 +87,7 @@ public final class LostReplies implements Journal {
                     own.hasFurtherWork |= own.isServedByItsTask;
             case Event.Recv(long id, _, String dest) ->
                     lastArrivals.put(dest, new Arrival(nanos, new Cause.Arrival(id)));
-            default -> { }
+            default -> {}
         }
     }
 
@@ -87,7 +96,8 @@ public final class LostReplies implements Journal {
             own.isServedByItsTask |= own == waiting.get(send.dest()) && !Header.isError(send.body());
             own.hasFurtherWork |= own != waiting.get(send.dest());
         }
-        if (send.request().isPresent() && Header.isError(send.body())
+        if (send.request().isPresent()
+                && Header.isError(send.body())
                 && complete(nanos, send.src(), send.attribution()).cause() instanceof Cause.Arrival cause
                 && send.request().getAsLong() == cause.message()
                 && Header.of(send.body()).code().equals(Integer.toString(CRASH))) {
@@ -101,20 +111,25 @@ public final class LostReplies implements Journal {
      */
     public Attribution complete(long nanos, String node, Attribution by) {
         Arrival last = lastArrivals.get(node);
-        return last == null || nanos - last.nanos >= TURN_NANOS ? by
-                : new Attribution(by.cause() == Cause.UNKNOWN && nanos == last.nanos ? last.cause : by.cause(),
+        return last == null || nanos - last.nanos >= TURN_NANOS
+                ? by
+                : new Attribution(
+                        by.cause() == Cause.UNKNOWN && nanos == last.nanos ? last.cause : by.cause(),
                         by.task() == Cause.UNKNOWN ? last.cause : by.task());
     }
 
     private Optional<Request> ownerOf(Occurrence exception) {
-        return Stream.of(exception.by().task(), exception.by().cause()).map(byArrival::get)
-                .filter(request -> request != null && request.spans(exception, 0)).findFirst();
+        return Stream.of(exception.by().task(), exception.by().cause())
+                .map(byArrival::get)
+                .filter(request -> request != null && request.spans(exception, 0))
+                .findFirst();
     }
 
     /** Whether the task that has printed it went on to serve its request, and did nothing else for clients. */
     private boolean hasRecovered(Occurrence exception) {
         return exception.effect() == Occurrence.Effect.PRINTED
-                && byArrival.get(exception.by().task()) instanceof Request own && own.isServedByItsTask
+                && byArrival.get(exception.by().task()) instanceof Request own
+                && own.isServedByItsTask
                 && !own.hasFurtherWork;
     }
 
@@ -125,7 +140,8 @@ public final class LostReplies implements Journal {
 
     /** Whether the exception of this moment belongs to a client's request that has only just arrived. */
     public boolean followsArrival(Occurrence exception) {
-        return lastArrivals.get(exception.node()) instanceof Arrival last && exception.nanos() - last.nanos < TURN_NANOS
+        return lastArrivals.get(exception.node()) instanceof Arrival last
+                && exception.nanos() - last.nanos < TURN_NANOS
                 && ownerOf(exception).filter(owner -> owner == byArrival.get(last.cause)).isPresent();
     }
 
@@ -154,7 +170,8 @@ public final class LostReplies implements Journal {
         }
         boolean isOwn = request.node.equals(exception.node());
         return end.error() instanceof OpError.Reply(int code, String why)
-                ? code == CRASH && (isOwn || why.contains(text)) : end.error() instanceof OpError.Timeout && isOwn;
+                ? code == CRASH && (isOwn || why.contains(text))
+                : end.error() instanceof OpError.Timeout && isOwn;
     }
 
     /**
@@ -167,9 +184,11 @@ public final class LostReplies implements Journal {
         if (end.error() instanceof OpError.Reply(_, String why)) {
             return crashedAtOnce.contains(exception.by().cause()) && (isOwn || why.contains(text));
         }
-        return isOwn && Stream.concat(waiting.values().stream(), failed.values().stream())
-                .filter(it -> it != request && it.node.equals(request.node) && it.beginNanos <= exception.nanos())
-                .noneMatch(it -> it.spans(exception, 0) || it.error instanceof OpError.Timeout);
+        return isOwn
+                && Stream.concat(waiting.values().stream(), failed.values().stream())
+                        .filter(it ->
+                                it != request && it.node.equals(request.node) && it.beginNanos <= exception.nanos())
+                        .noneMatch(it -> it.spans(exception, 0) || it.error instanceof OpError.Timeout);
     }
 
     /** Whether it came while this operation was failing, on any node, and the node has not recovered from it. */

@@ -9,7 +9,7 @@ final class StackTraces {
     private static final int MAX_LINES = 40;
 
     private final Deque<String> recent = new ArrayDeque<>();
-    private Consumer<String> collector = _ -> { };
+    private Consumer<String> collector = _ -> {};
     private int linesToCollect;
 
     /** Takes a line of the log that begins no exception. */

@@ -36,8 +36,10 @@ import bench.workload.larger.Dimension;
 public final class HandlerChecker implements Journal {
 
     private static final String RACE = ConcurrentModificationException.class.getSimpleName();
+
     /** A request that has waited this long may have run into a timeout of its node. */
     private static final long SHORT_TIMEOUT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private static final TimeoutMatcher TIMEOUTS = TimeoutMatcher.LENIENT;
 
     private final boolean checksAll;
@@ -48,19 +50,24 @@ public final class HandlerChecker implements Journal {
 
     /** The exceptions without an excuse, which may still cost a request that waits. */
     private final List<Suspect> suspects = new ArrayList<>();
+
     /** By task, the concurrent modifications after which the node has not gone on with the request. */
     private final Map<Cause, Suspect> races = new HashMap<>();
+
     private final SequencedMap<Cause, Violation> lostToRaces = new LinkedHashMap<>();
     private Optional<Violation> violation = Optional.empty();
     private Optional<Supplier<Finding>> warning = Optional.empty();
 
     /** By client, the body of its latest request. An operation may consist of requests of several types. */
     private final Map<String, String> lastRequests = new HashMap<>();
+
     private final Set<Long> errorsUnderWay = new HashSet<>();
     private final BodyMemo<Boolean> isErrorBody = new BodyMemo<>(send -> Header.isError(send.body()));
     private final Map<String, Long> lastErrorNanos = new HashMap<>();
+
     /** The requests of nodes that have no reply yet, and the replies in flight, each with the node that has asked. */
     private final Map<Long, String> awaited = new HashMap<>();
+
     private final Map<String, Long> lastReplyNanos = new HashMap<>();
     private final Set<String> servingNodes = new HashSet<>();
     private final Set<String> nodesWithLosses = new HashSet<>();
@@ -72,15 +79,16 @@ public final class HandlerChecker implements Journal {
      * @param followsArrival  if so, it has no excuse, but counts only against the request that has just arrived
      * @param mayHaveTimedOut whether the journal shows any reason for a timeout
      */
-    private record Suspect(Occurrence at, Thrown thrown, Supplier<Thrown> logged, boolean followsArrival,
-                           boolean mayHaveTimedOut) { }
+    private record Suspect(
+            Occurrence at, Thrown thrown, Supplier<Thrown> logged, boolean followsArrival, boolean mayHaveTimedOut) {}
 
     public HandlerChecker(TestOptions test) {
         Workload workload = test.newWorkload();
         this.checksAll = test.follows(Rule.CHECK_HANDLERS);
         this.checksRaces = test.follows(Rule.CHECK_CONCURRENT_MODIFICATION);
-        this.hasElections = workload.coordination() == Coordination.CONSENSUS
-                && !workload.requests().ranges().ends().has(Dimension.BACKLOG);
+        this.hasElections =
+                workload.coordination() == Coordination.CONSENSUS
+                        && !workload.requests().ranges().ends().has(Dimension.BACKLOG);
     }
 
     /** What must get the events of the run. */
@@ -106,9 +114,9 @@ public final class HandlerChecker implements Journal {
                     nodesWithLosses.addAll(List.of(lost.src(), lost.dest()));
             case Event.NodeChange change -> hasHadOutage |= change.state() != Event.State.STARTED;
             case Event.Log log when checksAll || log.thrown().isPresent() ->
-                    reader.read(nanos, log, _ -> { }).ifPresent(thrown -> noteException(nanos, log, thrown));
+                    reader.read(nanos, log, _ -> {}).ifPresent(thrown -> noteException(nanos, log, thrown));
             case Event.Operation end when !end.op().isInvoke() -> noteEnd(end);
-            default -> { }
+            default -> {}
         }
     }
 
@@ -141,14 +149,30 @@ public final class HandlerChecker implements Journal {
     private void noteException(long nanos, Event.Log log, Supplier<Thrown> logged) {
         Thrown thrown = logged.get();
         Attribution by = replies.complete(nanos, log.node(), log.attribution());
-        Occurrence at = new Occurrence(log.node(), nanos, by,
-                thrown.fate() == Thrown.Fate.PRINTED ? Occurrence.Effect.PRINTED : Occurrence.Effect.ENDED_TASK);
+        Occurrence at =
+                new Occurrence(
+                        log.node(),
+                        nanos,
+                        by,
+                        thrown.fate() == Thrown.Fate.PRINTED
+                                ? Occurrence.Effect.PRINTED
+                                : Occurrence.Effect.ENDED_TASK);
         long sinceNanos = replies.waitingSinceNanos(nanos);
         boolean hasWaitedLong = nanos - sinceNanos >= SHORT_TIMEOUT_NANOS;
         boolean hasHadTrouble = hasHadFault || lastErrorNanos.getOrDefault(log.node(), -1L) >= sinceNanos;
-        Suspect suspect = new Suspect(at, thrown, logged, replies.followsArrival(at), hasWaitedLong || hasHadTrouble
-                || lastReplyNanos.getOrDefault(log.node(), -1L) >= sinceNanos || awaited.containsValue(log.node()));
-        if (checksRaces && thrown.fate().isHidden() && thrown.type().equals(RACE)
+        Suspect suspect =
+                new Suspect(
+                        at,
+                        thrown,
+                        logged,
+                        replies.followsArrival(at),
+                        hasWaitedLong
+                                || hasHadTrouble
+                                || lastReplyNanos.getOrDefault(log.node(), -1L) >= sinceNanos
+                                || awaited.containsValue(log.node()));
+        if (checksRaces
+                && thrown.fate().isHidden()
+                && thrown.type().equals(RACE)
                 && replies.isWaiting(log.attribution().task())) {
             races.put(by.task(), suspect);
         }
@@ -173,19 +197,37 @@ public final class HandlerChecker implements Journal {
         if (end.isOk()) {
             servingNodes.add(node);
         } else if (checksAll && violation.isEmpty()) {
-            violation = end.error() instanceof OpError.Malformed
-                    ? Optional.of(failureOf(end, type, Phrases.because(end)))
-                    : suspects.stream().filter(it -> isToBlame(it, end)).findFirst().map(it -> failureOf(end, type,
-                            ", because %s threw %s".formatted(it.at.node(), Phrases.plain(it.thrown.text()))));
-            warning = warning.or(() -> suspects.stream().filter(it -> !it.mayHaveTimedOut && hasCost(it, end))
-                    .findFirst().map(it -> () -> warningOf(it, type)));
+            violation =
+                    end.error() instanceof OpError.Malformed
+                            ? Optional.of(failureOf(end, type, Phrases.because(end)))
+                            : suspects.stream()
+                                    .filter(it -> isToBlame(it, end))
+                                    .findFirst()
+                                    .map(it ->
+                                            failureOf(
+                                                    end,
+                                                    type,
+                                                    ", because %s threw %s"
+                                                            .formatted(it.at.node(), Phrases.plain(it.thrown.text()))));
+            warning =
+                    warning.or(() ->
+                            suspects.stream()
+                                    .filter(it -> !it.mayHaveTimedOut && hasCost(it, end))
+                                    .findFirst()
+                                    .map(it -> () -> warningOf(it, type)));
         }
         boolean mayHaveRetried = hasHadOutage || nodesWithLosses.contains(node);
         races.forEach((task, race) -> {
-            if (!mayHaveRetried && replies.hasCost(race.at, race.thrown.text(), end)
+            if (!mayHaveRetried
+                    && replies.hasCost(race.at, race.thrown.text(), end)
                     && replies.belongsTo(race.at, end)) {
-                lostToRaces.put(task, failureOf(end, type, ", because %s threw a %s at %s".formatted(race.at.node(),
-                        RACE, Phrases.plain(race.thrown.place()))));
+                lostToRaces.put(
+                        task,
+                        failureOf(
+                                end,
+                                type,
+                                ", because %s threw a %s at %s"
+                                        .formatted(race.at.node(), RACE, Phrases.plain(race.thrown.place()))));
             }
         });
         suspects.removeIf(each -> each.at.nanos() < replies.waitingSinceNanos(end.time()));
@@ -194,8 +236,11 @@ public final class HandlerChecker implements Journal {
     /** After a wait, the words of a timeout excuse an exception: its own, or those of a reply that rewords it. */
     private boolean isToBlame(Suspect suspect, Op end) {
         String text = suspect.thrown.text();
-        boolean isTimeout = TIMEOUTS.matches(suspect.thrown) || end.error() instanceof OpError.Reply(_, String why)
-                && !why.contains(text) && TIMEOUTS.matches(why);
+        boolean isTimeout =
+                TIMEOUTS.matches(suspect.thrown)
+                        || end.error() instanceof OpError.Reply(_, String why)
+                                && !why.contains(text)
+                                && TIMEOUTS.matches(why);
         return hasCost(suspect, end) && (!isTimeout || replies.cameAtOnce(suspect.at, text, end));
     }
 
@@ -205,14 +250,18 @@ public final class HandlerChecker implements Journal {
     }
 
     private static Finding warningOf(Suspect suspect, String type) {
-        return Finding.of(Code.EXCUSED_EXCEPTION).at(suspect.at.node(), suspect.at.nanos())
+        return Finding.of(Code.EXCUSED_EXCEPTION)
+                .at(suspect.at.node(), suspect.at.nanos())
                 .withStack(suspect.logged.get().stack().stream().limit(1).toList())
                 .with("exception", suspect.thrown.text())
                 .with("request", "%s of a client at %s".formatted(type, Times.seconds(suspect.at.nanos())));
     }
 
     private static Violation failureOf(Op end, String type, String because) {
-        return new Violation("failed-handler", List.of(), List.of(end),
+        return new Violation(
+                "failed-handler",
+                List.of(),
+                List.of(end),
                 clients -> List.of("The %s of %s failed%s.".formatted(type, clients.at(end), because)));
     }
 

@@ -15,19 +15,19 @@ public final class InvariantChecker implements Journal {
 
     private final List<Condition> conditions;
     private final List<Event.Send> sent = new ArrayList<>();
+
     /** Those that run, and have answered {@code init}. Before that, a node may not have loaded its state. */
     private final Map<String, SimulatedNode> ready = new TreeMap<>();
+
     private final Set<String> answering = new HashSet<>();
     private List<Op> lastOperation = List.of();
     private Optional<Violation> violation = Optional.empty();
 
     /** An invariant within one run. Its check may throw an {@link AssertionError} with details in place of false. */
-    public record Condition(String name, Predicate<Turn> check) {
-    }
+    public record Condition(String name, Predicate<Turn> check) {}
 
     /** @param sent the messages between nodes and services since the last turn */
-    public record Turn(long nanos, String node, List<Event.Send> sent, Map<String, SimulatedNode> nodes) {
-    }
+    public record Turn(long nanos, String node, List<Event.Send> sent, Map<String, SimulatedNode> nodes) {}
 
     public InvariantChecker(List<Supplier<Condition>> invariants) {
         this.conditions = invariants.stream().map(Supplier::get).toList();
@@ -50,7 +50,7 @@ public final class InvariantChecker implements Journal {
                 ready.remove(change.node());
             }
             case Event.Operation operation when operation.op().isInvoke() -> lastOperation = List.of(operation.op());
-            default -> { }
+            default -> {}
         }
     }
 
@@ -78,10 +78,14 @@ public final class InvariantChecker implements Journal {
     }
 
     private Violation violation(Condition condition, Turn turn, String details) {
-        String claim = "Node %s at %s violated the invariant: %s".formatted(turn.node,
-                Times.seconds(turn.nanos), condition.name());
-        Stream<String> firstSent = turn.sent.stream().filter(send -> send.src().equals(turn.node)).limit(1)
-                .map(send -> "It had just sent to %s: %s".formatted(send.dest(), Phrases.plain(send.body())));
+        String claim =
+                "Node %s at %s violated the invariant: %s"
+                        .formatted(turn.node, Times.seconds(turn.nanos), condition.name());
+        Stream<String> firstSent =
+                turn.sent.stream()
+                        .filter(send -> send.src().equals(turn.node))
+                        .limit(1)
+                        .map(send -> "It had just sent to %s: %s".formatted(send.dest(), Phrases.plain(send.body())));
         List<String> lines = Stream.of(Stream.of(claim), details.lines(), firstSent).flatMap(part -> part).toList();
         return new Violation(Violation.BROKEN_INVARIANT, List.copyOf(turn.sent), lastOperation, _ -> lines)
                 .at(new Violation.NodeTurn(turn.node, turn.nanos));

@@ -20,13 +20,16 @@ public final class MessageLimitAlert implements Journal, AutoCloseable {
 
     /** Pauses are random. By Hoeffding's inequality, less than one run in a billion exceeds (√expected + this)². */
     private static final int MARGIN = 4;
+
     /** A final read that fails may be repeated once. */
     private static final int FINAL_READS_PER_CLIENT = 2;
 
     private final TestOptions test;
     private final ActivityListener listener;
+
     /** In the order of their first use, so that a request wins a tie with its reply. */
     private final Map<String, Long> sentByType = new LinkedHashMap<>();
+
     private Activity alert = Activity.NONE;
     private boolean isCounting;
     private long sent;
@@ -37,8 +40,11 @@ public final class MessageLimitAlert implements Journal, AutoCloseable {
     public MessageLimitAlert(TestOptions test, ActivityListener listener) {
         this.test = test;
         this.listener = listener;
-        this.isCounting = test.limits().maxMsgsPerOp() != null && test.newWorkload() instanceof Broadcast
-                && test.rules().driver() == RunRules.Driver.GENERATOR && !test.stress();
+        this.isCounting =
+                test.limits().maxMsgsPerOp() != null
+                        && test.newWorkload() instanceof Broadcast
+                        && test.rules().driver() == RunRules.Driver.GENERATOR
+                        && !test.stress();
     }
 
     @Override
@@ -59,8 +65,8 @@ public final class MessageLimitAlert implements Journal, AutoCloseable {
             beginNanos = nanos;
         }
         double expected = test.rate() * Math.max(0, test.timeLimitSeconds() - (nanos - beginNanos) / 1e9);
-        double toCome = Math.pow(Math.sqrt(expected) + MARGIN, 2)
-                + FINAL_READS_PER_CLIENT * test.settings().concurrency();
+        double toCome =
+                Math.pow(Math.sqrt(expected) + MARGIN, 2) + FINAL_READS_PER_CLIENT * test.settings().concurrency();
         allowed = test.limits().maxMsgsPerOp() * (operations + toCome);
     }
 
@@ -68,8 +74,10 @@ public final class MessageLimitAlert implements Journal, AutoCloseable {
         sentByType.merge(type, 1L, Long::sum);
         if (++sent > allowed) {
             isCounting = false;
-            alert = listener.alert("over the message limit, most often "
-                    + Collections.max(sentByType.entrySet(), Map.Entry.comparingByValue()).getKey());
+            alert =
+                    listener.alert(
+                            "over the message limit, most often "
+                                    + Collections.max(sentByType.entrySet(), Map.Entry.comparingByValue()).getKey());
         }
     }
 

@@ -13,8 +13,7 @@ import bench.run.TestOptions;
 /** Tells whether a run has tested what its options ask for. Faults and requests are random, so it may not have. */
 public final class FaultCoverage {
 
-    private FaultCoverage() {
-    }
+    private FaultCoverage() {}
 
     /** What the run has left untested. A run with another seed may close the gap. */
     public static Optional<Finding> gap(TestOptions options, History history, Map<String, Verdict> verdicts) {
@@ -26,12 +25,16 @@ public final class FaultCoverage {
                 .filter(period -> history.invocations().anyMatch(op -> period.overlaps(op.time(), op.time())))
                 .forEach(period -> missing.remove(period.fault()));
         if (!missing.isEmpty()) {
-            return Optional.of(missing.contains(FaultType.PARTITION) ? Finding.of(Code.NO_PARTITION)
-                    : Finding.of(Code.FAULT_MISSED).with("fault", missing.getFirst().toString()));
+            return Optional.of(
+                    missing.contains(FaultType.PARTITION)
+                            ? Finding.of(Code.NO_PARTITION)
+                            : Finding.of(Code.FAULT_MISSED).with("fault", missing.getFirst().toString()));
         }
-        return verdicts.values().stream().flatMap(verdict -> verdict.violations().stream())
-                .anyMatch(violation -> violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
-                ? Optional.of(Finding.of(Code.NO_DEPENDENCIES)) : Optional.empty();
+        return verdicts.values().stream()
+                        .flatMap(verdict -> verdict.violations().stream())
+                        .anyMatch(violation -> violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
+                ? Optional.of(Finding.of(Code.NO_DEPENDENCIES))
+                : Optional.empty();
     }
 
     /** A note if the run had the fault {@code slow} without an effect. Another seed would not change that. */

@@ -16,11 +16,17 @@ import bench.run.TestOptions;
 public final class RaftCheck {
 
     private static final String VERDICT = "invariants";
-    private static final String NOT_RECOGNIZED = "--invariants raft has checked nothing: requests succeeded, but no "
-            + "message between the nodes is an append_entries with a term, or has term, prev_log_index and "
-            + "leader_commit. See: maelstrom help raft";
-    private static final List<Code> NOTES = List.of(Code.RAFT_RULES_HELD, Code.RAFT_ON_ONE_NODE,
-            Code.RAFT_RULES_SUSPENDED, Code.RAFT_FIELD_MISSING, Code.RAFT_HALF_READ);
+    private static final String NOT_RECOGNIZED =
+            "--invariants raft has checked nothing: requests succeeded, but no "
+                    + "message between the nodes is an append_entries with a term, or has term, prev_log_index and "
+                    + "leader_commit. See: maelstrom help raft";
+    private static final List<Code> NOTES =
+            List.of(
+                    Code.RAFT_RULES_HELD,
+                    Code.RAFT_ON_ONE_NODE,
+                    Code.RAFT_RULES_SUSPENDED,
+                    Code.RAFT_FIELD_MISSING,
+                    Code.RAFT_HALF_READ);
 
     private final List<String> nodes;
     private final Optional<RaftChecker> checker;
@@ -76,24 +82,38 @@ public final class RaftCheck {
         if (!unread.isEmpty()) {
             warnings.add(Finding.of(Code.RAFT_HALF_READ).with("fields", String.join("; ", unread)));
         }
-        raft.electionLog().describeNeedlessElections().filter(_ -> isUndisturbed)
+        raft.electionLog()
+                .describeNeedlessElections()
+                .filter(_ -> isUndisturbed)
                 .ifPresent(why -> warnings.add(Finding.of(Code.NEEDLESS_ELECTIONS).with("why", why)));
         return warnings.toArray(Finding[]::new);
     }
 
     private static Finding[] notes(RaftChecker raft) {
         List<Finding> notes = new ArrayList<>();
-        notes.add(Finding.of(Code.RAFT_RULES_HELD).with("requests", Nouns.count(raft.requests(), "request")
-                + " recognized" + (raft.unlinkedReplies() == 0 ? ""
-                        : ", and " + Nouns.count(raft.unlinkedReplies(), "answer") + " unmatched")));
-        raft.suspensions().forEach((reason, rules) ->
-                notes.add(about(rules, Code.RAFT_RULES_SUSPENDED).with("reason", reason)));
+        notes.add(
+                Finding.of(Code.RAFT_RULES_HELD)
+                        .with(
+                                "requests",
+                                Nouns.count(raft.requests(), "request")
+                                        + " recognized"
+                                        + (raft.unlinkedReplies() == 0
+                                                ? ""
+                                                : ", and "
+                                                        + Nouns.count(raft.unlinkedReplies(), "answer")
+                                                        + " unmatched")));
+        raft.suspensions()
+                .forEach((reason, rules) -> notes.add(about(rules, Code.RAFT_RULES_SUSPENDED).with("reason", reason)));
         if (raft.hasSeenLeader()) {
-            raft.missingFields().forEach((field, rules) ->
-                    notes.add(about(rules, Code.RAFT_FIELD_MISSING).with("reason", "no message had a " + field)));
+            raft.missingFields()
+                    .forEach((field, rules) ->
+                            notes.add(
+                                    about(rules, Code.RAFT_FIELD_MISSING).with("reason", "no message had a " + field)));
         } else {
-            notes.add(Finding.of(Code.RAFT_FIELD_MISSING).with("rules", "rules for leaders and logs")
-                    .with("reason", "no node sent an append_entries"));
+            notes.add(
+                    Finding.of(Code.RAFT_FIELD_MISSING)
+                            .with("rules", "rules for leaders and logs")
+                            .with("reason", "no node sent an append_entries"));
         }
         return notes.toArray(Finding[]::new);
     }
@@ -104,13 +124,17 @@ public final class RaftCheck {
     }
 
     private static Finding about(List<String> rules, Code code) {
-        return Finding.of(code).with("rules", (rules.size() == 1 ? "rule " : "rules ")
-                + Nouns.list(rules.stream().map("\"%s\""::formatted).toList(), rules.size()));
+        return Finding.of(code)
+                .with(
+                        "rules",
+                        (rules.size() == 1 ? "rule " : "rules ")
+                                + Nouns.list(rules.stream().map("\"%s\""::formatted).toList(), rules.size()));
     }
 
     /** Whether a run was checked, and its messages are Raft's as far as that shows. */
     public static boolean hasRead(RunResult run) {
-        return run.test().checksRaft() && !run.verdicts().containsKey(VERDICT)
+        return run.test().checksRaft()
+                && !run.verdicts().containsKey(VERDICT)
                 && run.findings().stream().noneMatch(finding -> finding.is(Code.RAFT_HALF_READ));
     }
 

@@ -43,8 +43,14 @@ public final class RequirementChecker {
      * @param safety    the workload's checker, which has read the run's journal
      * @param audited   the violations of safety that requests after the test have shown; upstream Maelstrom sends none
      */
-    public RequirementChecker(TestOptions options, History history, List<Finding> deafNodes, SafetyChecker safety,
-                              ServiceUseChecker serviceUse, List<Violation> audited, Recovery recovery) {
+    public RequirementChecker(
+            TestOptions options,
+            History history,
+            List<Finding> deafNodes,
+            SafetyChecker safety,
+            ServiceUseChecker serviceUse,
+            List<Violation> audited,
+            Recovery recovery) {
         this.options = options;
         this.workload = options.newWorkload();
         this.history = history;
@@ -59,8 +65,10 @@ public final class RequirementChecker {
     /** A verdict for each requirement that counts, by its name. */
     public Map<String, Verdict> verdicts() {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        counted().forEach(each ->
-                verdicts.put(each.toString(), Judge.check(_ -> Verdict.of(Map.of(), violations(each)), history)));
+        counted()
+                .forEach(each ->
+                        verdicts.put(
+                                each.toString(), Judge.check(_ -> Verdict.of(Map.of(), violations(each)), history)));
         return verdicts;
     }
 
@@ -84,8 +92,11 @@ public final class RequirementChecker {
             advice.put("replies", Verdict.of(Map.of(), odd.stream().toList()));
         }
         if (violations(Requirement.LIVENESS).isEmpty()) {
-            advice.put("answers", Verdict.of(Map.of(),
-                    liveness().map(checker -> checker.warnings(workload::accesses)).orElse(List.of())));
+            advice.put(
+                    "answers",
+                    Verdict.of(
+                            Map.of(),
+                            liveness().map(checker -> checker.warnings(workload::accesses)).orElse(List.of())));
         }
         quiet.flatMap(QuietRun.Deviations::warning)
                 .ifPresent(warning -> advice.put("replies", Verdict.of(Map.of(), List.of(warning))));
@@ -95,14 +106,28 @@ public final class RequirementChecker {
     }
 
     private List<Violation> violations(Requirement requirement) {
-        return violations.computeIfAbsent(requirement, _ -> switch (requirement) {
-            case LIVENESS -> deafness().or(() -> ofModel(requirement)).or(recovery::stuck)
-                    .or(() -> liveness().flatMap(checker -> checker.violation(options.stress()))).stream().toList();
-            case SAFETY -> options.hasOwnRequests() ? ofModel(requirement).stream().toList()
-                    : Stream.concat(audited.stream(), safety.violations(history, audited).stream()).toList();
-            case MAJORITY -> stalledMajority().stream().toList();
-            case NO_SERVICES -> serviceUse.violation().stream().toList();
-        });
+        return violations.computeIfAbsent(
+                requirement,
+                _ ->
+                        switch (requirement) {
+                            case LIVENESS ->
+                                    deafness()
+                                            .or(() -> ofModel(requirement))
+                                            .or(recovery::stuck)
+                                            .or(() ->
+                                                    liveness().flatMap(checker -> checker.violation(options.stress())))
+                                            .stream()
+                                            .toList();
+                            case SAFETY ->
+                                    options.hasOwnRequests()
+                                            ? ofModel(requirement).stream().toList()
+                                            : Stream.concat(
+                                                            audited.stream(),
+                                                            safety.violations(history, audited).stream())
+                                                    .toList();
+                            case MAJORITY -> stalledMajority().stream().toList();
+                            case NO_SERVICES -> serviceUse.violation().stream().toList();
+                        });
     }
 
     private Optional<Violation> ofModel(Requirement requirement) {
@@ -111,7 +136,8 @@ public final class RequirementChecker {
 
     /** Whether requests failed, and the history has all faults. It lacks the single messages that a scenario loses. */
     private boolean hasFailuresToCheck() {
-        return history.clientOps().anyMatch(op -> op.error() != null) && !options.hasOwnRequests()
+        return history.clientOps().anyMatch(op -> op.error() != null)
+                && !options.hasOwnRequests()
                 && !options.follows(Rule.TOLERATE_FAILED_REQUESTS)
                 && (!options.hasPlan() || !options.plan().losesMessages());
     }
@@ -123,9 +149,11 @@ public final class RequirementChecker {
     }
 
     private Optional<Violation> stalledMajority() {
-        boolean applies = options.required().contains(Requirement.MAJORITY)
-                || workload.checkers().expects().contains(Expectation.FAILOVER);
-        return applies && hasFailuresToCheck() ? MajorityChecker.in(history, options.settings().nodes(), this::nodeOf)
+        boolean applies =
+                options.required().contains(Requirement.MAJORITY)
+                        || workload.checkers().expects().contains(Expectation.FAILOVER);
+        return applies && hasFailuresToCheck()
+                ? MajorityChecker.in(history, options.settings().nodes(), this::nodeOf)
                 : Optional.empty();
     }
 
@@ -133,14 +161,23 @@ public final class RequirementChecker {
         if (deafNodes.isEmpty()) {
             return Optional.empty();
         }
-        List<Op> unanswered = history.clientOps()
-                .filter(op -> op.error() instanceof OpError.Timeout)
-                .filter(op -> deafNodes.stream()
-                        .anyMatch(deaf -> deaf.nodes().contains(nodeOf(op)) && deaf.nanos().orElseThrow() <= op.time()))
-                .limit(1).toList();
+        List<Op> unanswered =
+                history.clientOps()
+                        .filter(op -> op.error() instanceof OpError.Timeout)
+                        .filter(op ->
+                                deafNodes.stream()
+                                        .anyMatch(deaf ->
+                                                deaf.nodes().contains(nodeOf(op))
+                                                        && deaf.nanos().orElseThrow() <= op.time()))
+                        .limit(1)
+                        .toList();
         List<String> names = deafNodes.stream().flatMap(deaf -> deaf.nodes().stream()).distinct().toList();
-        return Optional.of(new Violation(DEAF_NODE, List.of(), unanswered,
-                _ -> List.of("Maelstrom stopped listening to " + Nouns.list(names) + ".")));
+        return Optional.of(
+                new Violation(
+                        DEAF_NODE,
+                        List.of(),
+                        unanswered,
+                        _ -> List.of("Maelstrom stopped listening to " + Nouns.list(names) + ".")));
     }
 
     private String nodeOf(Op op) {

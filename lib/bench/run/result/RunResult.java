@@ -33,27 +33,47 @@ import bench.workload.larger.Sizes;
  * @param store    its folder and journal, if it has any
  * @param upstream present if upstream Maelstrom ran it
  */
-public record RunResult(TestOptions test, History history, Network.Stats stats, List<Finding> findings,
-                        Optional<NodeFailure> failure, Supplier<Map<String, Verdict>> checkers,
-                        Supplier<Map<String, Verdict>> advisers, Optional<Store> store, Optional<Upstream> upstream) {
+public record RunResult(
+        TestOptions test,
+        History history,
+        Network.Stats stats,
+        List<Finding> findings,
+        Optional<NodeFailure> failure,
+        Supplier<Map<String, Verdict>> checkers,
+        Supplier<Map<String, Verdict>> advisers,
+        Optional<Store> store,
+        Optional<Upstream> upstream) {
 
     /**
      * What upstream Maelstrom's own checkers say.
      *
      * @param ending also invalid if it accepts a run that misses a limit or a requirement
      */
-    public record Upstream(Status ending, EdnMap results, Verdict limits) { }
+    public record Upstream(Status ending, EdnMap results, Verdict limits) {}
 
-    public RunResult(TestOptions test, History history, Network.Stats stats, List<Finding> findings,
-                     Optional<NodeFailure> failure, Supplier<Map<String, Verdict>> checkers,
-                     Supplier<Map<String, Verdict>> advisers) {
-        this(test, history, stats, findings, failure, new Lazy<>(checkers), new Lazy<>(advisers), Optional.empty(),
+    public RunResult(
+            TestOptions test,
+            History history,
+            Network.Stats stats,
+            List<Finding> findings,
+            Optional<NodeFailure> failure,
+            Supplier<Map<String, Verdict>> checkers,
+            Supplier<Map<String, Verdict>> advisers) {
+        this(
+                test,
+                history,
+                stats,
+                findings,
+                failure,
+                new Lazy<>(checkers),
+                new Lazy<>(advisers),
+                Optional.empty(),
                 Optional.empty());
     }
 
     public RunResult storedIn(Store folder) {
-        return new RunResult(test, history, stats, findings, failure, checkers, advisers, Optional.of(folder),
-                upstream);
+        return new RunResult(
+                test, history, stats, findings, failure, checkers, advisers, Optional.of(folder), upstream);
     }
 
     public RunResult brokenBy(NodeFailure other) {
@@ -61,8 +81,16 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
     }
 
     public RunResult with(Finding... more) {
-        return new RunResult(test, history, stats, Stream.concat(findings.stream(), Stream.of(more)).toList(),
-                failure, checkers, advisers, store, upstream);
+        return new RunResult(
+                test,
+                history,
+                stats,
+                Stream.concat(findings.stream(), Stream.of(more)).toList(),
+                failure,
+                checkers,
+                advisers,
+                store,
+                upstream);
     }
 
     /** Puts a violation before all verdicts, under its anomaly's name. It counts even if the run broke later. */
@@ -73,21 +101,31 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
 
     /** For a run that was made only to look for this violation. What the other checkers miss in it does not count. */
     public RunResult failedOnlyBy(Violation violation) {
-        Supplier<Map<String, Verdict>> excused = () -> {
-            Map<String, Verdict> all = new LinkedHashMap<>(checkers.get());
-            all.replaceAll((_, verdict) -> new Verdict(Status.VALID, verdict.details(), List.of()));
-            return all;
-        };
+        Supplier<Map<String, Verdict>> excused =
+                () -> {
+                    Map<String, Verdict> all = new LinkedHashMap<>(checkers.get());
+                    all.replaceAll((_, verdict) -> new Verdict(Status.VALID, verdict.details(), List.of()));
+                    return all;
+                };
         return new RunResult(test, history, stats, findings, failure, excused, Map::of, store, upstream)
                 .failedBy(violation);
     }
 
     RunResult ledBy(String checker, Verdict verdict) {
-        return new RunResult(test, history, stats, findings, failure, new Lazy<>(() -> {
-            SequencedMap<String, Verdict> all = new LinkedHashMap<>(checkers.get());
-            all.putFirst(checker, verdict);
-            return all;
-        }), advisers, store, upstream);
+        return new RunResult(
+                test,
+                history,
+                stats,
+                findings,
+                failure,
+                new Lazy<>(() -> {
+                    SequencedMap<String, Verdict> all = new LinkedHashMap<>(checkers.get());
+                    all.putFirst(checker, verdict);
+                    return all;
+                }),
+                advisers,
+                store,
+                upstream);
     }
 
     /** Runs the checkers now, on this thread. */
@@ -108,8 +146,10 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
 
     /** The anomalies in the advice, in a few words; mostly empty. */
     public String warning() {
-        return advice().values().stream().flatMap(verdict -> verdict.violations().stream())
-                .map(violation -> Anomaly.named(violation.anomaly()).noun()).distinct()
+        return advice().values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
+                .map(violation -> Anomaly.named(violation.anomaly()).noun())
+                .distinct()
                 .collect(Collectors.joining(", "));
     }
 
@@ -143,8 +183,9 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
 
     /** Whether a watchdog or a budget ended the run, which takes long: a node loops, hangs or floods. */
     public boolean wasStopped() {
-        return failure.filter(broken -> broken.kind() != NodeFailure.Kind.CRASH
-                && broken.kind() != NodeFailure.Kind.PROTOCOL).isPresent();
+        return failure.filter(
+                        broken -> broken.kind() != NodeFailure.Kind.CRASH && broken.kind() != NodeFailure.Kind.PROTOCOL)
+                .isPresent();
     }
 
     /**
@@ -171,7 +212,9 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
             return false;
         }
         Set<String> hindered = new HashSet<>(FaultPeriod.alwaysHindered(history));
-        history.clientOps().filter(op -> op.isFail() && op.error() instanceof OpError.Reply).map(Op::f)
+        history.clientOps()
+                .filter(op -> op.isFail() && op.error() instanceof OpError.Reply)
+                .map(Op::f)
                 .forEach(hindered::remove);
         RunResult rest = asVariant();
         return verdicts().get(Judge.STATS).violations().stream().allMatch(each -> hindered.containsAll(each.values()))
@@ -203,8 +246,10 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
 
     /** Whether its {@link #cause} is a request that the recovery phase has repeated in vain. */
     public boolean isStuck() {
-        return test.follows(Rule.RECOVERY_PHASE) && cause().shownBy(verdicts()).values().stream()
-                .flatMap(verdict -> verdict.violations().stream()).anyMatch(Recovery::isFailedBy);
+        return test.follows(Rule.RECOVERY_PHASE)
+                && cause().shownBy(verdicts()).values().stream()
+                        .flatMap(verdict -> verdict.violations().stream())
+                        .anyMatch(Recovery::isFailedBy);
     }
 
     /**
@@ -227,8 +272,11 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
 
     /** Its sizes in words, without those that any run has. Only a scenario is known to need its slow services. */
     public Optional<String> describeSizes() {
-        return test.newWorkload().requests().ranges().describeRun(sizes().notable()
-                .only(dimension -> dimension != Dimension.SERVICE_LATENCY || test.hasPlan()));
+        return test.newWorkload()
+                .requests()
+                .ranges()
+                .describeRun(
+                        sizes().notable().only(dimension -> dimension != Dimension.SERVICE_LATENCY || test.hasPlan()));
     }
 
     public long operations() {
@@ -237,15 +285,21 @@ public record RunResult(TestOptions test, History history, Network.Stats stats, 
 
     /** How often each anomaly occurred, by its name. Exceeded limits are not among them. */
     public SortedMap<String, Integer> cases() {
-        return verdicts().values().stream().flatMap(verdict -> verdict.violations().stream())
+        return verdicts().values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
                 .filter(violation -> !violation.anomaly().equals(Judge.LIMITS))
-                .collect(Collectors.toMap(Violation::anomaly, violation -> 1 + violation.others().count(),
-                        Integer::sum, TreeMap::new));
+                .collect(
+                        Collectors.toMap(
+                                Violation::anomaly,
+                                violation -> 1 + violation.others().count(),
+                                Integer::sum,
+                                TreeMap::new));
     }
 
     /** The sentence about the first exceeded limit, if limits are all that the run fails by. */
     public Optional<String> describeExceededLimit() {
-        return Optional.ofNullable(verdicts().get(Judge.LIMITS)).filter(_ -> cause().isOnlyLimits())
+        return Optional.ofNullable(verdicts().get(Judge.LIMITS))
+                .filter(_ -> cause().isOnlyLimits())
                 .map(limits -> limits.violations().getFirst().proof().lines(Violation.Clients.BY_PROCESS).getFirst());
     }
 }

@@ -19,9 +19,20 @@ public final class ServiceUseChecker implements Journal {
     @Override
     public void record(long nanos, Event event) {
         if (violation.isEmpty() && event instanceof Event.Send send && Service.NAMES.contains(send.dest())) {
-            violation = Optional.of(new Violation(SERVICE_USED, List.of(send), List.of(), _ -> List.of(
-                    "%s used the service %s at %s: %s".formatted(send.src(), send.dest(), Times.seconds(nanos),
-                            Phrases.plain(send.body())))));
+            violation =
+                    Optional.of(
+                            new Violation(
+                                    SERVICE_USED,
+                                    List.of(send),
+                                    List.of(),
+                                    _ ->
+                                            List.of(
+                                                    "%s used the service %s at %s: %s"
+                                                            .formatted(
+                                                                    send.src(),
+                                                                    send.dest(),
+                                                                    Times.seconds(nanos),
+                                                                    Phrases.plain(send.body())))));
         }
     }
 

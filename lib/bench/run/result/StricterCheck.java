@@ -14,18 +14,32 @@ import bench.workload.ReplicaAudit;
  * anomalies, because a sweep or a soak keeps nothing else of a run.
  */
 public enum StricterCheck {
-
     REPLICAS(ReplicaAudit.DIVERGED),
-    CAUSALITY("fractured-read", "stale-initial-read", "stale-read", "cyclic-causality", "divergent-order",
+    CAUSALITY(
+            "fractured-read",
+            "stale-initial-read",
+            "stale-read",
+            "cyclic-causality",
+            "divergent-order",
             "thin-air-read"),
     DURABILITY("forgotten-key"),
     /** Elle finds this since version 0.2.7, but upstream uses Elle 0.2.2. */
     READ_AFTER_NIL("internal"),
     LIMITS(Judge.LIMITS),
-    REQUIREMENTS(LivenessChecker.NO_ANSWERS, LivenessChecker.FAILED_REQUESTS, RequirementChecker.DEAF_NODE,
-            MajorityChecker.STALLED_MAJORITY, ServiceUseChecker.SERVICE_USED,
-            ReplicaAudit.INVISIBLE_WRITE, FailedCasChecker.WRONG_CAS_FAILURE, "left-over", "nothing-read",
-            "impossible-total", "no-commit-listed", "lost-commit", "uncommitted-offset");
+    REQUIREMENTS(
+            LivenessChecker.NO_ANSWERS,
+            LivenessChecker.FAILED_REQUESTS,
+            RequirementChecker.DEAF_NODE,
+            MajorityChecker.STALLED_MAJORITY,
+            ServiceUseChecker.SERVICE_USED,
+            ReplicaAudit.INVISIBLE_WRITE,
+            FailedCasChecker.WRONG_CAS_FAILURE,
+            "left-over",
+            "nothing-read",
+            "impossible-total",
+            "no-commit-listed",
+            "lost-commit",
+            "uncommitted-offset");
 
     private final Set<String> anomalies;
 
@@ -41,10 +55,15 @@ public enum StricterCheck {
     /** The notes for one run. Elle has the same names for cycles as the audit, so only a whole run tells them apart. */
     public static List<Finding> notes(RunResult run) {
         List<Finding> byName = notes(List.of(run.reason()));
-        List<String> audited = run.verdicts().values().stream().flatMap(verdict -> verdict.violations().stream())
-                .filter(Violation::showsAtEnd).map(Violation::anomaly).toList();
+        List<String> audited =
+                run.verdicts().values().stream()
+                        .flatMap(verdict -> verdict.violations().stream())
+                        .filter(Violation::showsAtEnd)
+                        .map(Violation::anomaly)
+                        .toList();
         return byName.isEmpty() && !audited.isEmpty() && audited.equals(run.reason().essential().anomalies())
-                ? List.of(Finding.of(Code.STRICTER_THAN_UPSTREAM).with(Finding.nameOf(REPLICAS), audited)) : byName;
+                ? List.of(Finding.of(Code.STRICTER_THAN_UPSTREAM).with(Finding.nameOf(REPLICAS), audited))
+                : byName;
     }
 
     /** The note on requirements speaks of the whole run, so it is true only if no other check has failed. */
@@ -58,10 +77,14 @@ public enum StricterCheck {
         if (failed.isEmpty()) {
             return Optional.empty();
         }
-        List<String> found = failed.stream().flatMap(run -> run.anomalies().stream()).filter(anomalies::contains)
-                .distinct().toList();
+        List<String> found =
+                failed.stream()
+                        .flatMap(run -> run.anomalies().stream())
+                        .filter(anomalies::contains)
+                        .distinct()
+                        .toList();
         Finding note = Finding.of(Code.STRICTER_THAN_UPSTREAM).with(Finding.nameOf(this), found);
-        return Optional.of(failed.size() == runs.size() ? note
-                : note.with("failed", failed.size()).with("runs", runs.size()));
+        return Optional.of(
+                failed.size() == runs.size() ? note : note.with("failed", failed.size()).with("runs", runs.size()));
     }
 }

@@ -8,8 +8,10 @@ import bench.node.SimulatedNode;
 public final class BusyLineSampler implements AutoCloseable {
 
     public static final Duration INTERVAL = Duration.ofMillis(250);
+
     /** The first sample of a turn does not count, so these take two seconds. */
     private static final int BUSY_SAMPLES = 7;
+
     /** Fewer in a row may have fallen between the time slices of a thread. */
     private static final int IDLE_SAMPLES = 3;
 
@@ -37,8 +39,11 @@ public final class BusyLineSampler implements AutoCloseable {
     private Optional<String> busyLine() {
         long before = events;
         events = launcher.loop.handled();
-        return launcher.nodes.values().stream().filter(node -> events == before || node.continuesLoop())
-                .map(SimulatedNode::runningLine).flatMap(Optional::stream).findFirst();
+        return launcher.nodes.values().stream()
+                .filter(node -> events == before || node.continuesLoop())
+                .map(SimulatedNode::runningLine)
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     @Override

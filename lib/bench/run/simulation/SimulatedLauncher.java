@@ -32,8 +32,10 @@ public final class SimulatedLauncher implements Node.Launcher {
     public final RunBudget budget;
     public final InvariantChecker invariants;
     public final HandlerChecker handlers;
+
     /** The latest node of each name. The watchdog reads it on another thread. */
     public final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
+
     final TestOptions options;
     public LongTurns longTurns = new LongTurns(ActivityListener.NONE);
 
@@ -41,8 +43,10 @@ public final class SimulatedLauncher implements Node.Launcher {
     private final Journal logs;
     private final Map<String, Integer> starts = new HashMap<>();
     private final List<Dice> dice = new ArrayList<>();
+
     /** They depend on each other, so they are drawn in the order of the nodes, whichever node starts first. */
     private final Map<String, Dice> firstDice = new HashMap<>();
+
     private final Map<String, Prepared> prepared = new HashMap<>();
     private final Map<String, LossyDisk> lossyDisks = new HashMap<>();
     private final PowerLossCoverage powerLossCoverage = new PowerLossCoverage();
@@ -61,8 +65,13 @@ public final class SimulatedLauncher implements Node.Launcher {
      * @param disks    the folder of each node, by its name
      * @param patience how long a node may compute, or wait for anything but input, before it counts as stuck
      */
-    public SimulatedLauncher(TestOptions options, NodeFactory factory, Function<String, Path> disks, Journal logs,
-                             Duration patience, List<Supplier<InvariantChecker.Condition>> invariants) {
+    public SimulatedLauncher(
+            TestOptions options,
+            NodeFactory factory,
+            Function<String, Path> disks,
+            Journal logs,
+            Duration patience,
+            List<Supplier<InvariantChecker.Condition>> invariants) {
         this.invariants = new InvariantChecker(invariants);
         this.options = options;
         this.factory = factory;
@@ -74,8 +83,9 @@ public final class SimulatedLauncher implements Node.Launcher {
         options.settings().nodes().forEach(id -> firstDice.put(id, drawDice(id)));
         if (options.hasPlan() && options.plan().fork() != null) {
             long newSeed = options.plan().fork().seed();
-            loop.at(options.plan().fork().nanos(), () ->
-                    IntStream.range(0, dice.size()).forEach(i -> dice.get(i).reseed(newSeed ^ i)));
+            loop.at(
+                    options.plan().fork().nanos(),
+                    () -> IntStream.range(0, dice.size()).forEach(i -> dice.get(i).reseed(newSeed ^ i)));
         }
     }
 
@@ -104,15 +114,31 @@ public final class SimulatedLauncher implements Node.Launcher {
     }
 
     private SimulatedNode create(String id, Node.Output output) {
-        NodeContext around = new NodeContext(loop, id, output, line -> log(id, line), nextDice(id),
-                () -> disks.apply(id), () -> wallClocks.lagNanos(id), options.rules().stress().stallsThreads(),
-                patience);
+        NodeContext around =
+                new NodeContext(
+                        loop,
+                        id,
+                        output,
+                        line -> log(id, line),
+                        nextDice(id),
+                        () -> disks.apply(id),
+                        () -> wallClocks.lagNanos(id),
+                        options.rules().stress().stallsThreads(),
+                        patience);
         return factory.create(options.losesPower() ? around.with(powerOn(id)) : around);
     }
 
     private LossyDisk powerOn(String id) {
-        LossyDisk disk = lossyDisks.computeIfAbsent(id, _ -> new LossyDisk(disks.apply(id), options.seed(),
-                options.follows(Rule.SPARE_SOME_FILE_NAMES), loop::now, powerLossCoverage));
+        LossyDisk disk =
+                lossyDisks.computeIfAbsent(
+                        id,
+                        _ ->
+                                new LossyDisk(
+                                        disks.apply(id),
+                                        options.seed(),
+                                        options.follows(Rule.SPARE_SOME_FILE_NAMES),
+                                        loop::now,
+                                        powerLossCoverage));
         disk.powerOn(id).forEach(loss -> logs.record(loop.now(), loss));
         return disk;
     }
@@ -138,8 +164,13 @@ public final class SimulatedLauncher implements Node.Launcher {
 
     /** Adds to a result what only the simulator knows of its nodes. */
     public RunResult complete(RunResult run) {
-        RunResult checked = invariants.violation().or(() -> handlers.violation().filter(_ -> run.failure().isEmpty()))
-                .map(run::failedBy).or(() -> handlers.warning().map(run::with)).orElse(run);
+        RunResult checked =
+                invariants
+                        .violation()
+                        .or(() -> handlers.violation().filter(_ -> run.failure().isEmpty()))
+                        .map(run::failedBy)
+                        .or(() -> handlers.warning().map(run::with))
+                        .orElse(run);
         Stream<Code> races = nodes.values().stream().flatMap(node -> node.unseenRaces().stream()).limit(1);
         List<Finding> ofDisks = options.losesPower() ? powerLossCoverage.findings() : List.of();
         return checked.with(Stream.concat(races.map(Finding::of), ofDisks.stream()).toArray(Finding[]::new));

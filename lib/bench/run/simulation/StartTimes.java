@@ -14,11 +14,11 @@ public final class StartTimes {
 
     /** Upstream Maelstrom's nodes answer init up to about a second apart. */
     private static final long SPREAD_NANOS = 1_000_000_000;
+
     /** Less than a message takes, so that what nodes do at their start, or on equal timers, races. */
     private static final long NARROW_SPREAD_NANOS = DeliveryCost.NORMAL_NANOS / 3;
 
-    private StartTimes() {
-    }
+    private StartTimes() {}
 
     /** When the last node starts. Clients begin once all have answered. */
     public static long lastNanos(TestOptions test) {

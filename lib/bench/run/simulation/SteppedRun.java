@@ -35,8 +35,7 @@ public final class SteppedRun implements AutoCloseable {
     private int processes;
 
     /** A client in the network, with its process in the history. */
-    private record Client(RpcClient rpc, int process) {
-    }
+    private record Client(RpcClient rpc, int process) {}
 
     /** A node has crashed, is stuck, or floods the network, so the simulation cannot go on. */
     public static final class BrokenException extends RuntimeException {
@@ -46,8 +45,12 @@ public final class SteppedRun implements AutoCloseable {
     }
 
     /** @param patience how long a node may compute, or wait for anything but input, before it counts as stuck */
-    public SteppedRun(TestOptions options, NodeFactory nodes, Journal events, Duration patience,
-                      List<Supplier<InvariantChecker.Condition>> invariants) {
+    public SteppedRun(
+            TestOptions options,
+            NodeFactory nodes,
+            Journal events,
+            Duration patience,
+            List<Supplier<InvariantChecker.Condition>> invariants) {
         launcher = new SimulatedLauncher(options, nodes, disks::of, events, patience, invariants);
         loop = launcher.loop;
         journal = Journal.all(List.of(events, launcher.budget, launcher.invariants));
@@ -58,7 +61,7 @@ public final class SteppedRun implements AutoCloseable {
     /** Launches the nodes, and waits until they have answered {@code init}. */
     public void start() {
         runUntilStopped(() -> {
-            bed.watch(() -> { });
+            bed.watch(() -> {});
             bed.startNodes(loop::stop);
         });
     }
@@ -74,17 +77,23 @@ public final class SteppedRun implements AutoCloseable {
         runNow(() -> {
             Client client = idleClients.isEmpty() ? newClient() : idleClients.pop();
             record(client, node, Op.Type.INVOKE, type, body, null);
-            client.rpc.call(node, body, timeout.toMillis(), answer -> {
-                switch (answer) {
-                    case RpcClient.Reply reply -> record(client, node, Op.Type.OK, type, reply.body(), null);
-                    case RpcClient.Failure(int code, String text, _) ->
-                            record(client, node, Op.Type.INFO, type, body, new OpError.Reply(code, text));
-                    case RpcClient.Silence _ -> record(client, node, Op.Type.INFO, type, body, new OpError.Timeout());
-                }
-                // As in Jepsen, a process does not go on after an unknown outcome.
-                idleClients.push(answer instanceof RpcClient.Reply ? client : new Client(client.rpc, processes++));
-                result.complete(answer);
-            });
+            client.rpc.call(
+                    node,
+                    body,
+                    timeout.toMillis(),
+                    answer -> {
+                        switch (answer) {
+                            case RpcClient.Reply reply -> record(client, node, Op.Type.OK, type, reply.body(), null);
+                            case RpcClient.Failure(int code, String text, _) ->
+                                    record(client, node, Op.Type.INFO, type, body, new OpError.Reply(code, text));
+                            case RpcClient.Silence _ ->
+                                    record(client, node, Op.Type.INFO, type, body, new OpError.Timeout());
+                        }
+                        // As in Jepsen, a process does not go on after an unknown outcome.
+                        idleClients.push(
+                                answer instanceof RpcClient.Reply ? client : new Client(client.rpc, processes++));
+                        result.complete(answer);
+                    });
         });
         return result;
     }
@@ -199,17 +208,23 @@ public final class SteppedRun implements AutoCloseable {
 
     private void runUntilStopped(Runnable firstEvent) {
         if (bed.failure().isEmpty()) {
-            Simulator.watch(launcher, TestRun.Observer.NOBODY, Executors.callable(() -> {
-                loop.soon(firstEvent);
-                bed.runLoop();
-            }), failure -> bed.abandon(launcher.budget.diagnose(failure)));
+            Simulator.watch(
+                    launcher,
+                    TestRun.Observer.NOBODY,
+                    Executors.callable(() -> {
+                        loop.soon(firstEvent);
+                        bed.runLoop();
+                    }),
+                    failure -> bed.abandon(launcher.budget.diagnose(failure)));
         }
-        brokenInvariant().ifPresent(broken -> {
-            throw new AssertionError(String.join("\n", broken.proof().lines(Violation.Clients.BY_PROCESS)));
-        });
-        bed.failure().ifPresent(failure -> {
-            throw new BrokenException(failure);
-        });
+        brokenInvariant()
+                .ifPresent(broken -> {
+                    throw new AssertionError(String.join("\n", broken.proof().lines(Violation.Clients.BY_PROCESS)));
+                });
+        bed.failure()
+                .ifPresent(failure -> {
+                    throw new BrokenException(failure);
+                });
     }
 
     @Override

@@ -20,18 +20,47 @@ public final class OwnedRun {
     private static final Pattern FOLDER_NAME = Pattern.compile("\\d{8}T\\d{6}\\.\\d{3}(Z|[-+]\\d{4})?");
 
     /** What the bench and upstream Maelstrom write during a test. */
-    private static final PathMatcher WRITTEN = glob("history.edn", "history.txt", "jepsen.log", "journal.jsonl",
-            "maelstrom.log", "results.edn", "results.json", "stories.edn", "test.edn", "warning.txt", "why.json",
-            "profile.json", "trace.edn", "trace.txt", "shrunk-trace.txt", "test.scenario", "failing.scenario",
-            "shrunk.scenario", "node-logs/*.log", "disks/**",
-            "test.jepsen", "net-journal/*.fressian", "messages.svg", "timeline.html", "rate.png", "latency-raw.png",
-            "latency-quantiles.png", "elle/**", "independent/**", "orders/*.svg", "unseen.png", "*realtime-lag**.png",
-            "consume-counts.edn");
+    private static final PathMatcher WRITTEN =
+            glob(
+                    "history.edn",
+                    "history.txt",
+                    "jepsen.log",
+                    "journal.jsonl",
+                    "maelstrom.log",
+                    "results.edn",
+                    "results.json",
+                    "stories.edn",
+                    "test.edn",
+                    "warning.txt",
+                    "why.json",
+                    "profile.json",
+                    "trace.edn",
+                    "trace.txt",
+                    "shrunk-trace.txt",
+                    "test.scenario",
+                    "failing.scenario",
+                    "shrunk.scenario",
+                    "node-logs/*.log",
+                    "disks/**",
+                    "test.jepsen",
+                    "net-journal/*.fressian",
+                    "messages.svg",
+                    "timeline.html",
+                    "rate.png",
+                    "latency-raw.png",
+                    "latency-quantiles.png",
+                    "elle/**",
+                    "independent/**",
+                    "orders/*.svg",
+                    "unseen.png",
+                    "*realtime-lag**.png",
+                    "consume-counts.edn");
 
     /** What later commands of the bench write, too. */
     private static final PathMatcher REWRITTEN = glob("report.html", ".best-of-*", ".disposable-*", MANIFEST);
 
     private final Path folder;
+
     /** Each folder comes after its files. */
     private final List<Path> files;
 
@@ -94,8 +123,10 @@ public final class OwnedRun {
             return Optional.empty();
         }
         try {
-            Set<String> manifest = Files.exists(folder.resolve(MANIFEST))
-                    ? Set.copyOf(Files.readAllLines(folder.resolve(MANIFEST))) : Set.of();
+            Set<String> manifest =
+                    Files.exists(folder.resolve(MANIFEST))
+                            ? Set.copyOf(Files.readAllLines(folder.resolve(MANIFEST)))
+                            : Set.of();
             List<Path> files = filesIn(folder);
             for (Path file : files) {
                 if (!isUnchanged(folder, file, manifest)) {
@@ -111,7 +142,8 @@ public final class OwnedRun {
     /** Without a manifest, only the name of a file can tell. */
     private static boolean isUnchanged(Path folder, Path file, Set<String> manifest) throws IOException {
         Path name = folder.relativize(file);
-        if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) || REWRITTEN.matches(name)
+        if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
+                || REWRITTEN.matches(name)
                 || FileTree.isFinderFile(file)) {
             return true;
         } else if (!manifest.isEmpty()) {
@@ -128,13 +160,17 @@ public final class OwnedRun {
     /** Deletes the run, and the bench's links to it. */
     public void delete() {
         files.forEach(file -> file.toFile().delete());
-        Stream.of("latest", "../latest", "../current").map(folder::resolveSibling)
-                .filter(link -> Files.isSymbolicLink(link) && Files.notExists(link)).forEach(FileTree::delete);
+        Stream.of("latest", "../latest", "../current")
+                .map(folder::resolveSibling)
+                .filter(link -> Files.isSymbolicLink(link) && Files.notExists(link))
+                .forEach(FileTree::delete);
     }
 
     /** Makes the run smaller. Its history, results and report stay. */
     public void deleteJournalAndLogs() {
-        files.stream().filter(file -> file.equals(folder.resolve("journal.jsonl"))
-                || file.startsWith(folder.resolve("node-logs"))).forEach(file -> file.toFile().delete());
+        files.stream()
+                .filter(file ->
+                        file.equals(folder.resolve("journal.jsonl")) || file.startsWith(folder.resolve("node-logs")))
+                .forEach(file -> file.toFile().delete());
     }
 }

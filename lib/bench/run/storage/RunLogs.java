@@ -8,8 +8,7 @@ import bench.history.format.LineWriter;
 /** What a run writes down while it goes on: what nodes log. */
 public final class RunLogs {
 
-    private RunLogs() {
-    }
+    private RunLogs() {}
 
     /** Writes what nodes log to {@code node-logs/}, each line with its time in the history. */
     public static final class NodeLogs implements Journal, AutoCloseable {
@@ -20,6 +19,7 @@ public final class RunLogs {
 
         /** The time of the last line. Many nodes log every message, so the next line often has the same. */
         private long millis = -1;
+
         private String time;
 
         public NodeLogs(Store store) {
@@ -93,8 +93,11 @@ public final class RunLogs {
             if (all <= maxCharacters) {
                 journal.record(nanos, event);
             } else if (all - length <= maxCharacters) {
-                journal.record(nanos, new Event.Log(node, "(the node logged more than " + maxCharacters / MEGA
-                        + " MB; the rest is left out)"));
+                journal.record(
+                        nanos,
+                        new Event.Log(
+                                node,
+                                "(the node logged more than " + maxCharacters / MEGA + " MB; the rest is left out)"));
             }
         }
     }

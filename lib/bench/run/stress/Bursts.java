@@ -10,8 +10,10 @@ final class Bursts implements Stagger {
     private final long meanNanos;
     private final int meanSize;
     private long dueNanos;
+
     /** How much too early this burst has begun. The pause after it is that much longer. */
     private long aheadNanos;
+
     private boolean mayHurry;
 
     /**

@@ -36,6 +36,7 @@ record SeededStress(TestOptions test) implements Stress {
 
     /** The mean number of operations in a burst. */
     private static final int BURST = 12;
+
     /** Where nodes can serve only for moments, the pauses between larger bursts would miss half of those. */
     private static final int SMALL_BURST = 3;
 
@@ -69,8 +70,10 @@ record SeededStress(TestOptions test) implements Stress {
     @Override
     public void scheduleSetup(EventLoop loop, Runnable setup) {
         long startNanos = StartTimes.lastNanos(test);
-        long steps = !test.hasPlan() ? new SplittableRandom(test.seed()).nextInt(MAX_SETUP_STEPS + 1)
-                : (test.plan().beginNanos() - startNanos) / SETUP_STEP_NANOS;
+        long steps =
+                !test.hasPlan()
+                        ? new SplittableRandom(test.seed()).nextInt(MAX_SETUP_STEPS + 1)
+                        : (test.plan().beginNanos() - startNanos) / SETUP_STEP_NANOS;
         loop.at(startNanos + Math.clamp(steps, 0, MAX_SETUP_STEPS) * SETUP_STEP_NANOS, setup);
     }
 
@@ -117,7 +120,8 @@ record SeededStress(TestOptions test) implements Stress {
     @Override
     public Delays messageDelays(RandomGenerator random) {
         Delays delays = DELAYS.get(random.nextInt(DELAYS.size()));
-        return test.settings().latency().distribution() == Latency.Distribution.CONSTANT ? delays
+        return test.settings().latency().distribution() == Latency.Distribution.CONSTANT
+                ? delays
                 : new Delays(delays.messages(), 0);
     }
 
@@ -138,7 +142,8 @@ record SeededStress(TestOptions test) implements Stress {
     @Override
     public long recoveryNanos() {
         return !test.hasPlan() && !test.follows(Rule.TOLERATE_LAG) && test.timeLimitSeconds() > LONG_SECONDS
-                ? TimeUnit.SECONDS.toNanos(test.timeLimitSeconds()) : Faults.RECOVERY_NANOS;
+                ? TimeUnit.SECONDS.toNanos(test.timeLimitSeconds())
+                : Faults.RECOVERY_NANOS;
     }
 
     /** The node that lacks the most values of a set is read last, because only the last read counts. */

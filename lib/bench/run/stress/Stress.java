@@ -18,7 +18,7 @@ import bench.workload.generator.Requests;
  */
 public interface Stress {
 
-    Stress NONE = new Stress() { };
+    Stress NONE = new Stress() {};
 
     static Stress of(TestOptions test) {
         return test.stress() ? new SeededStress(test) : NONE;

@@ -13,6 +13,7 @@ final class TimerPredictor implements Consumer<Event.Send> {
 
     private final EventLoop loop;
     private final Runnable beginBurst;
+
     /** By link and type of message, because a node may have several timers. */
     private final Map<List<String>, Long> lastNanos = new HashMap<>();
 

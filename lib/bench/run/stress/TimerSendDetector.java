@@ -22,7 +22,8 @@ final class TimerSendDetector implements Journal {
     public void record(long nanos, Event event) {
         if (event instanceof Event.Recv recv) {
             lastArrivalNanos.put(recv.dest(), nanos);
-        } else if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())
+        } else if (event instanceof Event.Send send
+                && Message.isBetweenServers(send.src(), send.dest())
                 && lastArrivalNanos.getOrDefault(send.src(), nanos) < nanos) {
             listener.accept(send);
         }

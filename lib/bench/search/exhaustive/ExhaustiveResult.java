@@ -11,16 +11,14 @@ import bench.run.result.Reason;
  *
  * @param hasLaterEnd whether the final operations came later than in the scenario
  */
-public record ExhaustiveResult(int messages, int sent, List<Level> levels, Optional<Counterexample> counterexample,
-                               boolean hasLaterEnd) {
+public record ExhaustiveResult(
+        int messages, int sent, List<Level> levels, Optional<Counterexample> counterexample, boolean hasLaterEnd) {
 
     /** All runs with so many messages lost or late. If they are not complete, time was up, or a run failed. */
-    public record Level(int messages, long runs, long undecided, boolean isComplete) {
-    }
+    public record Level(int messages, long runs, long undecided, boolean isComplete) {}
 
     /** A run that fails with the smallest number of messages lost or late. */
-    public record Counterexample(Plan plan, Reason reason) {
-    }
+    public record Counterexample(Plan plan, Reason reason) {}
 
     /** Whether there is no further run: as many messages as that are never sent. */
     public boolean isEverything() {

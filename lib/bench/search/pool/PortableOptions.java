@@ -17,7 +17,8 @@ public record PortableOptions(TestOptions withoutPlan, String scenario) {
     }
 
     public TestOptions options() {
-        return scenario == null ? withoutPlan
+        return scenario == null
+                ? withoutPlan
                 : withoutPlan.withPlan(Scenario.read("the scenario", scenario, withoutPlan).plan());
     }
 }

@@ -24,6 +24,7 @@ public final class SeedPool implements AutoCloseable {
     private final Series series;
     private final List<Worker> workers;
     private volatile Throwable trouble;
+
     /** The check that has failed the first run of the series; null if none has. */
     private volatile Series.Run failedCheck;
 
@@ -37,9 +38,9 @@ public final class SeedPool implements AutoCloseable {
      *
      * @param run its number, which is not always its seed
      */
-    public record SeedJob(NodeProgram program, long run, PortableOptions test, Series.Origin origin,
-                          boolean isToBeStored) implements WorkerMessage.Job {
-    }
+    public record SeedJob(
+            NodeProgram program, long run, PortableOptions test, Series.Origin origin, boolean isToBeStored)
+            implements WorkerMessage.Job {}
 
     /** A run that a worker has stored, with its verdict. */
     public record Stored(Path folder, Reason reason) {
@@ -56,13 +57,19 @@ public final class SeedPool implements AutoCloseable {
     }
 
     /** @param listener gets what the processes print */
-    public SeedPool(Context context, CommandLauncher launcher, Consumer<WorkerMessage.Output> listener,
-                    NodeProgram program, Series series) {
+    public SeedPool(
+            Context context,
+            CommandLauncher launcher,
+            Consumer<WorkerMessage.Output> listener,
+            NodeProgram program,
+            Series series) {
         this.program = program;
         this.series = series;
-        this.workers = IntStream.range(0, context.processors())
-                .mapToObj(number -> context.with(WORKER_NUMBER, Integer.toString(number)))
-                .map(numbered -> new Worker(numbered, launcher, Worker.Purpose.SEEDS, listener)).toList();
+        this.workers =
+                IntStream.range(0, context.processors())
+                        .mapToObj(number -> context.with(WORKER_NUMBER, Integer.toString(number)))
+                        .map(numbered -> new Worker(numbered, launcher, Worker.Purpose.SEEDS, listener))
+                        .toList();
     }
 
     /**
@@ -71,8 +78,7 @@ public final class SeedPool implements AutoCloseable {
      * @param ofRuns   is told each run
      * @param ofPieces is told the sum of each piece
      */
-    public void run(Stream<Seeds> pieces, Listener ofRuns, Listener ofPieces)
-            throws IOException, InterruptedException {
+    public void run(Stream<Seeds> pieces, Listener ofRuns, Listener ofPieces) throws IOException, InterruptedException {
         Iterator<Seeds> waiting = pieces.iterator();
         List<Thread> threads = new ArrayList<>();
         for (Worker worker : workers) {
@@ -82,7 +88,7 @@ public final class SeedPool implements AutoCloseable {
             thread.join();
         }
         switch (trouble) {
-            case null -> { }
+            case null -> {}
             case IOException e -> throw e;
             case Throwable e -> throw new IllegalStateException("a worker failed", e);
         }
@@ -150,14 +156,17 @@ public final class SeedPool implements AutoCloseable {
     private Optional<String> ask(Worker worker, long number, Series.Run run, boolean isToBeStored)
             throws IOException, InterruptedException {
         try {
-            return Optional.of(worker.run(new SeedJob(program, number, PortableOptions.of(run.test()), run.origin(),
-                    isToBeStored), Worker.NO_TIMEOUT));
+            return Optional.of(
+                    worker.run(
+                            new SeedJob(program, number, PortableOptions.of(run.test()), run.origin(), isToBeStored),
+                            Worker.NO_TIMEOUT));
         } catch (Worker.ExitException e) {
             if (e.wasReady) {
                 return Optional.empty();
             }
-            throw new IOException("a process that should run seeds ended"
-                    + (e.lastLine.isEmpty() ? "" : ", and said: " + e.lastLine));
+            throw new IOException(
+                    "a process that should run seeds ended"
+                            + (e.lastLine.isEmpty() ? "" : ", and said: " + e.lastLine));
         }
     }
 

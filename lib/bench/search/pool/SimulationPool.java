@@ -38,10 +38,12 @@ public final class SimulationPool implements AutoCloseable {
 
     /** Starts a task on the next free thread. */
     public <T> CompletableFuture<T> submit(Function<Player, T> task) {
-        return CompletableFuture.supplyAsync(() -> {
-            reserveCarriers();
-            return task.apply(players.get());
-        }, threads);
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    reserveCarriers();
+                    return task.apply(players.get());
+                },
+                threads);
     }
 
     /** Keeps one thread idle until the latch opens, so that the owner has a core for a run of its own. */

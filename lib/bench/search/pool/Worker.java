@@ -40,11 +40,13 @@ public final class Worker implements AutoCloseable {
     private final CommandLauncher launcher;
     private final Purpose purpose;
     private final Consumer<Output> listener;
-    private volatile Consumer<WorkerMessage.Update> onUpdate = _ -> { };
+    private volatile Consumer<WorkerMessage.Update> onUpdate = _ -> {};
     private Connection connection; // null while there is no process
 
     public enum Purpose {
-        TESTS(Lifetime.SHORT), WATCH(Lifetime.MEDIUM), SEEDS(Lifetime.LONG);
+        TESTS(Lifetime.SHORT),
+        WATCH(Lifetime.MEDIUM),
+        SEEDS(Lifetime.LONG);
 
         private final Lifetime lifetime;
 
@@ -169,8 +171,17 @@ public final class Worker implements AutoCloseable {
 
         Connection() throws IOException {
             process = launcher.start(OwnJvm.process(context, purpose.lifetime, List.of(ARGUMENT, purpose.name())));
-            stderr = Thread.ofPlatform().daemon().name("worker-stderr").start(new FutureTask<>(() ->
-                    process.errorReader(UTF_8).lines().forEach(line -> forward(line, true)), null));
+            stderr =
+                    Thread.ofPlatform()
+                            .daemon()
+                            .name("worker-stderr")
+                            .start(
+                                    new FutureTask<>(
+                                            () ->
+                                                    process.errorReader(UTF_8)
+                                                            .lines()
+                                                            .forEach(line -> forward(line, true)),
+                                            null));
         }
 
         void send(WorkerMessage message) {

@@ -16,33 +16,25 @@ public interface WorkerMessage {
     String SEPARATOR = "\u001E";
 
     /** Work for the process, which does one job at a time. */
-    interface Job extends WorkerMessage {
-    }
+    interface Job extends WorkerMessage {}
 
     /** Interrupts the current job, which is still answered. */
-    record Cancel() implements WorkerMessage {
-    }
+    record Cancel() implements WorkerMessage {}
 
     /** The first message of a process. It distinguishes a node that ends the JVM from a JVM that cannot start. */
-    record Ready() implements WorkerMessage {
-    }
+    record Ready() implements WorkerMessage {}
 
-    record Output(byte[] bytes, boolean isStderr) implements WorkerMessage {
-    }
+    record Output(byte[] bytes, boolean isStderr) implements WorkerMessage {}
 
     /** What a job has to tell before it ends. */
-    interface Update extends WorkerMessage {
-    }
+    interface Update extends WorkerMessage {}
 
     /** Comes before the answer to a job that has left a thread running. The process must get no further job. */
-    record Spoiled() implements WorkerMessage {
-    }
+    record Spoiled() implements WorkerMessage {}
 
-    record Done(String result) implements WorkerMessage {
-    }
+    record Done(String result) implements WorkerMessage {}
 
-    record Failed(Status status, String reason) implements WorkerMessage {
-    }
+    record Failed(Status status, String reason) implements WorkerMessage {}
 
     default String toLine() {
         return SEPARATOR + JsonMapper.shared().writeValueAsString(this) + "\n";

@@ -10,8 +10,7 @@ import module java.base;
 public record DataRace(Access earlier, Access later, boolean isFatal) {
 
     /** An access, at the innermost line of the user's own source. */
-    public record Access(boolean isWrite, Path file, int line) {
-    }
+    public record Access(boolean isWrite, Path file, int line) {}
 
     /** The one or two lines. Races between the same lines are one mistake. */
     Set<String> lines() {

@@ -27,10 +27,12 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
 
     /** Starting a node is the largest cost, so a large cluster gets fewer runs. */
     private static final int NODE_STARTS = 10;
+
     private static final int MAX_RUNS = 3;
 
     /** A shorter stressed run would have several rounds, each with a long recovery. */
     private static final int SECONDS = 5;
+
     private static final int OPERATIONS_PER_SECOND = 30;
     private static final int FAULT_INTERVAL_SECONDS = 1;
 
@@ -43,8 +45,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
      */
     private static final String GC_PERCENT = "1600";
 
-    private record Run(List<DataRace> races, Optional<NodeFailure> broken) {
-    }
+    private record Run(List<DataRace> races, Optional<NodeFailure> broken) {}
 
     public RaceResult play(TestOptions official, SimulationPool pool) throws InterruptedException {
         List<TestOptions> tests = plan(official);
@@ -58,9 +59,13 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
         }
         Set<Set<String>> seen = new HashSet<>();
         boolean hasWorked = runs.stream().anyMatch(run -> run.broken.isEmpty() || !run.races.isEmpty());
-        return new RaceResult(runs.size(), unseen(races, seen), unseen(withMoreClients, seen),
-                hasWorked ? Optional.empty() : runs.getFirst().broken
-                        .map(broken -> "node %s %s".formatted(broken.node(), broken.reason())));
+        return new RaceResult(
+                runs.size(),
+                unseen(races, seen),
+                unseen(withMoreClients, seen),
+                hasWorked
+                        ? Optional.empty()
+                        : runs.getFirst().broken.map(broken -> "node %s %s".formatted(broken.node(), broken.reason())));
     }
 
     /**
@@ -70,25 +75,37 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
     private static List<TestOptions> plan(TestOptions official) {
         int nodes = official.settings().nodes().size();
         int count = Math.clamp(NODE_STARTS / nodes, 1, MAX_RUNS);
-        TestOptions test = official.stressed(SECONDS, OPERATIONS_PER_SECOND, FAULT_INTERVAL_SECONDS)
-                .waiving(Rule.STAGGER_STARTS); // nodes that start early would use up the messages of a run
+        TestOptions test =
+                official.stressed(SECONDS, OPERATIONS_PER_SECOND, FAULT_INTERVAL_SECONDS)
+                        .waiving(Rule.STAGGER_STARTS); // nodes that start early would use up the messages of a run
         TestOptions crowded = test.withClients(Math.max(2 * nodes, test.settings().ownClients()));
         RandomGenerator random = new SplittableRandom(official.seed());
-        return IntStream.range(0, count).mapToObj(i -> (i > 0 && i == count - 1 ? crowded : test)
-                .withSeed(random.nextInt(Integer.MAX_VALUE))).toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> (i > 0 && i == count - 1 ? crowded : test).withSeed(random.nextInt(Integer.MAX_VALUE)))
+                .toList();
     }
 
     private static List<DataRace> unseen(List<DataRace> races, Set<Set<String>> seen) {
-        return races.stream().sorted(Comparator.comparing(race -> !race.isFatal()))
-                .filter(race -> seen.add(race.lines())).toList();
+        return races.stream()
+                .sorted(Comparator.comparing(race -> !race.isFatal()))
+                .filter(race -> seen.add(race.lines()))
+                .toList();
     }
 
     private Run play(TestOptions test) {
-        try (TemporaryFolder logs = TemporaryFolder.create("races-"); NodeDisks disks = NodeDisks.temporary()) {
+        try (TemporaryFolder logs = TemporaryFolder.create("races-");
+                NodeDisks disks = NodeDisks.temporary()) {
             Optional<NodeFailure> broken = Optional.empty();
             try {
-                broken = Simulator.run(test, nodes(logs.path()), disks::of, new MessageLimit(),
-                        TestRun.Observer.NOBODY, patience).failure();
+                broken =
+                        Simulator.run(
+                                        test,
+                                        nodes(logs.path()),
+                                        disks::of,
+                                        new MessageLimit(),
+                                        TestRun.Observer.NOBODY,
+                                        patience)
+                                .failure();
             } catch (MessageLimit.Reached e) {
                 // The reports so far count.
             }
@@ -101,13 +118,15 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
     /** Each process gets a log, numbered in the order of their starts. A race build has stalls of its own. */
     private NodeFactory nodes(Path logs) {
         AtomicInteger starts = new AtomicInteger();
-        return ExternalSimNode.patchedGo(launch).madeBy(around -> {
-            Map<String, String> environment = new HashMap<>(launch.environment());
-            environment.put("GOGC", GC_PERCENT);
-            environment.put("GORACE", "atexit_sleep_ms=0 log_path=\"%s/%06d\"".formatted(logs, starts.addAndGet(1)));
-            LaunchSpec own = new LaunchSpec(launch.of(binary.file()).words(), launch.folder(), environment);
-            return ExternalSimNode.patchedGo(own).create(around.withoutStalls());
-        });
+        return ExternalSimNode.patchedGo(launch)
+                .madeBy(around -> {
+                    Map<String, String> environment = new HashMap<>(launch.environment());
+                    environment.put("GOGC", GC_PERCENT);
+                    environment.put(
+                            "GORACE", "atexit_sleep_ms=0 log_path=\"%s/%06d\"".formatted(logs, starts.addAndGet(1)));
+                    LaunchSpec own = new LaunchSpec(launch.of(binary.file()).words(), launch.folder(), environment);
+                    return ExternalSimNode.patchedGo(own).create(around.withoutStalls());
+                });
     }
 
     private List<DataRace> read(Path logs) throws IOException {
@@ -123,8 +142,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration pa
     /** Ends a run after {@link #MAX_MESSAGES}. */
     private static final class MessageLimit implements Journal {
 
-        private static final class Reached extends RuntimeException {
-        }
+        private static final class Reached extends RuntimeException {}
 
         private int received;
 

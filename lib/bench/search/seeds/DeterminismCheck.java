@@ -13,8 +13,7 @@ import bench.search.pool.SeedPool;
 public record DeterminismCheck(Run first, Run second) {
 
     /** @param events the lines of its {@code history.edn} */
-    public record Run(List<String> events, Reason verdict) {
-    }
+    public record Run(List<String> events, Reason verdict) {}
 
     /** @param pools makes a pool, whose processes are new */
     public static DeterminismCheck run(Supplier<SeedPool> pools, long seed) throws IOException, InterruptedException {
@@ -23,9 +22,13 @@ public record DeterminismCheck(Run first, Run second) {
 
     private static Run runInNewJvm(Supplier<SeedPool> pools, long seed) throws IOException, InterruptedException {
         try (SeedPool pool = pools.get()) {
-            SeedPool.Stored run = pool.store(seed).filter(each -> Files.exists(each.folder().resolve("results.edn")))
-                    .orElseThrow(() -> new BuildException("--check-determinism: the test was aborted, so there is "
-                            + "nothing to compare. Run it without this option to see why"));
+            SeedPool.Stored run =
+                    pool.store(seed)
+                            .filter(each -> Files.exists(each.folder().resolve("results.edn")))
+                            .orElseThrow(() ->
+                                    new BuildException(
+                                            "--check-determinism: the test was aborted, so there is "
+                                                    + "nothing to compare. Run it without this option to see why"));
             return new Run(Files.readAllLines(run.folder().resolve("history.edn")), run.reason());
         }
     }

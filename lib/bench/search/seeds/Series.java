@@ -27,8 +27,7 @@ public record Series(LongFunction<Run> runs, long first, List<Run> checks, Optio
         SEARCH_OF_LONG_IDS
     }
 
-    public record Run(TestOptions test, Origin origin) {
-    }
+    public record Run(TestOptions test, Origin origin) {}
 
     public static Series of(Variants variants) {
         return new Series(variants::run, 1, List.of(), Optional.empty());

@@ -12,15 +12,21 @@ public final class SeriesRunner {
     private final SearchProgress progress;
     private final long startNanos = System.nanoTime();
     private final List<Tally> pieces = new ArrayList<>();
+
     /** The runs of pieces that have not ended, by their numbers. */
     private final Map<Long, Tally> unfinished = new HashMap<>();
+
     /** If a failure ends the series: the runs that have begun and do not count yet, in order. */
     private final Queue<Long> uncounted = new ConcurrentLinkedQueue<>();
+
     private final Set<Long> ended = new HashSet<>();
+
     /** Runs after the first failure do not count, even if a quicker process has made them. */
     private volatile long last = Long.MAX_VALUE;
+
     private long ran;
     private int failed;
+
     /** After a signal the workers are dying, and their further runs would look broken. */
     private boolean isOver;
 
@@ -43,7 +49,9 @@ public final class SeriesRunner {
     public void run(SeedPool pool, Stream<Seeds> work, UnaryOperator<Tally> naming, SeedPool.Listener sink)
             throws IOException, InterruptedException {
         try {
-            pool.run(work.takeWhile(this::begins), run -> addRun(naming.apply(run)),
+            pool.run(
+                    work.takeWhile(this::begins),
+                    run -> addRun(naming.apply(run)),
                     piece -> addPiece(naming.apply(piece), sink));
         } finally {
             ShutdownHook.haltIfEnding();
@@ -85,8 +93,9 @@ public final class SeriesRunner {
 
     /** The result so far, after a signal. That reaches the workers, too, and may have broken their last runs. */
     public synchronized Result interrupt() {
-        pieces.removeIf(piece -> piece.ran() == 1 // a larger piece has other runs, and has been reported
-                && piece.failures().stream().anyMatch(Tally.Failure::mayBeInterrupted));
+        pieces.removeIf(piece ->
+                piece.ran() == 1 // a larger piece has other runs, and has been reported
+                        && piece.failures().stream().anyMatch(Tally.Failure::mayBeInterrupted));
         unfinished.values().stream().filter(run -> run.worst().ending() != Status.BROKEN).forEach(pieces::add);
         return end();
     }
@@ -94,7 +103,8 @@ public final class SeriesRunner {
     public synchronized Result end() {
         isOver = true;
         unfinished.clear();
-        return new Result(pieces.stream().filter(piece -> piece.seeds().first() <= last).toList(),
+        return new Result(
+                pieces.stream().filter(piece -> piece.seeds().first() <= last).toList(),
                 (System.nanoTime() - startNanos) / 1e9);
     }
 }

@@ -20,34 +20,47 @@ import bench.search.RecordedRun;
 public final class CounterexampleSearch {
     /** However slow the nodes are, this many candidates are tried. */
     private static final int FIRST_GUESSES = 3;
+
     /** The budget allows for this many candidates whose nodes loop or hang until a watchdog stops them. */
     private static final int MAX_STOPPED_RUNS = 3;
+
     /** If a bug needs a size, finding that size to within a factor of two costs as much as this many whole runs. */
     private static final int THRESHOLD_RUNS = 6;
+
     /** The user waits for the trace, however much such a run costs. */
     private static final int MAX_BUDGETS = 4;
+
     /** Most candidates miss a bug that depends on elections, so its search gets this many budgets. */
     private static final int CONSENSUS_BUDGETS = 3;
+
     /** The share of these that may go into finding a first short run. The rest makes that one small. */
     private static final double EXCERPTS_SHARE = 0.7;
 
     private final RecordedRun large;
+
     /** The large run as a scenario. */
     private final TestOptions whole;
+
     /** False if somebody wrote a scenario that asks more than a run does. That is shrunk as it was written. */
     private final boolean staysFair;
+
     private final Optional<PostRecoveryRequests> postRecoveryRequests;
+
     /** Whether nodes that must agree in spite of faults have given a wrong answer. */
     private final boolean dependsOnElections;
+
     private final Symptoms symptoms;
     private final Player player;
     private final Listener listener;
     private final ToDoubleFunction<RunResult> budgetShare;
     private final BooleanSupplier isLate;
+
     /** The result of each test that has run; empty unless it fails as the large run does. */
     private final Map<TestOptions, Optional<Failure>> tried = new HashMap<>();
+
     /** Each candidate that was the smallest at some time, the latest last. */
     private final SequencedSet<TestOptions> smallestSoFar = new LinkedHashSet<>();
+
     private int fewestOperations;
     private double spentShare;
 
@@ -66,8 +79,7 @@ public final class CounterexampleSearch {
          *
          * @param run the failing run of the candidate
          */
-        default void foundSmaller(ShrinkResult soFar, RunResult run) {
-        }
+        default void foundSmaller(ShrinkResult soFar, RunResult run) {}
     }
 
     /** A search that ends at a moment in real time. */
@@ -81,26 +93,43 @@ public final class CounterexampleSearch {
     }
 
     /** A search that ends after an estimated processor time, or earlier if the user's time limit is over. */
-    public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs,
-                                                BooleanSupplier isLate) {
-        double budgetMillis = !large.test().follows(Rule.SHRINK_SIZES) ? costs.shrinkMillis()
-                : Math.clamp(THRESHOLD_RUNS * costs.millis(large.result()), costs.shrinkMillis(),
-                        MAX_BUDGETS * costs.shrinkMillis());
-        return new CounterexampleSearch(large, player, listener,
-                run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / budgetMillis, isLate);
+    public static CounterexampleSearch withWork(
+            RecordedRun large, Player player, Listener listener, CostModel costs, BooleanSupplier isLate) {
+        double budgetMillis =
+                !large.test().follows(Rule.SHRINK_SIZES)
+                        ? costs.shrinkMillis()
+                        : Math.clamp(
+                                THRESHOLD_RUNS * costs.millis(large.result()),
+                                costs.shrinkMillis(),
+                                MAX_BUDGETS * costs.shrinkMillis());
+        return new CounterexampleSearch(
+                large,
+                player,
+                listener,
+                run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / budgetMillis,
+                isLate);
     }
 
-    private CounterexampleSearch(RecordedRun large, Player player, Listener listener,
-                                 ToDoubleFunction<RunResult> budgetShare, BooleanSupplier isLate) {
+    private CounterexampleSearch(
+            RecordedRun large,
+            Player player,
+            Listener listener,
+            ToDoubleFunction<RunResult> budgetShare,
+            BooleanSupplier isLate) {
         this.large = large;
         this.whole = asScenario(large);
         this.fewestOperations = new ShrinkResult(whole, whole, 0, 0).operationsBefore();
         this.staysFair = !large.test().hasPlan() || ScenarioRepair.isFair(whole, whole.settings().nodes());
         this.postRecoveryRequests = PostRecoveryRequests.forFailure(whole, large.result().cause(), staysFair);
-        this.dependsOnElections = whole.newWorkload().coordination() == Coordination.CONSENSUS
-                && whole.availability() == null && !whole.plan().faults().isEmpty() && !whole.hasOwnRequests()
-                && postRecoveryRequests.isEmpty() && !whole.follows(Rule.SHRINK_SIZES) && large.result().failure().isEmpty()
-                && !large.result().isStuck();
+        this.dependsOnElections =
+                whole.newWorkload().coordination() == Coordination.CONSENSUS
+                        && whole.availability() == null
+                        && !whole.plan().faults().isEmpty()
+                        && !whole.hasOwnRequests()
+                        && postRecoveryRequests.isEmpty()
+                        && !whole.follows(Rule.SHRINK_SIZES)
+                        && large.result().failure().isEmpty()
+                        && !large.result().isStuck();
         this.symptoms = Symptoms.of(large);
         this.player = player;
         this.listener = listener;
@@ -125,13 +154,15 @@ public final class CounterexampleSearch {
         if ((isBroken || needsFingerprints) && play(whole, recorder).isEmpty() && isBroken) {
             return Optional.empty();
         }
-        TestOptions byCause = whole.withPlan(whole.plan().withMishaps(List.of()).withCausalMishaps(recorder.messageFaults()));
-        Shrinker shrinker = new Shrinker(candidate -> attempt(candidate).map(Failure::evidence), this::keep,
-                this::isOver);
+        TestOptions byCause =
+                whole.withPlan(whole.plan().withMishaps(List.of()).withCausalMishaps(recorder.messageFaults()));
+        Shrinker shrinker =
+                new Shrinker(candidate -> attempt(candidate).map(Failure::evidence), this::keep, this::isOver);
         Evidence evidence = Evidence.of(whole, large.result(), large.result().cause(), recorder::deliveryTimes);
-        TestOptions small = dependsOnElections && cutOffAfterViolation(evidence)
-                ? shrinkExcerpt(byCause, evidence, shrinker)
-                : shrinker.shrink(staysFair ? ScenarioRepair.shrinkablePart(byCause) : byCause, evidence);
+        TestOptions small =
+                dependsOnElections && cutOffAfterViolation(evidence)
+                        ? shrinkExcerpt(byCause, evidence, shrinker)
+                        : shrinker.shrink(staysFair ? ScenarioRepair.shrinkablePart(byCause) : byCause, evidence);
         smallestSoFar.addLast(small);
         if (!Shrinker.keepsAllRequests(whole)) {
             new NodeRemover(small, this::attempt, this::keep, this::isOver).removeIdleNodes();
@@ -156,8 +187,10 @@ public final class CounterexampleSearch {
      * repeat a run exactly, whereas their causes do so only roughly.
      */
     private boolean cutOffAfterViolation(Evidence evidence) {
-        Optional<TestOptions> beginning = WitnessSlices.of(whole, evidence).reduce((_, wider) -> wider)
-                .filter(candidate -> attempt(candidate).isPresent());
+        Optional<TestOptions> beginning =
+                WitnessSlices.of(whole, evidence)
+                        .reduce((_, wider) -> wider)
+                        .filter(candidate -> attempt(candidate).isPresent());
         beginning.ifPresent(this::keep);
         return beginning.isPresent();
     }
@@ -165,13 +198,16 @@ public final class CounterexampleSearch {
     /** Shrinks the first short run that fails, or else the run up to its violation. */
     private TestOptions shrinkExcerpt(TestOptions byCause, Evidence evidence, Shrinker shrinker) {
         List<TestOptions> slices = WitnessSlices.of(byCause, evidence).toList();
-        Optional<TestOptions> excerpt = Stream
-                .concat(slices.stream().filter(slice -> slice.plan().calls().size() <= Shrinker.SMALL_SLICE),
-                        RunWindows.of(byCause, evidence))
-                .takeWhile(_ -> !isOver() && spentShare < EXCERPTS_SHARE)
-                .filter(candidate -> attempt(candidate).isPresent()).findFirst();
+        Optional<TestOptions> excerpt =
+                Stream.concat(
+                                slices.stream().filter(slice -> slice.plan().calls().size() <= Shrinker.SMALL_SLICE),
+                                RunWindows.of(byCause, evidence))
+                        .takeWhile(_ -> !isOver() && spentShare < EXCERPTS_SHARE)
+                        .filter(candidate -> attempt(candidate).isPresent())
+                        .findFirst();
         excerpt.ifPresent(this::keep);
-        return shrinker.shrink(excerpt.orElse(slices.getLast()),
+        return shrinker.shrink(
+                excerpt.orElse(slices.getLast()),
                 excerpt.flatMap(this::attempt).map(Failure::evidence).orElse(evidence));
     }
 
@@ -181,9 +217,15 @@ public final class CounterexampleSearch {
         if (extended.equals(small)) {
             return;
         }
-        Shrinker shrinker = new Shrinker(
-                candidate -> withCalmRequests(candidate).filter(candidate::equals).flatMap(this::attempt)
-                        .map(Failure::evidence), this::keep, this::isOver);
+        Shrinker shrinker =
+                new Shrinker(
+                        candidate ->
+                                withCalmRequests(candidate)
+                                        .filter(candidate::equals)
+                                        .flatMap(this::attempt)
+                                        .map(Failure::evidence),
+                        this::keep,
+                        this::isOver);
         attempt(extended).ifPresent(failure -> smallestSoFar.addLast(shrinker.shrink(extended, failure.evidence())));
     }
 
@@ -197,9 +239,10 @@ public final class CounterexampleSearch {
 
     /** Empty unless a candidate also fails again, in the form in which it is stored. */
     private Optional<ShrinkResult> confirmed(TestOptions candidate) {
-        return attempt(candidate).map(failure -> numbered(completed(candidate).orElseThrow(), failure))
-                .flatMap(scenario -> play(scenario, new MessageFaultRecorder(scenario))
-                        .map(failure -> result(scenario, failure)));
+        return attempt(candidate)
+                .map(failure -> numbered(completed(candidate).orElseThrow(), failure))
+                .flatMap(scenario ->
+                        play(scenario, new MessageFaultRecorder(scenario)).map(failure -> result(scenario, failure)));
     }
 
     private ShrinkResult result(TestOptions scenario, Failure failure) {
@@ -248,9 +291,17 @@ public final class CounterexampleSearch {
         RecordedRun run = RecordedRun.of(test, player, Journal.all(List.of(recorder, roles)));
         spentShare += budgetShare.applyAsDouble(run.result()) / (dependsOnElections ? CONSENSUS_BUDGETS : 1);
         boolean isSameBug = large.result().failsLike(run.result()) && symptoms.areKeptBy(Symptoms.of(run));
-        tried.put(test, !isSameBug ? Optional.empty() : Optional.of(new Failure(run.result(),
-                Evidence.of(test, run.result(), large.result().cause(), recorder::deliveryTimes),
-                run.schedule().mishaps(), roles.roles())));
+        tried.put(
+                test,
+                !isSameBug
+                        ? Optional.empty()
+                        : Optional.of(
+                                new Failure(
+                                        run.result(),
+                                        Evidence.of(
+                                                test, run.result(), large.result().cause(), recorder::deliveryTimes),
+                                        run.schedule().mishaps(),
+                                        roles.roles())));
         return tried.get(test);
     }
 }

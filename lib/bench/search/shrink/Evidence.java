@@ -19,29 +19,37 @@ import bench.workload.model.QuietRun;
  * @param endNanos  when the last of them ended, or an invariant was broken if that is later
  * @param otherKeys the calls that use only keys which the proof does not use
  */
-public record Evidence(SortedSet<Integer> proof, Set<Integer> tries, long endNanos, Set<Integer> otherKeys,
-                       Supplier<DeliveryTimes> timetable) {
+public record Evidence(
+        SortedSet<Integer> proof,
+        Set<Integer> tries,
+        long endNanos,
+        Set<Integer> otherKeys,
+        Supplier<DeliveryTimes> timetable) {
 
     /**
      * @param scenario its plan has the operations of the run
      * @param cause    the failure that is to be kept
      */
-    public static Evidence of(TestOptions scenario, RunResult run, Reason cause,
-                              Supplier<DeliveryTimes> deliveryTimes) {
+    public static Evidence of(
+            TestOptions scenario, RunResult run, Reason cause, Supplier<DeliveryTimes> deliveryTimes) {
         History history = run.history();
         ToIntFunction<Op> indexer = scenario.plan().callIndexer(scenario.settings());
         Map<Op, Integer> calls = new TreeMap<>(Comparator.comparingInt(Op::index));
         history.invocations().forEach(op -> calls.put(op, indexer.applyAsInt(op)));
         List<Op> proof = witnesses(run, cause).stream().map(history::invocationOf).toList();
         SortedSet<Integer> proving = proof.stream().map(calls::get).collect(Collectors.toCollection(TreeSet::new));
-        Set<Integer> tries = QuietRun.firstTry(proof).stream()
-                .flatMap(first -> IntStream.rangeClosed(calls.get(first), calls.get(proof.getLast())).boxed())
-                .collect(Collectors.toSet());
+        Set<Integer> tries =
+                QuietRun.firstTry(proof).stream()
+                        .flatMap(first -> IntStream.rangeClosed(calls.get(first), calls.get(proof.getLast())).boxed())
+                        .collect(Collectors.toSet());
         proving.addAll(tries);
         long brokenNanos = violation(run, cause).flatMap(Violation::moment).map(Violation.Moment::nanos).orElse(0L);
-        return new Evidence(proving, tries,
+        return new Evidence(
+                proving,
+                tries,
                 proof.stream().mapToLong(op -> history.completionOf(op).time()).reduce(brokenNanos, Math::max),
-                otherKeys(run, proof).map(calls::get).collect(Collectors.toSet()), deliveryTimes);
+                otherKeys(run, proof).map(calls::get).collect(Collectors.toSet()),
+                deliveryTimes);
     }
 
     private static List<Op> witnesses(RunResult run, Reason cause) {
@@ -49,7 +57,8 @@ public record Evidence(SortedSet<Integer> proof, Set<Integer> tries, long endNan
             return run.history().invocations().reduce((_, later) -> later).stream().toList();
         }
         return violation(run, cause).stream()
-                .flatMap(first -> Stream.concat(first.premises().stream(), first.operations().stream())).toList();
+                .flatMap(first -> Stream.concat(first.premises().stream(), first.operations().stream()))
+                .toList();
     }
 
     private static Optional<Violation> violation(RunResult run, Reason cause) {
@@ -61,10 +70,18 @@ public record Evidence(SortedSet<Integer> proof, Set<Integer> tries, long endNan
         KeyAccess.Reader accesses = run.test().newWorkload()::accesses;
         Function<Op, Stream<?>> keys = op -> keys(run.history(), accesses, op);
         Set<Object> proven = proof.stream().flatMap(keys).collect(Collectors.toSet());
-        Set<String> kindsWithKeys = run.history().invocations().filter(op -> keys.apply(op).findAny().isPresent())
-                .map(Op::f).collect(Collectors.toSet());
-        return run.history().invocations().filter(op -> !proven.isEmpty() && kindsWithKeys.contains(op.f())
-                && keys.apply(op).noneMatch(proven::contains));
+        Set<String> kindsWithKeys =
+                run.history()
+                        .invocations()
+                        .filter(op -> keys.apply(op).findAny().isPresent())
+                        .map(Op::f)
+                        .collect(Collectors.toSet());
+        return run.history()
+                .invocations()
+                .filter(op ->
+                        !proven.isEmpty()
+                                && kindsWithKeys.contains(op.f())
+                                && keys.apply(op).noneMatch(proven::contains));
     }
 
     private static Stream<?> keys(History history, KeyAccess.Reader accesses, Op invocation) {

@@ -10,5 +10,4 @@ import bench.run.result.RunResult;
  * @param mishaps those that happened, with the numbers that the messages had in this run
  * @param roles   one for each node, in the order of the nodes
  */
-record Failure(RunResult run, Evidence evidence, List<Mishap> mishaps, List<RoleRecorder.Role> roles) {
-}
+record Failure(RunResult run, Evidence evidence, List<Mishap> mishaps, List<RoleRecorder.Role> roles) {}

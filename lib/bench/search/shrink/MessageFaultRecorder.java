@@ -17,15 +17,21 @@ import bench.run.simulation.StartTimes;
 /** Records what happens to the messages of a replay, and knows each by its fingerprint. */
 final class MessageFaultRecorder implements Journal {
     private final Fingerprinter fingerprinter;
+
     /** A scenario cannot delay what is sent before the last node starts. */
     private final long startNanos;
+
     private final boolean hasFixedLatency;
     private final SequencedMap<Long, Sent> messages = new LinkedHashMap<>();
+
     /** The clients' requests that are under way, each with the index of its call. */
     private final Map<Long, Integer> requests = new HashMap<>();
+
     private final Map<Integer, Long> callNanos = new HashMap<>();
+
     /** By link, the highest number of a message that has arrived. */
     private final Map<List<String>, Long> newestArrivals = new HashMap<>();
+
     /** By link, since when a partition blocks it. */
     private final Map<List<String>, Long> blockedNanos = new HashMap<>();
 
@@ -70,7 +76,7 @@ final class MessageFaultRecorder implements Journal {
                 sent.arrivalNanos = nanos;
                 sent.isOvertaken = newestArrivals.merge(List.of(src, dest), id, Math::max) > id;
             }
-            default -> { }
+            default -> {}
         }
         if (!hasFixedLatency) {
             keepSideOfPartition(nanos, event);
@@ -83,18 +89,24 @@ final class MessageFaultRecorder implements Journal {
      */
     private void keepSideOfPartition(long nanos, Event event) {
         switch (event) {
-            case Event.Fault(_, _, _, Partition partition) -> partition.drops().forEach((dest, sources) ->
-                    sources.forEach(src -> blockedNanos.putIfAbsent(List.of(src, dest), nanos)));
+            case Event.Fault(_, _, _, Partition partition) ->
+                    partition
+                            .drops()
+                            .forEach((dest, sources) ->
+                                    sources.forEach(src -> blockedNanos.putIfAbsent(List.of(src, dest), nanos)));
             case Event.Fault fault when fault.type() == FaultType.PARTITION -> blockedNanos.clear();
-            case Event.Lost lost when lost.why() == Event.Loss.CUT && messages.get(lost.id()) instanceof Sent sent
-                    && nanos > sent.nanos -> {
+            case Event.Lost lost
+                    when lost.why() == Event.Loss.CUT
+                            && messages.get(lost.id()) instanceof Sent sent
+                            && nanos > sent.nanos -> {
                 sent.arrivalNanos = nanos;
                 sent.isOvertaken = true;
             }
-            case Event.Recv(long id, String src, String dest) when messages.get(id) instanceof Sent sent
-                    && blockedNanos.get(List.of(src, dest)) instanceof Long since ->
+            case Event.Recv(long id, String src, String dest)
+                    when messages.get(id) instanceof Sent sent
+                            && blockedNanos.get(List.of(src, dest)) instanceof Long since ->
                     sent.arrivalNanos = Math.max(sent.nanos, since - 1);
-            default -> { }
+            default -> {}
         }
     }
 
@@ -104,16 +116,26 @@ final class MessageFaultRecorder implements Journal {
     }
 
     DeliveryTimes deliveryTimes() {
-        return new DeliveryTimes(messages.values().stream().filter(sent -> sent.nanos >= startNanos)
-                .flatMap(sent -> messageFault(sent, sent.arrivalNanos >= 0).stream()).toList(), callNanos);
+        return new DeliveryTimes(
+                messages.values().stream()
+                        .filter(sent -> sent.nanos >= startNanos)
+                        .flatMap(sent -> messageFault(sent, sent.arrivalNanos >= 0).stream())
+                        .toList(),
+                callNanos);
     }
 
     private static Optional<MessageFault> messageFault(Sent sent, boolean isDelayed) {
         if (sent.isLost || sent.arrivals > 1) {
-            return Optional.of(new MessageFault(sent.fingerprint, sent.isLost ? Kind.LOSS : Kind.DUPLICATION,
-                    sent.nanos, 0));
+            return Optional.of(
+                    new MessageFault(sent.fingerprint, sent.isLost ? Kind.LOSS : Kind.DUPLICATION, sent.nanos, 0));
         }
-        return !isDelayed ? Optional.empty() : Optional.of(new MessageFault(sent.fingerprint,
-                sent.isOvertaken ? Kind.REORDERING : Kind.DELAY, sent.arrivalNanos, sent.arrivalNanos - sent.nanos));
+        return !isDelayed
+                ? Optional.empty()
+                : Optional.of(
+                        new MessageFault(
+                                sent.fingerprint,
+                                sent.isOvertaken ? Kind.REORDERING : Kind.DELAY,
+                                sent.arrivalNanos,
+                                sent.arrivalNanos - sent.nanos));
     }
 }

@@ -28,8 +28,11 @@ final class NodeRemover {
      * @param trial     runs a scenario, unless it has run before; empty unless it fails as the original run does
      * @param onSmaller gets each scenario with fewer nodes that keeps the bug
      */
-    NodeRemover(TestOptions full, Function<TestOptions, Optional<Failure>> trial, Consumer<TestOptions> onSmaller,
-                BooleanSupplier isOver) {
+    NodeRemover(
+            TestOptions full,
+            Function<TestOptions, Optional<Failure>> trial,
+            Consumer<TestOptions> onSmaller,
+            BooleanSupplier isOver) {
         this.full = full;
         this.trial = trial;
         this.onSmaller = onSmaller;
@@ -69,23 +72,29 @@ final class NodeRemover {
             return false;
         }
         Optional<Failure> failure = trial.apply(fewer);
-        return failure.isPresent() && keepsRoles(fewer.settings().nodes(), failure.get())
+        return failure.isPresent()
+                && keepsRoles(fewer.settings().nodes(), failure.get())
                 && withoutOneStep(fewer, failure.get()).allMatch(this::isSeenToPass)
                 && (isSeenToPass(withLongPauses(fewer)) || isSeenToFail(withLongPauses(full)));
     }
 
     /** A fault or a mishap goes with its node. One of each kind has to stay. */
     private static Set<Object> kindsOfFaults(Plan plan) {
-        return Stream.<Object>concat(plan.faults().stream().filter(Plan.FaultChange::begins)
-                        .map(Plan.FaultChange::fault), plan.causalMishaps().stream().map(MessageFault::kind))
+        return Stream.<Object>concat(
+                        plan.faults().stream().filter(Plan.FaultChange::begins).map(Plan.FaultChange::fault),
+                        plan.causalMishaps().stream().map(MessageFault::kind))
                 .collect(Collectors.toSet());
     }
 
     private boolean keepsRoles(List<String> nodes, Failure failure) {
         Optional<Failure> ofFull = trial.apply(full);
-        return ofFull.isPresent() && nodes.stream().allMatch(node -> keepsRole(
-                ofFull.get().roles().get(full.settings().nodes().indexOf(node)),
-                failure.roles().get(nodes.indexOf(node)), nodes.size() - 1));
+        return ofFull.isPresent()
+                && nodes.stream()
+                        .allMatch(node ->
+                                keepsRole(
+                                        ofFull.get().roles().get(full.settings().nodes().indexOf(node)),
+                                        failure.roles().get(nodes.indexOf(node)),
+                                        nodes.size() - 1));
     }
 
     /**
@@ -106,14 +115,16 @@ final class NodeRemover {
     /** The scenario without each of its faults, mishaps and calls in turn, except for calls that always stay. */
     private static Stream<TestOptions> withoutOneStep(TestOptions scenario, Failure failure) {
         Plan plan = scenario.plan();
-        Stream<TestOptions> faults = Reductions.faults(plan).stream()
-                .map(fault -> Reductions.withoutFaults(scenario, List.of(fault)));
-        Stream<TestOptions> mishaps = plan.causalMishaps().stream()
-                .map(messageFault -> Reductions.withoutMishaps(scenario, List.of(messageFault)));
-        Stream<TestOptions> calls = IntStream.range(0, plan.calls().size())
-                .filter(call -> !failure.evidence().tries().contains(call))
-                .mapToObj(call -> Reductions.withCalls(scenario, other -> other != call))
-                .filter(rest -> rest.plan().endsWithFinalRead() || !plan.endsWithFinalRead());
+        Stream<TestOptions> faults =
+                Reductions.faults(plan).stream().map(fault -> Reductions.withoutFaults(scenario, List.of(fault)));
+        Stream<TestOptions> mishaps =
+                plan.causalMishaps().stream()
+                        .map(messageFault -> Reductions.withoutMishaps(scenario, List.of(messageFault)));
+        Stream<TestOptions> calls =
+                IntStream.range(0, plan.calls().size())
+                        .filter(call -> !failure.evidence().tries().contains(call))
+                        .mapToObj(call -> Reductions.withCalls(scenario, other -> other != call))
+                        .filter(rest -> rest.plan().endsWithFinalRead() || !plan.endsWithFinalRead());
         return Stream.of(faults, mishaps, calls).flatMap(each -> each);
     }
 

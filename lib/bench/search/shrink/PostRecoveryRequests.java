@@ -26,30 +26,40 @@ import bench.workload.generator.Invocation;
 final class PostRecoveryRequests {
 
     /** The last one is what the checkers of logs and transactions say if none of their requests succeeds. */
-    private static final Set<String> ANOMALIES = Set.of(Stats.NEVER_SUCCEEDED, Stats.UNAVAILABLE,
-            LivenessChecker.NO_ANSWERS, LivenessChecker.FAILED_REQUESTS, MajorityChecker.STALLED_MAJORITY,
-            RequirementChecker.DEAF_NODE, Violation.NOTHING_TO_JUDGE);
+    private static final Set<String> ANOMALIES =
+            Set.of(
+                    Stats.NEVER_SUCCEEDED,
+                    Stats.UNAVAILABLE,
+                    LivenessChecker.NO_ANSWERS,
+                    LivenessChecker.FAILED_REQUESTS,
+                    MajorityChecker.STALLED_MAJORITY,
+                    RequirementChecker.DEAF_NODE,
+                    Violation.NOTHING_TO_JUDGE);
+
     /** Requests that are this far apart do not conflict: five round trips at the highest latency of a level. */
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Workload workload;
     private final Coordination coordination;
     private final boolean getsFinalPhase;
+
     /** Added requests come from the whole run, so that they have values which its checker accepts. */
     private final Map<Kind, List<Plan.Call>> ofWholeRun;
+
     private final Map<KeyAccess, Integer> writeCounts;
 
     /** As for the liveness checker, transactions that write and those that only read are two kinds. */
-    private record Kind(String f, boolean writes) {
-    }
+    private record Kind(String f, boolean writes) {}
 
     private PostRecoveryRequests(TestOptions whole, boolean getsFinalPhase) {
         this.workload = whole.newWorkload();
         this.coordination = workload.coordination();
         this.getsFinalPhase = getsFinalPhase;
         this.ofWholeRun = byKind(whole.plan().calls());
-        this.writeCounts = whole.plan().calls().stream().flatMap(this::writes)
-                .collect(Collectors.toMap(write -> write, _ -> 1, Integer::sum));
+        this.writeCounts =
+                whole.plan().calls().stream()
+                        .flatMap(this::writes)
+                        .collect(Collectors.toMap(write -> write, _ -> 1, Integer::sum));
     }
 
     /**
@@ -59,12 +69,16 @@ final class PostRecoveryRequests {
      * @param getsFinalPhase whether {@link ScenarioRepair} completes the candidates
      */
     static Optional<PostRecoveryRequests> forFailure(TestOptions whole, Reason cause, boolean getsFinalPhase) {
-        boolean hasNoExcuse = Objects.equals(whole.availability(), 1.0)
-                && whole.plan().faults().stream().noneMatch(change -> change.fault().has(Property.STOPS_NODE));
+        boolean hasNoExcuse =
+                Objects.equals(whole.availability(), 1.0)
+                        && whole.plan().faults().stream().noneMatch(change -> change.fault().has(Property.STOPS_NODE));
         boolean isLiveness = cause.anomalies().stream().limit(1).anyMatch(ANOMALIES::contains);
-        boolean getsRepeated = whole.follows(Rule.TOLERATE_FAILED_REQUESTS) || whole.follows(Rule.TOLERATE_STARVATION)
-                || whole.hasOwnRequests();
-        return !isLiveness || hasNoExcuse || getsRepeated ? Optional.empty()
+        boolean getsRepeated =
+                whole.follows(Rule.TOLERATE_FAILED_REQUESTS)
+                        || whole.follows(Rule.TOLERATE_STARVATION)
+                        || whole.hasOwnRequests();
+        return !isLiveness || hasNoExcuse || getsRepeated
+                ? Optional.empty()
                 : Optional.of(new PostRecoveryRequests(whole, getsFinalPhase));
     }
 
@@ -73,15 +87,19 @@ final class PostRecoveryRequests {
      * are too few for the share of {@code --availability}.
      */
     Optional<TestOptions> addTo(TestOptions candidate) {
-        Plan plan = ScenarioRepair.healed(candidate.plan()).withCausalMishaps(ScenarioRepair.beforeRecovery(candidate.plan()));
+        Plan plan =
+                ScenarioRepair.healed(candidate.plan())
+                        .withCausalMishaps(ScenarioRepair.beforeRecovery(candidate.plan()));
         List<Plan.Call> calls = new ArrayList<>(plan.calls());
         List<Plan.Call> finalReads = new ArrayList<>();
         while (!calls.isEmpty() && calls.getLast().isFinal()) {
             finalReads.addFirst(calls.removeLast());
         }
         Set<Plan.Call> calm = calmAmong(calls, calmNanos(plan));
-        long nanos = Math.max(calmNanos(plan),
-                plan.calls().stream().mapToLong(Plan.Call::nanos).max().orElse(0) + PAUSE_NANOS);
+        long nanos =
+                Math.max(
+                        calmNanos(plan),
+                        plan.calls().stream().mapToLong(Plan.Call::nanos).max().orElse(0) + PAUSE_NANOS);
         Set<String> exempt = exemptOperations(candidate);
         for (List<Plan.Call> same : byKind(calls).values()) {
             if (exempt.contains(same.getLast().invocation().f())) {
@@ -145,10 +163,17 @@ final class PostRecoveryRequests {
 
     /** Any node may be the leader. It must be asked last, or its followers seem to refuse for no reason. */
     private List<String> nodesToAsk(TestOptions candidate, List<Plan.Call> ofKind, Set<Plan.Call> calm) {
-        List<String> nodes = coordination != Coordination.CONSENSUS ? List.of(ofKind.getLast().node())
-                : candidate.settings().nodes().subList(0, candidate.settings().nodesWithClients());
-        boolean areAsked = ofKind.reversed().stream().limit(nodes.size()).filter(calm::contains).map(Plan.Call::node)
-                .toList().containsAll(nodes);
+        List<String> nodes =
+                coordination != Coordination.CONSENSUS
+                        ? List.of(ofKind.getLast().node())
+                        : candidate.settings().nodes().subList(0, candidate.settings().nodesWithClients());
+        boolean areAsked =
+                ofKind.reversed().stream()
+                        .limit(nodes.size())
+                        .filter(calm::contains)
+                        .map(Plan.Call::node)
+                        .toList()
+                        .containsAll(nodes);
         return areAsked ? List.of() : nodes;
     }
 
@@ -159,11 +184,13 @@ final class PostRecoveryRequests {
         calls.stream().flatMap(this::writes).forEach(write -> unused.merge(write, -1, Integer::sum));
         return Stream.concat(Stream.of(model), ofKind.stream())
                 .filter(call -> writes(call).allMatch(write -> unused.get(write) > 0))
-                .map(Plan.Call::invocation).findFirst();
+                .map(Plan.Call::invocation)
+                .findFirst();
     }
 
     private Map<Kind, List<Plan.Call>> byKind(List<Plan.Call> calls) {
-        return calls.stream().filter(call -> !call.isFinal())
+        return calls.stream()
+                .filter(call -> !call.isFinal())
                 .collect(Collectors.groupingBy(this::kindOf, LinkedHashMap::new, Collectors.toList()));
     }
 

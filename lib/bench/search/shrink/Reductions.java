@@ -21,11 +21,11 @@ import bench.workload.generator.Invocation;
 /** The ways to make a scenario smaller. None of them runs it. */
 final class Reductions {
     private static final long MILLI = 1_000_000;
+
     /** A quarter of it has several parts. */
     private static final int LONG_LIST = 8;
 
-    private Reductions() {
-    }
+    private Reductions() {}
 
     /** Keeps the calls with these indices in the order of time, and the mishaps of their messages. */
     static TestOptions withCalls(TestOptions scenario, IntPredicate isKept) {
@@ -33,16 +33,22 @@ final class Reductions {
         Comparator<Integer> byTime = Comparator.comparingLong(index -> plan.calls().get(index).nanos());
         List<Plan.Call> calls = new ArrayList<>();
         Map<Integer, Integer> newIndices = new HashMap<>();
-        IntStream.range(0, plan.calls().size()).filter(isKept).boxed().sorted(byTime).forEach(index -> {
-            newIndices.put(index, calls.size());
-            calls.add(plan.calls().get(index));
-        });
+        IntStream.range(0, plan.calls().size())
+                .filter(isKept)
+                .boxed()
+                .sorted(byTime)
+                .forEach(index -> {
+                    newIndices.put(index, calls.size());
+                    calls.add(plan.calls().get(index));
+                });
         List<MessageFault> messageFaults = new ArrayList<>();
         for (MessageFault messageFault : plan.causalMishaps()) {
             if (!(messageFault.message().cause() instanceof Fingerprint.Operation(int call))) {
                 messageFaults.add(messageFault);
             } else if (newIndices.containsKey(call)) {
-                messageFaults.add(messageFault.with(messageFault.message().with(new Fingerprint.Operation(newIndices.get(call)))));
+                messageFaults.add(
+                        messageFault.with(
+                                messageFault.message().with(new Fingerprint.Operation(newIndices.get(call)))));
             }
         }
         return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(messageFaults));
@@ -88,13 +94,22 @@ final class Reductions {
 
     /** Keeps the faults that are active at some time in this span, and the mishaps of the messages sent in it. */
     static TestOptions during(TestOptions scenario, long beginNanos, long endNanos) {
-        TestOptions fewer = withFaults(scenario, faults(scenario.plan()).stream().filter(fault ->
-                fault.getFirst().nanos() <= endNanos
-                        && (fault.getLast().begins() || fault.getLast().nanos() > beginNanos)).toList());
-        return withMishaps(fewer, scenario.plan().causalMishaps().stream().filter(messageFault -> {
-            long sentNanos = messageFault.nanos() - messageFault.transitNanos();
-            return beginNanos <= sentNanos && sentNanos <= endNanos;
-        }).toList());
+        TestOptions fewer =
+                withFaults(
+                        scenario,
+                        faults(scenario.plan()).stream()
+                                .filter(fault ->
+                                        fault.getFirst().nanos() <= endNanos
+                                                && (fault.getLast().begins() || fault.getLast().nanos() > beginNanos))
+                                .toList());
+        return withMishaps(
+                fewer,
+                scenario.plan().causalMishaps().stream()
+                        .filter(messageFault -> {
+                            long sentNanos = messageFault.nanos() - messageFault.transitNanos();
+                            return beginNanos <= sentNanos && sentNanos <= endNanos;
+                        })
+                        .toList());
     }
 
     private static <T> List<T> without(List<T> all, List<T> dropped) {
@@ -114,7 +129,8 @@ final class Reductions {
             long nanos = call.isFinal() ? call.nanos() : deliveryTimes.callNanos().getOrDefault(i, call.nanos());
             calls.set(i, new Plan.Call(nanos, call.node(), call.worker(), call.invocation()));
         }
-        return withCalls(scenario.withPlan(scenario.plan().withCalls(calls).withCausalMishaps(deliveryTimes.messageFaults())),
+        return withCalls(
+                scenario.withPlan(scenario.plan().withCalls(calls).withCausalMishaps(deliveryTimes.messageFaults())),
                 isKept);
     }
 
@@ -128,10 +144,15 @@ final class Reductions {
     static TestOptions withoutNode(TestOptions scenario, String node) {
         Plan plan = scenario.plan();
         List<String> nodes = scenario.settings().nodes().stream().filter(each -> !each.equals(node)).toList();
-        return scenario.withNodes(nodes).withPlan(plan
-                .withFaults(plan.faults().stream().flatMap(change -> withoutNode(change, node)).toList())
-                .withCausalMishaps(plan.causalMishaps().stream().filter(messageFault ->
-                        !messageFault.message().src().equals(node) && !messageFault.message().dest().equals(node)).toList()));
+        return scenario.withNodes(nodes)
+                .withPlan(
+                        plan.withFaults(plan.faults().stream().flatMap(change -> withoutNode(change, node)).toList())
+                                .withCausalMishaps(
+                                        plan.causalMishaps().stream()
+                                                .filter(messageFault ->
+                                                        !messageFault.message().src().equals(node)
+                                                                && !messageFault.message().dest().equals(node))
+                                                .toList()));
     }
 
     private static Stream<Plan.FaultChange> withoutNode(Plan.FaultChange change, String node) {
@@ -145,20 +166,37 @@ final class Reductions {
     /** Gives the operations of a node, and the mishaps of its messages, to another one. */
     static TestOptions moved(TestOptions scenario, String node, String heir) {
         Plan plan = scenario.plan();
-        List<Plan.Call> calls = plan.calls().stream().map(call -> !call.node().equals(node) ? call
-                : new Plan.Call(call.nanos(), heir, call.worker(), call.invocation())).toList();
-        List<MessageFault> messageFaults = plan.causalMishaps().stream()
-                .map(messageFault -> messageFault.with(messageFault.message().renamed(name -> name.equals(node) ? heir : name))).toList();
+        List<Plan.Call> calls =
+                plan.calls().stream()
+                        .map(call ->
+                                !call.node().equals(node)
+                                        ? call
+                                        : new Plan.Call(call.nanos(), heir, call.worker(), call.invocation()))
+                        .toList();
+        List<MessageFault> messageFaults =
+                plan.causalMishaps().stream()
+                        .map(messageFault ->
+                                messageFault.with(
+                                        messageFault.message().renamed(name -> name.equals(node) ? heir : name)))
+                        .toList();
         return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(messageFaults));
     }
 
     /** Gives the operations of each node to its first few clients, and leaves out the added ones that remain idle. */
     static TestOptions withClients(TestOptions scenario, int count) {
         Map<String, SortedSet<Integer>> workers = new HashMap<>();
-        scenario.plan().calls()
+        scenario.plan()
+                .calls()
                 .forEach(call -> workers.computeIfAbsent(call.node(), _ -> new TreeSet<>()).add(call.worker()));
-        List<Plan.Call> calls = scenario.plan().calls().stream().map(call -> new Plan.Call(call.nanos(), call.node(),
-                workers.get(call.node()).headSet(call.worker()).size() % count, call.invocation())).toList();
+        List<Plan.Call> calls =
+                scenario.plan().calls().stream()
+                        .map(call ->
+                                new Plan.Call(
+                                        call.nanos(),
+                                        call.node(),
+                                        workers.get(call.node()).headSet(call.worker()).size() % count,
+                                        call.invocation()))
+                        .toList();
         int own = scenario.settings().ownClients() / scenario.settings().nodes().size();
         return scenario.withPlan(scenario.plan().withCalls(calls))
                 .with(TestOption.ADDED_CLIENTS, Math.clamp(count - own, 0, scenario.get(TestOption.ADDED_CLIENTS)));
@@ -186,25 +224,38 @@ final class Reductions {
     /** Each way to leave out one part of equal calls, such as a step of a transaction, or a key of a poll. */
     static List<TestOptions> withoutAPart(TestOptions scenario, Set<Integer> indices) {
         Invocation whole = scenario.plan().calls().get(Collections.min(indices)).invocation();
-        return shorterValues(scenario, whole).map(value -> {
-            List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
-            indices.forEach(index -> calls.set(index, new Plan.Call(calls.get(index).nanos(), calls.get(index).node(),
-                    calls.get(index).worker(), new Invocation(whole.f(), value, whole.flags()))));
-            return scenario.withPlan(scenario.plan().withCalls(calls));
-        }).toList();
+        return shorterValues(scenario, whole)
+                .map(value -> {
+                    List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
+                    indices.forEach(index ->
+                            calls.set(
+                                    index,
+                                    new Plan.Call(
+                                            calls.get(index).nanos(),
+                                            calls.get(index).node(),
+                                            calls.get(index).worker(),
+                                            new Invocation(whole.f(), value, whole.flags()))));
+                    return scenario.withPlan(scenario.plan().withCalls(calls));
+                })
+                .toList();
     }
 
     private static Stream<?> shorterValues(TestOptions scenario, Invocation invocation) {
         if (scenario.isQuietRun() && RequestExpectation.of(invocation.value()).body() instanceof Map<?, ?> body) {
-            return body.keySet().stream().flatMap(field -> withoutOne(body.get(field)).map(rest -> {
-                Map<Object, Object> shorter = new LinkedHashMap<>(body);
-                shorter.put(field, rest);
-                return new RequestExpectation(shorter, List.of(), false).value();
-            }));
+            return body.keySet().stream()
+                    .flatMap(field ->
+                            withoutOne(body.get(field))
+                                    .map(rest -> {
+                                        Map<Object, Object> shorter = new LinkedHashMap<>(body);
+                                        shorter.put(field, rest);
+                                        return new RequestExpectation(shorter, List.of(), false).value();
+                                    }));
         }
-        boolean canBeShorter = Edn.read(scenario.newWorkload().operation(invocation.f()).example())
-                instanceof List<?> example && ScenarioValidator.hasAnyLength(example);
-        return canBeShorter ? Stream.concat(withoutAQuarter(invocation.value()), withoutOne(invocation.value()))
+        boolean canBeShorter =
+                Edn.read(scenario.newWorkload().operation(invocation.f()).example()) instanceof List<?> example
+                        && ScenarioValidator.hasAnyLength(example);
+        return canBeShorter
+                ? Stream.concat(withoutAQuarter(invocation.value()), withoutOne(invocation.value()))
                 : Stream.empty();
     }
 
@@ -213,26 +264,31 @@ final class Reductions {
         if (!(value instanceof List<?> list) || list.size() < LONG_LIST) {
             return Stream.empty();
         }
-        return IntStream.range(0, 4).mapToObj(quarter -> {
-            List<?> rest = new ArrayList<>(list);
-            rest.subList(quarter * list.size() / 4, (quarter + 1) * list.size() / 4).clear();
-            return rest;
-        });
+        return IntStream.range(0, 4)
+                .mapToObj(quarter -> {
+                    List<?> rest = new ArrayList<>(list);
+                    rest.subList(quarter * list.size() / 4, (quarter + 1) * list.size() / 4).clear();
+                    return rest;
+                });
     }
 
     /** A list or a map without each of its parts in turn, if it has several. */
     private static Stream<?> withoutOne(Object value) {
         return switch (value) {
-            case List<?> list when list.size() > 1 -> IntStream.range(0, list.size()).mapToObj(index -> {
-                List<?> rest = new ArrayList<>(list);
-                rest.remove(index);
-                return rest;
-            });
-            case Map<?, ?> map when map.size() > 1 -> map.keySet().stream().map(key -> {
-                Map<?, ?> rest = new LinkedHashMap<>(map);
-                rest.remove(key);
-                return rest;
-            });
+            case List<?> list when list.size() > 1 ->
+                    IntStream.range(0, list.size())
+                            .mapToObj(index -> {
+                                List<?> rest = new ArrayList<>(list);
+                                rest.remove(index);
+                                return rest;
+                            });
+            case Map<?, ?> map when map.size() > 1 ->
+                    map.keySet().stream()
+                            .map(key -> {
+                                Map<?, ?> rest = new LinkedHashMap<>(map);
+                                rest.remove(key);
+                                return rest;
+                            });
             case null, default -> Stream.empty();
         };
     }
@@ -245,15 +301,17 @@ final class Reductions {
             times.add(nanos);
             return nanos;
         });
-        Set<Long> reads = plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos)
-                .collect(Collectors.toSet());
+        Set<Long> reads =
+                plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos).collect(Collectors.toSet());
         Map<Long, Long> moved = new HashMap<>();
         long last = StartTimes.lastNanos(scenario);
         long lastMoved = last;
         for (long time : times.tailSet(last)) {
             boolean bordersOnReads = reads.contains(last) != reads.contains(time);
-            lastMoved += bordersOnReads ? Faults.RECOVERY_NANOS
-                    : Math.ceilDiv(newPause.applyAsLong(time - last), MILLI) * MILLI;
+            lastMoved +=
+                    bordersOnReads
+                            ? Faults.RECOVERY_NANOS
+                            : Math.ceilDiv(newPause.applyAsLong(time - last), MILLI) * MILLI;
             last = time;
             moved.put(time, lastMoved);
         }

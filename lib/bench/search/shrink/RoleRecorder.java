@@ -11,6 +11,7 @@ import bench.net.Message;
 final class RoleRecorder implements Journal {
     private final List<String> nodes;
     private final Map<String, Role> roles = new HashMap<>();
+
     /** By client, when its latest request arrived. */
     private final Map<String, Long> arrivalNanos = new HashMap<>();
 
@@ -18,8 +19,7 @@ final class RoleRecorder implements Journal {
      * @param sends    by type of message, the other nodes and services to which a node sends it. Replies do not count
      * @param waitsFor the types of its replies to clients that come only after a wait, as for a quorum or a timeout
      */
-    record Role(Map<String, Set<String>> sends, Set<String> waitsFor) {
-    }
+    record Role(Map<String, Set<String>> sends, Set<String> waitsFor) {}
 
     RoleRecorder(List<String> nodes) {
         this.nodes = nodes;

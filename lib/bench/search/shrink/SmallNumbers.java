@@ -11,18 +11,20 @@ final class SmallNumbers {
     /** One digit is easy to read. */
     private static final long MAX_SMALL = 9;
 
-    private SmallNumbers() {
-    }
+    private SmallNumbers() {}
 
     /** The renamings that change something, best first. A failure may need its keys, as when they select a node. */
     static List<TestOptions> candidates(TestOptions scenario) {
         NavigableSet<Long> keys = new TreeSet<>();
         NavigableSet<Long> values = new TreeSet<>();
         renamed(scenario, collectInto(keys), collectInto(values));
-        return Stream.of(renamed(scenario, ranks(keys), ranks(values)),
+        return Stream.of(
+                        renamed(scenario, ranks(keys), ranks(values)),
                         renamed(scenario, ranks(keys), LongUnaryOperator.identity()),
                         renamed(scenario, LongUnaryOperator.identity(), ranks(values)))
-                .distinct().filter(candidate -> !candidate.equals(scenario)).toList();
+                .distinct()
+                .filter(candidate -> !candidate.equals(scenario))
+                .toList();
     }
 
     private static LongUnaryOperator collectInto(Set<Long> numbers) {
@@ -41,8 +43,17 @@ final class SmallNumbers {
 
     private static TestOptions renamed(TestOptions scenario, LongUnaryOperator keys, LongUnaryOperator values) {
         Requests requests = scenario.newWorkload().requests();
-        return scenario.withPlan(scenario.plan().withCalls(scenario.plan().calls().stream()
-                .map(call -> new Plan.Call(call.nanos(), call.node(), call.worker(),
-                        requests.renamer().apply(new Renaming(keys, values), call.invocation()))).toList()));
+        return scenario.withPlan(
+                scenario.plan()
+                        .withCalls(
+                                scenario.plan().calls().stream()
+                                        .map(call ->
+                                                new Plan.Call(
+                                                        call.nanos(),
+                                                        call.node(),
+                                                        call.worker(),
+                                                        requests.renamer()
+                                                                .apply(new Renaming(keys, values), call.invocation())))
+                                        .toList()));
     }
 }

@@ -22,10 +22,13 @@ import bench.search.why.RaceDiagnosis;
 public final class StallRemover {
     /** The share of the budget for shrinking that this may take besides. */
     private static final double EFFORT = 0.8;
+
     /** One stall of this length can stand in for several that only add up to it. A search has such stalls, too. */
     private static final long LONG_NANOS = 20_000_000;
+
     /** More tell a reader nothing, and make a command too long. */
     private static final int MAX_STALLS = 10;
+
     /** About the steps that two other threads make on one line. */
     private static final int MAX_SHIFT = 8;
 
@@ -43,9 +46,15 @@ public final class StallRemover {
         this.costs = CostModel.of(engine, request);
         this.isLate = isLate;
         NodeFactory watched = program.stallingAt(StallPlaces.watched(stalls::add));
-        this.failing = RecordedRun.of(request.options(),
-                new Player(watched, engine.context().patience(), engine.invariants(), Optional.empty(),
-                        engine.longTurns()));
+        this.failing =
+                RecordedRun.of(
+                        request.options(),
+                        new Player(
+                                watched,
+                                engine.context().patience(),
+                                engine.invariants(),
+                                Optional.empty(),
+                                engine.longTurns()));
     }
 
     /**
@@ -54,8 +63,10 @@ public final class StallRemover {
      * @param isLate whether the user's time limit for shrinking is over
      */
     public static TestOptions withFewStalls(SimEngine engine, Request request, BooleanSupplier isLate) {
-        if (isLate.getAsBoolean() || !(engine.runtime(request) instanceof NodeRuntime.ThreadedJvm jvm)
-                || !request.options().stallAt().isEmpty() || RaceDiagnosis.of(engine, request).isEmpty()) {
+        if (isLate.getAsBoolean()
+                || !(engine.runtime(request) instanceof NodeRuntime.ThreadedJvm jvm)
+                || !request.options().stallAt().isEmpty()
+                || RaceDiagnosis.of(engine, request).isEmpty()) {
             return request.options();
         }
         return new StallRemover(engine, request, jvm.program(), isLate).reduce();

@@ -19,8 +19,14 @@ public record SoakTask(List<String> command, NodeProgram program, Series series)
 
     /** Adds to a result this task's command, and those that repeat its failing runs. */
     public Tally name(Tally runs) {
-        return new Tally(command, runs.seeds(), runs.ran(), runs.failures().stream()
-                .map(failure -> failure.test() != null ? failure : failure.withTest(repeat(failure.seed())))
-                .toList(), runs.counts(), runs.warnings());
+        return new Tally(
+                command,
+                runs.seeds(),
+                runs.ran(),
+                runs.failures().stream()
+                        .map(failure -> failure.test() != null ? failure : failure.withTest(repeat(failure.seed())))
+                        .toList(),
+                runs.counts(),
+                runs.warnings());
     }
 }

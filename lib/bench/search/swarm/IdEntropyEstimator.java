@@ -19,13 +19,17 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
 
     /** How many ids show whether they are random, and how many there can be. */
     private static final int SAMPLE = 2_000;
+
     private static final int FEWEST = 100;
 
     /** Enough to recognize counters and long ids, which nearly all nodes have. */
     private static final int FIRST_SAMPLE = 300;
+
     /** Some nodes put their own name, or the second, before the number. */
     private static final int MAX_PREFIXES = 30;
+
     private static final Pattern PARTS = Pattern.compile("(.*[^0-9a-z])?([0-9a-z]{1,99})");
+
     /** Of 10,000 samples that are random, one looks less so. */
     private static final double DEVIATIONS = 4;
 
@@ -51,8 +55,13 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
     /** About so many ids, from a run that is as long as the test: ids can begin with the time. */
     private static List<Object> ids(double count, TestOptions test, Player player) {
         TestOptions sample = test.stressed(test.timeLimitSeconds(), count / test.timeLimitSeconds(), 1);
-        return player.play(sample, Journal.NOBODY).history().clientOps().filter(Op::isOk).map(Op::value)
-                .filter(Objects::nonNull).toList();
+        return player.play(sample, Journal.NOBODY)
+                .history()
+                .clientOps()
+                .filter(Op::isOk)
+                .map(Op::value)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Whether twins give the same ids, and not because each node draws something long that stands before them. */
@@ -63,7 +72,9 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
 
     /** The ids that end with a number, each split before it. */
     private static List<Matcher> parts(List<?> ids) {
-        return ids.stream().map(id -> PARTS.matcher(id.toString().toLowerCase(Locale.ROOT))).filter(Matcher::matches)
+        return ids.stream()
+                .map(id -> PARTS.matcher(id.toString().toLowerCase(Locale.ROOT)))
+                .filter(Matcher::matches)
                 .toList();
     }
 
@@ -80,9 +91,11 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
     public static Optional<String> odds(List<?> ids, double requests) {
         double different = different(ids).orElse(Double.POSITIVE_INFINITY);
         double runs = 1 / -Math.expm1(-requests * requests / 2 / different); // the birthday problem
-        return runs > RUNS ? Optional.empty() : Optional.of(
-                "ids of about %.0f random bits are too short: in one run of %.0f, two requests get the same".formatted(
-                        Math.log(different) / Math.log(2), Math.max(1, runs)));
+        return runs > RUNS
+                ? Optional.empty()
+                : Optional.of(
+                        "ids of about %.0f random bits are too short: in one run of %.0f, two requests get the same"
+                                .formatted(Math.log(different) / Math.log(2), Math.max(1, runs)));
     }
 
     /** How many there seem to be; empty if these ids, in the order in which they came, do not look random. */
@@ -98,13 +111,16 @@ public record IdEntropyEstimator(String odds, boolean areProven) {
         if (prefixes > MAX_PREFIXES || ends.contains("")) {
             return OptionalDouble.empty();
         }
-        int radix = ends.stream().allMatch(end -> end.matches("[0-9]+")) ? 10
-                : ends.stream().allMatch(end -> end.matches("[0-9a-f]+")) ? 16 : Character.MAX_RADIX;
+        int radix =
+                ends.stream().allMatch(end -> end.matches("[0-9]+"))
+                        ? 10
+                        : ends.stream().allMatch(end -> end.matches("[0-9a-f]+")) ? 16 : Character.MAX_RADIX;
         double[] numbers = ends.stream().mapToDouble(end -> new BigInteger(end, radix).doubleValue()).toArray();
         double[] sorted = DoubleStream.of(numbers).sorted().toArray();
         double meanDistance = (sorted[sorted.length - 1] - sorted[0]) / (sorted.length - 1);
-        boolean isRandom = isHalf(numbers.length - 1, i -> numbers[i] < numbers[i + 1])
-                && isHalf(numbers.length - 1, i -> sorted[i + 1] - sorted[i] < meanDistance * Math.log(2));
+        boolean isRandom =
+                isHalf(numbers.length - 1, i -> numbers[i] < numbers[i + 1])
+                        && isHalf(numbers.length - 1, i -> sorted[i + 1] - sorted[i] < meanDistance * Math.log(2));
         return isRandom ? OptionalDouble.of(prefixes * meanDistance * sorted.length) : OptionalDouble.empty();
     }
 

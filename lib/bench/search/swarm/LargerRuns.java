@@ -24,16 +24,20 @@ public record LargerRuns(TestOptions official) {
 
     /** Operations per second: about what one client can do, so that a long run takes little virtual time. */
     private static final int RATE = 1_000;
+
     private static final int MIN_RATE = 30;
 
     private static final int MIN_WRITES = 10;
+
     /** About ten bursts. Only runs up to this size have slow services: a poll may need a request for each message. */
     private static final int FEW_WRITES = 60;
+
     /** The mean of the draws. */
     private static final int TYPICAL_WRITES = 200;
 
     /** The time limit has room for an election, and then for a node that takes this few writes per second. */
     private static final int SLOW_RATE = 20;
+
     private static final int ELECTION_SECONDS = 10;
 
     private boolean exist() {
@@ -64,8 +68,9 @@ public record LargerRuns(TestOptions official) {
         }
         Sizes ends = ends();
         List<RunKind> runs = new ArrayList<>();
-        TestOptions overlapping = withOverlap(writing(FEW_WRITES), ends.get(Dimension.OVERLAP))
-                .with(TestOption.SERVICE_LATENCY, ends.get(Dimension.SERVICE_LATENCY));
+        TestOptions overlapping =
+                withOverlap(writing(FEW_WRITES), ends.get(Dimension.OVERLAP))
+                        .with(TestOption.SERVICE_LATENCY, ends.get(Dimension.SERVICE_LATENCY));
         runs.add(end("most overlap", hasLeader() ? overlapping : withHotNode(overlapping)));
         if (!ends.has(Dimension.KEY_WRITES)) {
             runs.add(runs.getFirst()); // a duplicate id in a single run may be chance
@@ -79,22 +84,29 @@ public record LargerRuns(TestOptions official) {
             // Without partitions, this is the run in which one node takes them all.
             boolean lacksBacklog = !ends.equals(official.newWorkload().requests().ranges().ends());
             runs.add(end("most writes", lacksBacklog ? withHotNode(longest) : longest));
-            List<FaultType> otherFaults = official.nemesis().stream()
-                    .filter(fault -> fault != FaultType.PARTITION || !ends.has(Dimension.BACKLOG)).toList();
+            List<FaultType> otherFaults =
+                    official.nemesis().stream()
+                            .filter(fault -> fault != FaultType.PARTITION || !ends.has(Dimension.BACKLOG))
+                            .toList();
             if (!otherFaults.isEmpty() || ends.has(Dimension.KEYS) && !ends.has(Dimension.BACKLOG)) {
                 runs.add(end("most keys", withFaults(manyKeys, otherFaults)));
             }
         }
         if (ends.has(Dimension.TXN_LENGTH)) {
-            runs.add(end("longest transactions", withTxnLength(withKeys(writing(FEW_WRITES), ends.get(Dimension.KEYS)),
-                    ends.get(Dimension.TXN_LENGTH))));
+            runs.add(
+                    end(
+                            "longest transactions",
+                            withTxnLength(
+                                    withKeys(writing(FEW_WRITES), ends.get(Dimension.KEYS)),
+                                    ends.get(Dimension.TXN_LENGTH))));
         }
         return runs;
     }
 
     /** This run with as many clients as a node must serve at once; the same if a search has no larger runs. */
     TestOptions withMostOverlap(TestOptions run) {
-        return !exist() ? run
+        return !exist()
+                ? run
                 : withOverlap(run.allowingSlow().reset(TestOption.AVAILABILITY), ends().get(Dimension.OVERLAP));
     }
 
@@ -109,13 +121,16 @@ public record LargerRuns(TestOptions official) {
 
     List<RunKind> withDrawnSizes(int runs) {
         TestOptions typical = writing(ends().has(Dimension.KEY_WRITES) ? TYPICAL_WRITES : FEW_WRITES);
-        return Collections.nCopies(exist() ? runs : 0, RunKind.drawn("drawn sizes", typical, RunKind.Size.DRAWN,
-                random -> drawHotNode(drawSizes(random), random)));
+        return Collections.nCopies(
+                exist() ? runs : 0,
+                RunKind.drawn(
+                        "drawn sizes", typical, RunKind.Size.DRAWN, random -> drawHotNode(drawSizes(random), random)));
     }
 
     private static TestOptions drawHotNode(TestOptions run, RandomGenerator random) {
         Settings settings = run.settings();
-        return run.hotNode().isEmpty() ? run
+        return run.hotNode().isEmpty()
+                ? run
                 : run.with(TestOption.HOT_NODE, settings.nodes().get(random.nextInt(settings.nodesWithClients())));
     }
 
@@ -124,8 +139,9 @@ public record LargerRuns(TestOptions official) {
         ToIntFunction<Dimension> size = dimension -> LogScale.draw(random, 1, Math.max(1, ends.get(dimension)));
         int steps = LogScale.draw(random, MIN_WRITES, Math.max(FEW_WRITES, ends.get(Dimension.KEY_WRITES)));
         int txnLength = size.applyAsInt(Dimension.TXN_LENGTH);
-        TestOptions run = withTxnLength(writing(Math.max(MIN_WRITES, steps / txnLength)), txnLength)
-                .with(TestOption.RATE, (double) LogScale.draw(random, MIN_RATE, RATE));
+        TestOptions run =
+                withTxnLength(writing(Math.max(MIN_WRITES, steps / txnLength)), txnLength)
+                        .with(TestOption.RATE, (double) LogScale.draw(random, MIN_RATE, RATE));
         run = withKeys(run, LogScale.draw(random, 1, Math.clamp(ends.get(Dimension.KEYS), 1, steps)));
         run = withOverlap(run, LogScale.draw(random, 2, ends.get(Dimension.OVERLAP))); // other runs have one client
         if (steps <= FEW_WRITES && random.nextBoolean()) {
@@ -145,7 +161,8 @@ public record LargerRuns(TestOptions official) {
 
     /** A run on one key, without faults. */
     private TestOptions writing(int writes) {
-        return withWrites(official.withoutFaults().stressed(1, RATE, 1), writes).allowingSlow()
+        return withWrites(official.withoutFaults().stressed(1, RATE, 1), writes)
+                .allowingSlow()
                 .reset(TestOption.AVAILABILITY, TestOption.KEY_COUNT, TestOption.MAX_WRITES_PER_KEY);
     }
 
@@ -174,7 +191,9 @@ public record LargerRuns(TestOptions official) {
 
     /** A partition lasts, so that a backlog grows. Other faults change each second, so that nodes restart with data. */
     private static TestOptions withFaults(TestOptions run, List<FaultType> faults) {
-        return run.with(TestOption.NEMESIS, faults).with(TestOption.NEMESIS_INTERVAL,
-                faults.equals(List.of(FaultType.PARTITION)) ? RunKind.UNBROKEN : 1.0);
+        return run.with(TestOption.NEMESIS, faults)
+                .with(
+                        TestOption.NEMESIS_INTERVAL,
+                        faults.equals(List.of(FaultType.PARTITION)) ? RunKind.UNBROKEN : 1.0);
     }
 }

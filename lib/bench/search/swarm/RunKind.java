@@ -13,11 +13,12 @@ import bench.run.stress.Stress;
  * @param draw    gives the options of one run, with its seed
  * @param maxRuns its cap in a share that is split evenly: further runs would find nothing more
  */
-public record RunKind(String name, TestOptions test, Function<RandomGenerator, TestOptions> draw, Size size,
-                      OptionalInt maxRuns) {
+public record RunKind(
+        String name, TestOptions test, Function<RandomGenerator, TestOptions> draw, Size size, OptionalInt maxRuns) {
 
     /** With this interval between faults, in seconds, a partition lasts as long as clients work. */
     static final double UNBROKEN = 3_000;
+
     /** Seeds are short, because people type them. */
     private static final int SEEDS = 1_000_000;
 
@@ -32,6 +33,7 @@ public record RunKind(String name, TestOptions test, Function<RandomGenerator, T
 
         /** A kind gets this many of its runs, whatever they cost. */
         final int minRuns;
+
         /** A run is stopped when it exceeds its estimate by this part of the search's budget. */
         final double maxExcess;
 
@@ -50,15 +52,21 @@ public record RunKind(String name, TestOptions test, Function<RandomGenerator, T
     public static RunKind near(String name, TestOptions test, TestOptions official) {
         double maxRate = Math.max(test.rate(), official.rate());
         double interval = test.nemesisIntervalSeconds();
-        return drawn(name, test, Size.USUAL, random -> test.stressed(test.timeLimitSeconds(),
-                Math.min(rounded(test.rate() * random.nextDouble(0.7, 1.3)), maxRate),
-                interval == UNBROKEN ? interval : rounded(interval * random.nextDouble(0.7, 1.5))));
+        return drawn(
+                name,
+                test,
+                Size.USUAL,
+                random ->
+                        test.stressed(
+                                test.timeLimitSeconds(),
+                                Math.min(rounded(test.rate() * random.nextDouble(0.7, 1.3)), maxRate),
+                                interval == UNBROKEN ? interval : rounded(interval * random.nextDouble(0.7, 1.5))));
     }
 
     /** @param options draws all but the seed */
     static RunKind drawn(String name, TestOptions test, Size size, Function<RandomGenerator, TestOptions> options) {
-        return new RunKind(name, test, random -> options.apply(random).withSeed(random.nextInt(SEEDS)), size,
-                OptionalInt.empty());
+        return new RunKind(
+                name, test, random -> options.apply(random).withSeed(random.nextInt(SEEDS)), size, OptionalInt.empty());
     }
 
     /** Two digits, which read well in a command. */
@@ -82,13 +90,18 @@ public record RunKind(String name, TestOptions test, Function<RandomGenerator, T
 
     /** Keeps to the seeds whose stress has this property. A printed command has no other way to ask for that. */
     RunKind where(Predicate<Stress> property) {
-        return new RunKind(name, test, random -> {
-            TestOptions run = draw.apply(random);
-            while (!property.test(run.rules().stress())) {
-                run = run.withSeed(random.nextInt(SEEDS));
-            }
-            return run;
-        }, size, maxRuns);
+        return new RunKind(
+                name,
+                test,
+                random -> {
+                    TestOptions run = draw.apply(random);
+                    while (!property.test(run.rules().stress())) {
+                        run = run.withSeed(random.nextInt(SEEDS));
+                    }
+                    return run;
+                },
+                size,
+                maxRuns);
     }
 
     /** Joins another kind that has come to the same test. The higher cap holds. */

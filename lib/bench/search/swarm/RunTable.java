@@ -30,10 +30,13 @@ import bench.workload.larger.Dimension;
 record RunTable(TestOptions official, Player player, CostModel costs, boolean hasShortIds) {
 
     private static final double UNLIMITED = Double.POSITIVE_INFINITY;
+
     /** The most operations per second in a brief run. A test with more is busy. */
     private static final int BRIEF_RATE = 100;
+
     /** Ten seconds for an election, and ten in which nodes must serve. */
     private static final int STEADY_SECONDS = 20;
+
     /** In that time, it gives every node dozens of requests of each type. */
     private static final int STEADY_RATE = 20;
 
@@ -66,7 +69,8 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
                     extended(List.of(brief.atMost(25), tiny.atMost(100)));
             case UniqueIds _ -> { // ids that depend on the clock need many requests at once
                 RunKind dense = stressed("dense", hasShortIds ? 10 : 1, 100_000, 1);
-                yield hasShortIds ? List.of(brief, dense, dense)
+                yield hasShortIds
+                        ? List.of(brief, dense, dense)
                         : concat(List.of(brief.atMost(6)), Collections.nCopies(6, dense));
             }
             case Broadcast _ -> ofBroadcast(brief.atMost(10));
@@ -91,10 +95,12 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     /** Tiny runs pay off with partitions. An official run at a high rate fills queues of a hundred values by itself. */
     private List<RunKind> ofBroadcast(RunKind brief) {
         boolean hasLimits = !official.limits().none();
-        return extended(List.of(brief,
-                hasLimits ? RunKind.exactly("official, shortened", official.shortened(2)) : brief,
-                stressed("tiny", 1, 10, 10).atMost(hasLimits ? 0 : hasFaults() ? 80 : 10),
-                stressed("full queues", 10, BRIEF_RATE, 20).atMost(official.rate() < BRIEF_RATE ? 1 : 0)));
+        return extended(
+                List.of(
+                        brief,
+                        hasLimits ? RunKind.exactly("official, shortened", official.shortened(2)) : brief,
+                        stressed("tiny", 1, 10, 10).atMost(hasLimits ? 0 : hasFaults() ? 80 : 10),
+                        stressed("full queues", 10, BRIEF_RATE, 20).atMost(official.rate() < BRIEF_RATE ? 1 : 0)));
     }
 
     /** These outlast a timeout, whose effect shows later. Bugs of consensus need faults, and then all runs. */
@@ -102,8 +108,11 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         if (official.killsNodes()) {
             return List.of(stressed("quick restarts", 5, BRIEF_RATE, 0.3), stressed("restarts", 5, 50, 0.5).aimed());
         }
-        return concat(Stream.of(brief, stressed("medium", 5, 50, 1), stressed("long", 10, 50, 2))
-                .map(kind -> kind.atMost(hasFaults() ? Integer.MAX_VALUE : 10)).toList(), reordered());
+        return concat(
+                Stream.of(brief, stressed("medium", 5, 50, 1), stressed("long", 10, 50, 2))
+                        .map(kind -> kind.atMost(hasFaults() ? Integer.MAX_VALUE : 10))
+                        .toList(),
+                reordered());
     }
 
     /** A workload's brief kinds, with those that the test's faults and rate call for. */
@@ -111,15 +120,20 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         if (official.killsNodes()) { // after a long absence, clients ask for other keys
             // Few kills, because peers that restart may send again what a node has lost.
             RunKind few = stressed("few restarts", 3, BRIEF_RATE, 0.7).aimed();
-            return concat(List.of(stressed("quick restarts", 5, BRIEF_RATE, 0.3).atMost(8),
-                    stressed("slow restarts", 30, 3, 2).atMost(14)), official.canAim() ? List.of(few) : List.of());
+            return concat(
+                    List.of(
+                            stressed("quick restarts", 5, BRIEF_RATE, 0.3).atMost(8),
+                            stressed("slow restarts", 30, 3, 2).atMost(14)),
+                    official.canAim() ? List.of(few) : List.of());
         }
         List<RunKind> kinds = new ArrayList<>(brief);
         if (official.nemesis().contains(FaultType.PARTITION)) { // a node may give up, or retry more and more slowly
-            kinds.add(1, stressed("long partition", 20, Math.min(official.rate(), 10), RunKind.UNBROKEN).aimed()
-                    .atMost(5));
+            kinds.add(
+                    1,
+                    stressed("long partition", 20, Math.min(official.rate(), 10), RunKind.UNBROKEN).aimed().atMost(5));
             int maxRuns = looksForWriteCycles() ? 1 : 3; // the runs on few keys find more
-            kinds.add(Math.min(3, kinds.size()),
+            kinds.add(
+                    Math.min(3, kinds.size()),
                     stressed("very long partition", 100, 0.3, RunKind.UNBROKEN).atMost(maxRuns));
         }
         kinds.addAll(reordered());
@@ -137,8 +151,9 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     /** Only with a latency of its own does a message overtake an earlier one from the same sender. */
     private List<RunKind> reordered() {
         double rate = Math.min(official.rate(), 300); // keeps several messages on one link
-        TestOptions test = official.stressed(1, rate, official.nemesisIntervalSeconds())
-                .withLatency(new Latency(Latency.Distribution.EXPONENTIAL, 2)); // too short for any timeout
+        TestOptions test =
+                official.stressed(1, rate, official.nemesisIntervalSeconds())
+                        .withLatency(new Latency(Latency.Distribution.EXPONENTIAL, 2)); // too short for any timeout
         boolean hasPeers = official.get(TestOption.NODE_COUNT) > 1;
         return hasPeers ? List.of(onOneKey(withoutFaults("reordered", test)).atMost(8)) : List.of();
     }
@@ -152,8 +167,10 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         if (!costs.hasSimulatedThreads() || official.required().isEmpty()) {
             return List.of();
         }
-        TestOptions test = official.stressed(10, 10, official.nemesisIntervalSeconds())
-                .withClients(Math.max(2 * official.get(TestOption.NODE_COUNT), official.settings().ownClients()));
+        TestOptions test =
+                official.stressed(10, 10, official.nemesisIntervalSeconds())
+                        .withClients(
+                                Math.max(2 * official.get(TestOption.NODE_COUNT), official.settings().ownClients()));
         List<RunKind> kinds = new ArrayList<>(stallsIn("stalls", test));
         if (official.follows(Rule.STALL_ANYWHERE)) {
             kinds.addAll(stallsIn("stalls, most overlap", new LargerRuns(official).withMostOverlap(test)));
@@ -164,8 +181,10 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     /** A key's first use often races. */
     private List<RunKind> stallsIn(String name, TestOptions test) {
         RunKind plain = withoutFaults(name, test);
-        RunKind newKeys = !official.ranges().ends().has(Dimension.KEYS) ? plain
-                : onOneKey(withoutFaults(name, test.with(TestOption.MAX_WRITES_PER_KEY, 4)));
+        RunKind newKeys =
+                !official.ranges().ends().has(Dimension.KEYS)
+                        ? plain
+                        : onOneKey(withoutFaults(name, test.with(TestOption.MAX_WRITES_PER_KEY, 4)));
         return List.of(newKeys.where(Stress::stallsThreads), plain.where(Stress::stallsThreads));
     }
 
@@ -186,8 +205,14 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
                 runs.add(RunKind.exactly("steady", official.withoutFaults().shortened(STEADY_SECONDS)));
             }
             if (hasFaults() && official.newWorkload().requests().finalPhase().isEmpty()) { // that would show recovery
-                runs.addAll(Collections.nCopies(4, stressed("recovery", 2 * STEADY_SECONDS,
-                        Math.min(official.rate(), STEADY_RATE), STEADY_SECONDS)));
+                runs.addAll(
+                        Collections.nCopies(
+                                4,
+                                stressed(
+                                        "recovery",
+                                        2 * STEADY_SECONDS,
+                                        Math.min(official.rate(), STEADY_RATE),
+                                        STEADY_SECONDS)));
             }
         }
         return runs;
@@ -198,7 +223,8 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
      * isolate a given one of three nodes, so fewer than 1 % of searches never do.
      */
     private List<RunKind> forMajority() {
-        return Collections.nCopies(official.required().contains(Requirement.MAJORITY) && hasFaults() ? 20 : 0,
+        return Collections.nCopies(
+                official.required().contains(Requirement.MAJORITY) && hasFaults() ? 20 : 0,
                 stressed("majority", STEADY_SECONDS, Math.min(official.rate(), STEADY_RATE), RunKind.UNBROKEN));
     }
 
@@ -234,13 +260,18 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
      * place after a few. The rate is low, so that a key is still in use when its value arrives from a peer.
      */
     private RunKind onFewKeys(int writesPerKey, TestOptions stressed) {
-        return RunKind.near("few keys, " + writesPerKey + " writes each",
-                stressed.with(TestOption.KEY_COUNT, 3).with(TestOption.MAX_WRITES_PER_KEY, writesPerKey), official);
+        return RunKind.near(
+                "few keys, " + writesPerKey + " writes each",
+                stressed.with(TestOption.KEY_COUNT, 3).with(TestOption.MAX_WRITES_PER_KEY, writesPerKey),
+                official);
     }
 
     private boolean looksForWriteCycles() {
-        return official.newWorkload() instanceof Transactions transactions && !transactions.ofLists() && isBusy()
-                && official.follows(Rule.CHECK_FINAL_WRITES) && official.required().contains(Requirement.SAFETY);
+        return official.newWorkload() instanceof Transactions transactions
+                && !transactions.ofLists()
+                && isBusy()
+                && official.follows(Rule.CHECK_FINAL_WRITES)
+                && official.required().contains(Requirement.SAFETY);
     }
 
     /** All clients use the same key, so that their operations conflict. */

@@ -14,12 +14,12 @@ public record SwarmPlan(TestOptions official, List<PlannedRun> runs, int earlyRu
 
     /** An official run that costs more, like those of levels 2, 5 and 6, delays a failure that short runs show. */
     private static final double LONG_RUN_MILLIS = 3_000;
+
     /** What the runs before it may cost, as a share of it. So a failure that only it shows comes little later. */
     private static final double EARLY_SHARE = 0.05;
 
     /** @param stream the number of its stream of random numbers */
-    public record PlannedRun(RunKind kind, int stream) {
-    }
+    public record PlannedRun(RunKind kind, int stream) {}
 
     static SwarmPlan of(TestOptions official, List<BudgetSlice> table, WorkBudget budget) {
         List<BudgetSlice> slices = joinEqualKinds(table);
@@ -32,26 +32,47 @@ public record SwarmPlan(TestOptions official, List<PlannedRun> runs, int earlyRu
         all.addAll(rest);
 
         // Runs keep their streams when they move to the front, as released seeds need.
-        List<RunKind> first = slices.stream().filter(slice -> slice.position() == Position.FIRST)
-                .flatMap(slice -> slice.kinds().stream()).toList();
-        List<PlannedRun> runs = IntStream.range(0, all.size()).mapToObj(i -> new PlannedRun(all.get(i), i))
-                .sorted(Comparator.comparing(run -> !first.contains(run.kind))).toList();
+        List<RunKind> first =
+                slices.stream()
+                        .filter(slice -> slice.position() == Position.FIRST)
+                        .flatMap(slice -> slice.kinds().stream())
+                        .toList();
+        List<PlannedRun> runs =
+                IntStream.range(0, all.size())
+                        .mapToObj(i -> new PlannedRun(all.get(i), i))
+                        .sorted(Comparator.comparing(run -> !first.contains(run.kind)))
+                        .toList();
         double millis = budget.costs.millis(official);
-        return new SwarmPlan(official, runs, millis <= LONG_RUN_MILLIS ? 0
-                : budget.countWithin(EARLY_SHARE * millis, runs.stream().map(PlannedRun::kind).toList()));
+        return new SwarmPlan(
+                official,
+                runs,
+                millis <= LONG_RUN_MILLIS
+                        ? 0
+                        : budget.countWithin(EARLY_SHARE * millis, runs.stream().map(PlannedRun::kind).toList()));
     }
 
     /** Two entries can come to the same test, as with {@code --key-count 1}. They then have one cap and one account. */
     private static List<BudgetSlice> joinEqualKinds(List<BudgetSlice> table) {
-        Map<TestOptions, RunKind> joined = table.stream().flatMap(slice -> slice.kinds().stream())
-                .collect(Collectors.toMap(RunKind::test, kind -> kind, RunKind::join));
-        return table.stream().map(slice -> new BudgetSlice(slice.position(), slice.split(), slice.effort(),
-                slice.kinds().stream().map(kind -> joined.get(kind.test())).toList())).toList();
+        Map<TestOptions, RunKind> joined =
+                table.stream()
+                        .flatMap(slice -> slice.kinds().stream())
+                        .collect(Collectors.toMap(RunKind::test, kind -> kind, RunKind::join));
+        return table.stream()
+                .map(slice ->
+                        new BudgetSlice(
+                                slice.position(),
+                                slice.split(),
+                                slice.effort(),
+                                slice.kinds().stream().map(kind -> joined.get(kind.test())).toList()))
+                .toList();
     }
 
-    private static List<RunKind> grant(List<BudgetSlice> slices, Set<Position> at, List<RunKind> others, WorkBudget budget) {
-        return slices.stream().filter(slice -> at.contains(slice.position()))
-                .flatMap(slice -> budget.grant(slice, others).stream()).toList();
+    private static List<RunKind> grant(
+            List<BudgetSlice> slices, Set<Position> at, List<RunKind> others, WorkBudget budget) {
+        return slices.stream()
+                .filter(slice -> at.contains(slice.position()))
+                .flatMap(slice -> budget.grant(slice, others).stream())
+                .toList();
     }
 
     /** How many runs a whole search has. */

@@ -25,10 +25,21 @@ import bench.workload.larger.Sizes;
  * @param isChance whether a correct node can fail that often, too
  * @param shortIds evidence against the node that needs no failing run
  */
-public record SwarmResult(int played, int unjudged, int givenUp, int cutShort, int remade, int leftOut, Sizes reached,
-                          List<Failure> failures, List<Failure> warnings, Optional<RunResult> excused,
-                          List<Finding> raftFindings, boolean hasTornWrites, boolean isChance,
-                          Optional<IdEntropyEstimator> shortIds) {
+public record SwarmResult(
+        int played,
+        int unjudged,
+        int givenUp,
+        int cutShort,
+        int remade,
+        int leftOut,
+        Sizes reached,
+        List<Failure> failures,
+        List<Failure> warnings,
+        Optional<RunResult> excused,
+        List<Finding> raftFindings,
+        boolean hasTornWrites,
+        boolean isChance,
+        Optional<IdEntropyEstimator> shortIds) {
 
     /**
      * @param number which run it was, from 1
@@ -71,13 +82,22 @@ public record SwarmResult(int played, int unjudged, int givenUp, int cutShort, i
 
     /** What speaks most against the node. It is an error if it {@linkplain #showsBug shows a bug}. */
     public Optional<Finding> evidence() {
-        return failure().map(run -> Finding.of(Code.RANDOMIZED_RUN_FAILS).with("number", run.number))
-                .or(() -> suspect().map(run -> Finding.of(Code.SUSPECT_RUN).with("number", run.number)
-                        .with("cause", run.run.result().cause())))
+        return failure()
+                .map(run -> Finding.of(Code.RANDOMIZED_RUN_FAILS).with("number", run.number))
+                .or(() ->
+                        suspect()
+                                .map(run ->
+                                        Finding.of(Code.SUSPECT_RUN)
+                                                .with("number", run.number)
+                                                .with("cause", run.run.result().cause())))
                 .or(() -> shortIds.map(ids -> Finding.of(Code.SHORT_IDS).with("odds", ids.describe())))
-                .or(() -> warning().map(run -> Finding.of(Code.WIDE_RUN_FAILS).with("number", run.number)
-                        .with("cause", run.run.result().cause())
-                        .with("sizes", run.run.result().describeSizes().orElse("other sizes"))))
+                .or(() ->
+                        warning()
+                                .map(run ->
+                                        Finding.of(Code.WIDE_RUN_FAILS)
+                                                .with("number", run.number)
+                                                .with("cause", run.run.result().cause())
+                                                .with("sizes", run.run.result().describeSizes().orElse("other sizes"))))
                 .or(() -> excused.map(run -> run.findings(Finding.Kind.EXCEPTION).getFirst()))
                 .map(finding -> showsBug() ? finding.with(Finding.Severity.ERROR) : finding);
     }

@@ -41,8 +41,10 @@ public final class SwarmSearch {
     private final List<Failure> failures = new ArrayList<>();
     private final List<Failure> warnings = new ArrayList<>();
     private final Map<Task, Future<Ended>> pending = new HashMap<>();
+
     /** The index in the plan of the next run that counts. */
     private int next;
+
     private int played;
     private int unjudged;
     private int givenUp;
@@ -62,15 +64,14 @@ public final class SwarmSearch {
     }
 
     /** A run of the plan that a pool has got. It ends with that pool. */
-    private record Task(SimulationPool pool, int index) {
-    }
+    private record Task(SimulationPool pool, int index) {}
 
     /**
      * @param gaveUp also if only a first attempt did, and the status is that of processes
      * @param run    is kept only if it failed, or is valid with an excused exception, a finding on Raft or a torn write
      */
-    private record Ended(Status status, boolean gaveUp, boolean isCutShort, Cost cost, Sizes sizes,
-                         Optional<RecordedRun> run) {
+    private record Ended(
+            Status status, boolean gaveUp, boolean isCutShort, Cost cost, Sizes sizes, Optional<RecordedRun> run) {
 
         /** A run that was stopped for its cost. */
         static Ended cutShort(Cost cost) {
@@ -78,8 +79,13 @@ public final class SwarmSearch {
         }
 
         Ended after(Ended attempt) {
-            return new Ended(status, gaveUp, isCutShort,
-                    new Cost(cost.millis(), cost.sizeMillis() + attempt.cost.sizeMillis()), sizes, run);
+            return new Ended(
+                    status,
+                    gaveUp,
+                    isCutShort,
+                    new Cost(cost.millis(), cost.sizeMillis() + attempt.cost.sizeMillis()),
+                    sizes,
+                    run);
         }
 
         Ended afterGivingUp() {
@@ -88,8 +94,8 @@ public final class SwarmSearch {
     }
 
     /** @param official its seed decides the search */
-    public SwarmSearch(TestOptions official, List<BudgetSlice> table, CostModel costs,
-                       Optional<IdEntropyEstimator> shortIds) {
+    public SwarmSearch(
+            TestOptions official, List<BudgetSlice> table, CostModel costs, Optional<IdEntropyEstimator> shortIds) {
         this.shortIds = shortIds;
         this.budget = new WorkBudget(costs, official);
         this.plan = SwarmPlan.of(official, table, budget);
@@ -97,8 +103,10 @@ public final class SwarmSearch {
 
     /** The search of the {@link RunTable}. The node may be run to measure its ids or its timeouts. */
     public static SwarmSearch of(TestOptions official, Player player, CostModel costs) {
-        Optional<IdEntropyEstimator> shortIds = official.newWorkload() instanceof UniqueIds
-                ? IdEntropyEstimator.of(official, player) : Optional.empty();
+        Optional<IdEntropyEstimator> shortIds =
+                official.newWorkload() instanceof UniqueIds
+                        ? IdEntropyEstimator.of(official, player)
+                        : Optional.empty();
         RunTable table = new RunTable(official, player, costs, shortIds.isPresent());
         return new SwarmSearch(official, table.slices(), costs, shortIds);
     }
@@ -125,15 +133,19 @@ public final class SwarmSearch {
      */
     public SwarmResult play(OptionalInt count, Until until, SimulationPool pool, SearchProgress progress)
             throws InterruptedException {
-        return play(count.orElse(plan.size()), allowedBy(count),
-                () -> until == Until.FAILURE && soFar().failure().isPresent(), pool, progress);
+        return play(
+                count.orElse(plan.size()),
+                allowedBy(count),
+                () -> until == Until.FAILURE && soFar().failure().isPresent(),
+                pool,
+                progress);
     }
 
     /** Starts no run out of order. After an interrupt, {@link #play} takes over the runs that are in its pool. */
     public SwarmResult playAhead(OptionalInt count, SimulationPool pool) throws InterruptedException {
         IntStream.range(next, Math.min(count.orElse(plan.size()), plan.size()))
                 .forEach(index -> start(index, allowedBy(count), pool));
-        return play(count, Until.FAILURE, pool, (_, _) -> { });
+        return play(count, Until.FAILURE, pool, (_, _) -> {});
     }
 
     private Predicate<RunKind> allowedBy(OptionalInt count) {
@@ -143,8 +155,12 @@ public final class SwarmSearch {
     /** Of this many runs of the plan, plays only those of some kinds in which goroutines can stall. */
     public SwarmResult playStressedRuns(int count, Predicate<RunKind> kinds, SimulationPool pool)
             throws InterruptedException {
-        return play(count, kind -> kind.test().stress() && kinds.test(kind) && budget.allows(kind), () -> false,
-                pool, (_, _) -> { });
+        return play(
+                count,
+                kind -> kind.test().stress() && kinds.test(kind) && budget.allows(kind),
+                () -> false,
+                pool,
+                (_, _) -> {});
     }
 
     /**
@@ -157,12 +173,12 @@ public final class SwarmSearch {
     }
 
     /** @param allows whether the runs of a kind still count. A thread may have begun one that no longer does */
-    private SwarmResult play(int count, Predicate<RunKind> allows, BooleanSupplier stops, SimulationPool pool,
-                             SearchProgress progress) throws InterruptedException {
+    private SwarmResult play(
+            int count, Predicate<RunKind> allows, BooleanSupplier stops, SimulationPool pool, SearchProgress progress)
+            throws InterruptedException {
         boolean hasShortIds = shortIds.filter(IdEntropyEstimator::areProven).isPresent();
         int end = hasShortIds ? Math.min(count, 1) : count; // one run may still show a duplicate
-        while (next < end && soFar().failure().filter(run -> !run.isOnlyLimits()).isEmpty()
-                && !stops.getAsBoolean()) {
+        while (next < end && soFar().failure().filter(run -> !run.isOnlyLimits()).isEmpty() && !stops.getAsBoolean()) {
             int windowEnd = Math.min(end, next + WINDOW);
             if (windowEnd == plan.size() && pool.size() > 1) {
                 start(windowEnd - 1, allows, pool); // may be a long official run, which would end alone
@@ -185,7 +201,8 @@ public final class SwarmSearch {
     }
 
     private void start(int index, Predicate<RunKind> allows, SimulationPool pool) {
-        pending.computeIfAbsent(new Task(pool, index),
+        pending.computeIfAbsent(
+                new Task(pool, index),
                 _ -> pool.submit(player -> allows.test(plan.kind(index)) ? playOne(index, player) : null));
     }
 
@@ -207,15 +224,30 @@ public final class SwarmSearch {
             ended.run().ifPresent(run -> warnings.add(new Failure(played, next, run)));
             return;
         }
-        ended.run().map(run -> new Failure(played, next, run))
-                .filter(failure -> !failure.isOnlyLimits() || failures.isEmpty()).ifPresent(failures::add);
+        ended.run()
+                .map(run -> new Failure(played, next, run))
+                .filter(failure -> !failure.isOnlyLimits() || failures.isEmpty())
+                .ifPresent(failures::add);
     }
 
     private SwarmResult soFar() {
-        boolean isChance = failures.size() == 1 && shortIds.isEmpty()
-                && canBeChance(failures.getFirst().run().result());
-        return new SwarmResult(played, unjudged, givenUp, cutShort, remade, leftOut, reached, List.copyOf(failures),
-                List.copyOf(warnings), excused, List.copyOf(raftFindings), hasTornWrites, isChance, shortIds);
+        boolean isChance =
+                failures.size() == 1 && shortIds.isEmpty() && canBeChance(failures.getFirst().run().result());
+        return new SwarmResult(
+                played,
+                unjudged,
+                givenUp,
+                cutShort,
+                remade,
+                leftOut,
+                reached,
+                List.copyOf(failures),
+                List.copyOf(warnings),
+                excused,
+                List.copyOf(raftFindings),
+                hasTornWrites,
+                isChance,
+                shortIds);
     }
 
     private Ended playOne(int index, Player player) {
@@ -234,7 +266,8 @@ public final class SwarmSearch {
     private Ended runAsFarAsPossible(RunKind kind, TestOptions test, Player player) {
         Ended ended = runMetered(kind, test, player, budget.costs);
         Optional<TestOptions> smaller = LargerRuns.smaller(test);
-        return ended.isCutShort() && smaller.isPresent() ? runAsFarAsPossible(kind, smaller.get(), player).after(ended)
+        return ended.isCutShort() && smaller.isPresent()
+                ? runAsFarAsPossible(kind, smaller.get(), player).after(ended)
                 : ended;
     }
 
@@ -249,8 +282,12 @@ public final class SwarmSearch {
             } else if (isOverwhelmed(run.result())) {
                 return Ended.cutShort(meter.cost());
             }
-            return ended(run, meter.cost(), run.result().sizes()
-                    .only(dimension -> dimension != Dimension.SERVICE_LATENCY || services.areUsed()));
+            return ended(
+                    run,
+                    meter.cost(),
+                    run.result()
+                            .sizes()
+                            .only(dimension -> dimension != Dimension.SERVICE_LATENCY || services.areUsed()));
         } catch (WorkBudget.ExceededException _) {
             return Ended.cutShort(meter.cost());
         }
@@ -258,9 +295,17 @@ public final class SwarmSearch {
 
     private Ended ended(RecordedRun run, Cost cost, Sizes sizes) {
         Status status = status(run.result(), plan.official());
-        boolean hasNotes = status == Status.VALID
-                && (isExcused(run.result()) || !raftFindingsIn(run.result()).isEmpty() || hasTornWrites(run.result()));
-        return new Ended(status, status == Status.UNKNOWN && run.result().failure().isPresent(), false, cost, sizes,
+        boolean hasNotes =
+                status == Status.VALID
+                        && (isExcused(run.result())
+                                || !raftFindingsIn(run.result()).isEmpty()
+                                || hasTornWrites(run.result()));
+        return new Ended(
+                status,
+                status == Status.UNKNOWN && run.result().failure().isPresent(),
+                false,
+                cost,
+                sizes,
                 status.isFailure() || hasNotes ? Optional.of(run) : Optional.empty());
     }
 
@@ -294,7 +339,8 @@ public final class SwarmSearch {
 
     public static Status status(RunResult run) {
         boolean isLivelock = run.isRunaway() && run.test().get(TestOption.CHAOS); // only safety counts there
-        return run.gaveUp() || isLivelock || isOverwhelmed(run) || run.hasNothingToJudge() ? Status.UNKNOWN
+        return run.gaveUp() || isLivelock || isOverwhelmed(run) || run.hasNothingToJudge()
+                ? Status.UNKNOWN
                 : run.reason().ending();
     }
 }

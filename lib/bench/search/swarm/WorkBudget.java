@@ -17,9 +17,12 @@ final class WorkBudget {
 
     /** Runs vary around their estimate. With this much room, a node that sends few messages gets all of its runs. */
     private static final double TOLERANCE = 1.25;
+
     /** Kinds that cost more than their part run once, until their share has cost this many budgets. */
     private static final int MAX_BUDGETS = 2;
+
     private static final int MIN_RUNS_OF_SHARE = 2;
+
     /** A run that gets to its final reads goes on only if values are missing. That is worth more work. */
     private static final int CATCH_UP_FACTOR = 4;
 
@@ -39,16 +42,13 @@ final class WorkBudget {
      *
      * @param sizeMillis what the size of messages has cost, also in earlier attempts
      */
-    record Cost(double millis, double sizeMillis) {
-    }
+    record Cost(double millis, double sizeMillis) {}
 
     /** @param position from 0 to 1: where among the runs of its share it belongs */
-    private record Slot(RunKind kind, double position) {
-    }
+    private record Slot(RunKind kind, double position) {}
 
     /** Thrown out of a run that has cost too much. */
-    static final class ExceededException extends RuntimeException {
-    }
+    static final class ExceededException extends RuntimeException {}
 
     WorkBudget(CostModel costs, TestOptions official) {
         this.official = official;
@@ -63,10 +63,11 @@ final class WorkBudget {
     List<RunKind> grant(BudgetSlice slice, List<RunKind> others) {
         double millis = slice.effort() * costs.searchMillis();
         double part = millis / slice.kinds().size();
-        List<RunKind> granted = switch (slice.split()) {
-            case IN_ORDER -> slice.kinds().subList(0, countWithin(millis, slice.kinds()));
-            case EVENLY -> spread(slice.kinds(), part, others.stream().mapToDouble(this::estimate).sum());
-        };
+        List<RunKind> granted =
+                switch (slice.split()) {
+                    case IN_ORDER -> slice.kinds().subList(0, countWithin(millis, slice.kinds()));
+                    case EVENLY -> spread(slice.kinds(), part, others.stream().mapToDouble(this::estimate).sum());
+                };
         granted.forEach(kind -> millisLeft.merge(kind, TOLERANCE * estimate(kind), Double::sum));
         for (RunKind kind : slice.kinds()) {
             if (slice.split() == BudgetSlice.Split.EVENLY && kind.maxRuns().isPresent()) { // a cap takes no work away
@@ -99,8 +100,11 @@ final class WorkBudget {
 
     /** How many of the first runs cost no more than this together. */
     int countWithin(double millis, List<RunKind> planned) {
-        return (int) planned.stream().gather(Gatherers.scan(() -> 0.0, (sum, kind) -> sum + estimate(kind)))
-                .takeWhile(sum -> sum <= millis).count();
+        return (int)
+                planned.stream()
+                        .gather(Gatherers.scan(() -> 0.0, (sum, kind) -> sum + estimate(kind)))
+                        .takeWhile(sum -> sum <= millis)
+                        .count();
     }
 
     private double estimate(RunKind kind) {
@@ -160,7 +164,7 @@ final class WorkBudget {
                 // Only an arrival is recorded on the simulator's own thread, where no script can catch the exception.
                 case Event.Recv _ when millis > limitMillis * (hasFinalRead ? CATCH_UP_FACTOR : 1) ->
                         throw new ExceededException();
-                default -> { }
+                default -> {}
             }
         }
     }

@@ -14,11 +14,9 @@ public final class RaceDiagnosis {
      * @param tasks what has to stall: goroutines or threads
      * @param lines where; empty if that is not known
      */
-    public record Race(String tasks, List<String> lines) {
-    }
+    public record Race(String tasks, List<String> lines) {}
 
-    private RaceDiagnosis() {
-    }
+    private RaceDiagnosis() {}
 
     /** Present if the failing test is valid as soon as nothing stalls. Go's data races have their own report. */
     public static Optional<Race> of(SimEngine engine, Request failing) {
@@ -28,9 +26,14 @@ public final class RaceDiagnosis {
         NodeRuntime runtime = engine.runtime(failing);
         List<String> lines = failing.options().stallAt().stream().map(ExactStall::lineOf).distinct().toList();
         boolean isGo = runtime instanceof NodeRuntime.PatchedGo;
-        boolean isRace = (isGo ? lines.isEmpty() : runtime instanceof NodeRuntime.ThreadedJvm)
-                && engine.player(failing).withoutStalls().play(failing.options(), Journal.NOBODY)
-                        .asVariant().reason().isValid();
+        boolean isRace =
+                (isGo ? lines.isEmpty() : runtime instanceof NodeRuntime.ThreadedJvm)
+                        && engine.player(failing)
+                                .withoutStalls()
+                                .play(failing.options(), Journal.NOBODY)
+                                .asVariant()
+                                .reason()
+                                .isValid();
         return isRace ? Optional.of(new Race(isGo ? "goroutines" : "threads", lines)) : Optional.empty();
     }
 }

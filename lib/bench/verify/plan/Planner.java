@@ -42,51 +42,67 @@ public final class Planner {
     }
 
     public static TestPlan plan(Engines engines, TestSpec spec, TestListener listener) throws IOException {
-        Request request = Request.of(spec.bin(), engines.builder(), spec.args(), spec.options()).with(spec.flags())
-                .withDifference(spec.difference());
+        Request request =
+                Request.of(spec.bin(), engines.builder(), spec.args(), spec.options())
+                        .with(spec.flags())
+                        .withDifference(spec.difference());
         boolean asksForProcesses = !request.usesHelper() && spec.engine().equals(Optional.of(EngineKind.LIVE));
         if (spec.policy() == Policy.DEBUG && (asksForProcesses || !engines.sim().isDebuggable(request))) {
-            UsageException.require(!spec.options().has(TestOption.POWER_LOSS),
+            UsageException.require(
+                    !spec.options().has(TestOption.POWER_LOSS),
                     "--power-loss needs the simulator, but --debug runs this program in real time");
-            return new TestPlan(spec, request.forDebugger(), List.of(new Step(OFFICIAL_RUN, engines.debugged(), true)),
+            return new TestPlan(
+                    spec,
+                    request.forDebugger(),
+                    List.of(new Step(OFFICIAL_RUN, engines.debugged(), true)),
                     asksForProcesses ? List.of() : engines.sim().whyNotDebuggable(request).stream().toList(),
-                    Optional.empty(), Optional.empty());
+                    Optional.empty(),
+                    Optional.empty());
         }
-        boolean beginsOnSim = spec.engine().map(EngineKind.SIM::equals)
-                .orElse(spec.policy().searches() || engines.maelstrom().isEmpty());
+        boolean beginsOnSim =
+                spec.engine()
+                        .map(EngineKind.SIM::equals)
+                        .orElse(spec.policy().searches() || engines.maelstrom().isEmpty());
         if (beginsOnSim) {
             engines.sim().fallbackOfScript(request).map(TestEvent.Noticed::new).ifPresent(listener::on);
         }
-        boolean hasDefault = spec.engine().isEmpty()
-                && (needsSimulator(spec) || spec.options().has(TestOption.POWER_LOSS));
+        boolean hasDefault =
+                spec.engine().isEmpty() && (needsSimulator(spec) || spec.options().has(TestOption.POWER_LOSS));
         return new Planner(engines, hasDefault ? spec.withEngine(EngineKind.SIM) : spec, request).plan();
     }
 
     private TestPlan plan() throws IOException {
         Engine engine = chooseEngine();
-        UsageException.require(!needsSimulator(spec) || engine.isRepeatable(),
-                "Scenarios, stress and shrinking need sim");
+        UsageException.require(
+                !needsSimulator(spec) || engine.isRepeatable(), "Scenarios, stress and shrinking need sim");
         UsageException.refuse(engine.refusal(request));
         Step official = new Step(OFFICIAL_RUN, engine, true);
         boolean searches = searches(official);
         // Upstream Maelstrom has the only say in a plain test, and where it was asked for by name.
         boolean decides = !searches || !official.isUpstream() || spec.isGraded() && spec.engine().isEmpty();
-        Optional<FailureMemory> memory = !searches || spec.policy() == Policy.STATELESS ? Optional.empty()
-                : Optional.of(FailureMemory.recall(engines.context(), spec, request));
-        Optional<FailureMemory.Entry> replayed = memory.filter(_ -> decides && spec.policy() != Policy.REPEAT)
-                .flatMap(this::likeOfficialRun);
+        Optional<FailureMemory> memory =
+                !searches || spec.policy() == Policy.STATELESS
+                        ? Optional.empty()
+                        : Optional.of(FailureMemory.recall(engines.context(), spec, request));
+        Optional<FailureMemory.Entry> replayed =
+                memory.filter(_ -> decides && spec.policy() != Policy.REPEAT).flatMap(this::likeOfficialRun);
 
         List<Step> steps = new ArrayList<>(searches ? searchSteps(decides, replayed.isPresent()) : List.of(official));
         boolean hasRequirements = !spec.options().required().isEmpty();
         if ((searches || hasRequirements) && !isOneGivenRun() && spec.options().rate() > 0) {
-            addQuietRun(steps, new Step(QUIET_RUN, official.isUpstream() ? engines.quickest(request) : engine,
-                    decides && hasRequirements));
+            addQuietRun(
+                    steps,
+                    new Step(
+                            QUIET_RUN,
+                            official.isUpstream() ? engines.quickest(request) : engine,
+                            decides && hasRequirements));
         }
         if (searches && official.isUpstream()) {
             steps.add(official);
         }
         TestPlan plan = new TestPlan(spec, request, List.copyOf(steps), List.copyOf(omissions), memory, replayed);
-        return replayed.flatMap(FailureMemory.Entry::run).map(run -> plan.with(request.withSeed(run.seed())))
+        return replayed.flatMap(FailureMemory.Entry::run)
+                .map(run -> plan.with(request.withSeed(run.seed())))
                 .orElse(plan);
     }
 
@@ -143,8 +159,10 @@ public final class Planner {
         if (spec.engine().isPresent()) {
             return engines.get(spec.engine().get());
         }
-        boolean suitsUpstream = !spec.options().isQuietRun() && spec.options().without().isEmpty()
-                && spec.options().optionOfOwnClients().isEmpty();
+        boolean suitsUpstream =
+                !spec.options().isQuietRun()
+                        && spec.options().without().isEmpty()
+                        && spec.options().optionOfOwnClients().isEmpty();
         if (engines.maelstrom().isPresent() && suitsUpstream && !spec.avoidsUpstream()) {
             Optional<String> missing = RealMaelstrom.needs(engines.context());
             if (missing.isEmpty()) {

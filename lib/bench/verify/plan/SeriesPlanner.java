@@ -58,11 +58,20 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
         boolean hasLongIds = official.newWorkload() instanceof UniqueIds && swarm.shortIds().isEmpty();
         Origin origin = hasLongIds ? Origin.SEARCH_OF_LONG_IDS : Origin.SEARCH;
         LongFunction<Run> own = number -> new Run(swarm.plan().run((int) number - 1), origin);
-        LongFunction<Run> mixed = number -> number % 2 == 1 ? own.apply((number + 1) / 2)
-                : new Variants(further).runWithFurtherFaults(number / 2);
-        return new Series(further.isEmpty() ? own : mixed, 1, checks(),
-                differenceAsProcess(1).or(() -> swarm.shortIds().filter(IdEntropyEstimator::areProven)
-                        .map(ids -> objection(1, TOO_SHORT, ids.describe()))));
+        LongFunction<Run> mixed =
+                number ->
+                        number % 2 == 1
+                                ? own.apply((number + 1) / 2)
+                                : new Variants(further).runWithFurtherFaults(number / 2);
+        return new Series(
+                further.isEmpty() ? own : mixed,
+                1,
+                checks(),
+                differenceAsProcess(1)
+                        .or(() ->
+                                swarm.shortIds()
+                                        .filter(IdEntropyEstimator::areProven)
+                                        .map(ids -> objection(1, TOO_SHORT, ids.describe()))));
     }
 
     /**
@@ -70,8 +79,7 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
      *
      * @param complaint why it can check nothing, so that no run would have a verdict
      */
-    public record Coverage(List<Finding> notes, Optional<String> complaint) {
-    }
+    public record Coverage(List<Finding> notes, Optional<String> complaint) {}
 
     /** Makes the plan's own run to find out, because a series keeps no notes. */
     public Coverage raftCoverage() {
@@ -80,26 +88,33 @@ public record SeriesPlanner(SimEngine sim, TestPlan plan) {
         }
         RunResult run = player().play(plan.spec().options(), Journal.NOBODY);
         Optional<Verdict> check = Optional.ofNullable(run.verdicts().get("invariants"));
-        return new Coverage(RaftCheck.notesOn(run), check.filter(_ -> run.ending() == Status.UNKNOWN)
-                .flatMap(verdict -> verdict.complaints().stream().findFirst()));
+        return new Coverage(
+                RaftCheck.notesOn(run),
+                check.filter(_ -> run.ending() == Status.UNKNOWN)
+                        .flatMap(verdict -> verdict.complaints().stream().findFirst()));
     }
 
     /** Makes the quiet run, if it can fail the plan's test. Returns that run if it does. */
     public Optional<RunResult> failingQuietRun() {
-        return quietRun().map(run -> player().play(run.test(), Journal.NOBODY))
-                .filter(run -> run.ending().isFailure() && !run.gaveUp()).findFirst();
+        return quietRun()
+                .map(run -> player().play(run.test(), Journal.NOBODY))
+                .filter(run -> run.ending().isFailure() && !run.gaveUp())
+                .findFirst();
     }
 
     /** A series cannot go on in real time. */
     private Optional<Tally.Failure> differenceAsProcess(long number) {
-        return sim.unsimulatedDifference(plan.request()).map(ProcessDifference::asFailure)
+        return sim.unsimulatedDifference(plan.request())
+                .map(ProcessDifference::asFailure)
                 .map(failure -> objection(number, Reason.broken(), "node " + failure.node() + " " + failure.reason()));
     }
 
     private Tally.Failure objection(long number, Reason reason, String cause) {
         TestSpec spec = plan.spec();
-        String command = spec.level().isEmpty() ? spec.program().command(spec.options().withSeed(number))
-                : ShellWords.join(List.of("maelstrom", "challenge", spec.name(), "--bin", spec.bin()));
+        String command =
+                spec.level().isEmpty()
+                        ? spec.program().command(spec.options().withSeed(number))
+                        : ShellWords.join(List.of("maelstrom", "challenge", spec.name(), "--bin", spec.bin()));
         return new Tally.Failure(number, reason, command, cause);
     }
 

@@ -16,8 +16,13 @@ import bench.verify.TestSpec;
  * @param memory                present if it replays and remembers failures
  * @param rememberedOfficialRun a failure that differs from the official run only in its seed, and so serves as that
  */
-public record TestPlan(TestSpec spec, Request request, List<Step> steps, List<Finding> omissions,
-                       Optional<FailureMemory> memory, Optional<FailureMemory.Entry> rememberedOfficialRun) {
+public record TestPlan(
+        TestSpec spec,
+        Request request,
+        List<Step> steps,
+        List<Finding> omissions,
+        Optional<FailureMemory> memory,
+        Optional<FailureMemory.Entry> rememberedOfficialRun) {
 
     /** The quiet run is the same in every test, so its failure need not be remembered. */
     private static final long QUIET_SEED = 1;
@@ -32,8 +37,11 @@ public record TestPlan(TestSpec spec, Request request, List<Step> steps, List<Fi
 
     /** The engine of the last official run. */
     public Engine engine() {
-        return steps.reversed().stream().filter(step -> step.kind() == Step.Kind.OFFICIAL_RUN).findFirst()
-                .orElseThrow().engine();
+        return steps.reversed().stream()
+                .filter(step -> step.kind() == Step.Kind.OFFICIAL_RUN)
+                .findFirst()
+                .orElseThrow()
+                .engine();
     }
 
     /** Whether the official run is made on the simulator first, and then by upstream Maelstrom. */
@@ -77,7 +85,12 @@ public record TestPlan(TestSpec spec, Request request, List<Step> steps, List<Fi
 
     /** The same steps for another request, such as one with another build of the node. */
     public TestPlan with(Request other) {
-        return new TestPlan(spec.withOptions(other.options()).withDifference(other.difference()), other, steps,
-                omissions, memory, rememberedOfficialRun);
+        return new TestPlan(
+                spec.withOptions(other.options()).withDifference(other.difference()),
+                other,
+                steps,
+                omissions,
+                memory,
+                rememberedOfficialRun);
     }
 }

@@ -31,8 +31,8 @@ public record Transitions(TestPlan plan, Engine live) {
             case PASSED -> rest;
             case FOUND -> concat(summary(step, rest), counterexample(step), rest);
             case OVER_LIMITS -> afterExceededLimit(step, rest);
-            case UNFINISHED -> concat(summary(step, rest), List.of(step.then(ELECTION_CHECK)),
-                    afterFailure(step, rest));
+            case UNFINISHED ->
+                    concat(summary(step, rest), List.of(step.then(ELECTION_CHECK)), afterFailure(step, rest));
             case FAILED -> concat(summary(step, rest), afterFailure(step, rest));
             case STOPPED -> concat(summary(step, rest), afterStop(step, rest));
             case REFUSED -> afterRefusal(step);
@@ -54,11 +54,14 @@ public record Transitions(TestPlan plan, Engine live) {
     /** A wrong answer matters more than an exceeded limit, so the steps that may fail the test with one go on. */
     private List<Step> afterExceededLimit(Step step, List<Step> rest) {
         boolean searchesOn = rest.stream().anyMatch(plan::isPartOfSearch);
-        return rest.stream().filter(later -> switch (later.kind()) {
-            case SUMMARY -> searchesOn;
-            case QUIET_RUN -> later.decides();
-            default -> !later.isUpstream() || !step.decides(); // upstream has no failure to confirm
-        }).toList();
+        return rest.stream()
+                .filter(later ->
+                        switch (later.kind()) {
+                            case SUMMARY -> searchesOn;
+                            case QUIET_RUN -> later.decides();
+                            default -> !later.isUpstream() || !step.decides(); // upstream has no failure to confirm
+                        })
+                .toList();
     }
 
     /** After a step that only warns, upstream Maelstrom has the say. */
@@ -74,8 +77,8 @@ public record Transitions(TestPlan plan, Engine live) {
             return List.of(step.then(TRAFFIC_CHECK));
         }
         TestSpec spec = plan.spec();
-        boolean mayLeaveSimulator = step.engine().isRepeatable() && spec.engine().isEmpty()
-                && spec.policy() != Policy.SEEDED;
+        boolean mayLeaveSimulator =
+                step.engine().isRepeatable() && spec.engine().isEmpty() && spec.policy() != Policy.SEEDED;
         Engine realTime = plan.engine().isRepeatable() ? live : plan.engine();
         return mayLeaveSimulator ? List.of(new Step(REAL_TIME_RUN, realTime, true)) : List.of();
     }
@@ -85,8 +88,10 @@ public record Transitions(TestPlan plan, Engine live) {
         if (step.kind() == REAL_TIME_RUN) {
             return List.of(new Step(OFFICIAL_RUN, live, true));
         }
-        return plan.step(EARLY_QUIET_RUN).filter(_ -> plan.spec().engine().isEmpty())
-                .map(quiet -> List.of(quiet.then(OFFICIAL_RUN))).orElse(List.of());
+        return plan.step(EARLY_QUIET_RUN)
+                .filter(_ -> plan.spec().engine().isEmpty())
+                .map(quiet -> List.of(quiet.then(OFFICIAL_RUN)))
+                .orElse(List.of());
     }
 
     private static List<Step> only(Step.Kind kind, List<Step> steps) {

@@ -25,8 +25,7 @@ final class BlindSpots {
     /** A bug that shows in one run of ten survives fewer runs in more than one search of ten. */
     private static final int FEW_RUNS = 20;
 
-    private BlindSpots() {
-    }
+    private BlindSpots() {}
 
     /** A test that only exceeds a limit reports that its search found no wrong answer, and so also what it cut. */
     static List<Finding> of(TestRuns runs, TestState ended) {
@@ -41,9 +40,13 @@ final class BlindSpots {
         TestSpec spec = runs.test.spec();
         TestOptions test = spec.options();
         if (test.hasPlan()) { // a scenario claims nothing beyond its own steps, and the rules that it asks for
-            return passed.result().run().stream().flatMap(run -> Stream.concat(RaftCheck.notesOn(run).stream(),
-                            run.findings().stream().filter(note -> note.is(Code.SYNCS_GUESSED))))
-                    .filter(note -> note.kind() == Finding.Kind.UNCHECKED).toList();
+            return passed.result().run().stream()
+                    .flatMap(run ->
+                            Stream.concat(
+                                    RaftCheck.notesOn(run).stream(),
+                                    run.findings().stream().filter(note -> note.is(Code.SYNCS_GUESSED))))
+                    .filter(note -> note.kind() == Finding.Kind.UNCHECKED)
+                    .toList();
         }
         List<Finding> found = new ArrayList<>();
         if (search.swarm().isEmpty() && !search.showsBug()) {
@@ -56,8 +59,10 @@ final class BlindSpots {
         if (givenUp > 0) {
             found.add(Finding.of(Code.RUNS_GIVEN_UP).with("runs", Nouns.count(givenUp, "randomized run")));
         }
-        search.swarm().filter(swarm -> !search.showsBug() && swarm.warning().isEmpty())
-                .flatMap(swarm -> sizesNotReached(test, swarm.reached())).ifPresent(found::add);
+        search.swarm()
+                .filter(swarm -> !search.showsBug() && swarm.warning().isEmpty())
+                .flatMap(swarm -> sizesNotReached(test, swarm.reached()))
+                .ifPresent(found::add);
         found.addAll(runs.parity.gaps());
         found.addAll(runs.test.omissions(Finding.Kind.UNCHECKED));
         if (runs.test.has(Step.Kind.QUIET_RUN) && passed.quietRun().filter(BlindSpots::isComplete).isEmpty()) {
@@ -67,13 +72,23 @@ final class BlindSpots {
         if (search.swarm().isPresent() && search.swarm().get().hasTornWrites()) {
             found.removeIf(note -> note.is(Code.TORN_WRITES)); // that note is only about the official run
         }
-        search.swarm().ifPresent(swarm -> swarm.raftFindings().stream()
-                .filter(finding -> finding.kind() == Finding.Kind.UNCHECKED).forEach(found::add));
-        if (ChaosRuns.needsConsensus(test) && test.required().contains(Requirement.NO_SERVICES)
-                && runs.engines.sim().invariants().isEmpty() && !test.checksRaft()) {
-            found.add(Finding.of(Code.NO_INVARIANTS).with("advice", passed.official().filter(BlindSpots::looksLikeRaft)
-                    .map(_ -> "these messages look like Raft's, so add --invariants raft")
-                    .orElse("see \"Invariants\" in the manual's junit.md")));
+        search.swarm()
+                .ifPresent(swarm ->
+                        swarm.raftFindings().stream()
+                                .filter(finding -> finding.kind() == Finding.Kind.UNCHECKED)
+                                .forEach(found::add));
+        if (ChaosRuns.needsConsensus(test)
+                && test.required().contains(Requirement.NO_SERVICES)
+                && runs.engines.sim().invariants().isEmpty()
+                && !test.checksRaft()) {
+            found.add(
+                    Finding.of(Code.NO_INVARIANTS)
+                            .with(
+                                    "advice",
+                                    passed.official()
+                                            .filter(BlindSpots::looksLikeRaft)
+                                            .map(_ -> "these messages look like Raft's, so add --invariants raft")
+                                            .orElse("see \"Invariants\" in the manual's junit.md")));
         }
         if (ChaosRuns.needsDurability(test) && search.swarm().isPresent()) {
             if (!test.losesPower()) {
@@ -86,17 +101,20 @@ final class BlindSpots {
 
     private static boolean looksLikeRaft(RunReport official) {
         RaftChecker raft = new RaftChecker(official.run().test().settings().nodes());
-        official.explainer().run.replay((nanos, event) -> {
-            if (!raft.hasSeenLeader()) {
-                raft.record(nanos, event);
-            }
-        });
+        official.explainer()
+                .run
+                .replay((nanos, event) -> {
+                    if (!raft.hasSeenLeader()) {
+                        raft.record(nanos, event);
+                    }
+                });
         return raft.hasSeenLeader();
     }
 
     private static List<Finding> runsLeftOut(SearchResult search) {
         int count = search.swarm().map(SwarmResult::leftOut).orElse(0);
-        return count == 0 ? List.of()
+        return count == 0
+                ? List.of()
                 : List.of(Finding.of(Code.LARGE_MESSAGES).with("runs", Nouns.count(count, "randomized run")));
     }
 
@@ -114,9 +132,14 @@ final class BlindSpots {
         if (!options.isEmpty() && ranges.ends().has(Dimension.OVERLAP)) {
             return Optional.of(Finding.of(Code.NO_LARGER_RUNS).with("options", Nouns.list(options)));
         }
-        String missed = ranges.describeRuns(ranges.ends()
-                .only(each -> each != Dimension.SERVICE_LATENCY && reached.get(each) < ranges.ends().get(each)));
-        return missed.isEmpty() ? Optional.empty()
+        String missed =
+                ranges.describeRuns(
+                        ranges.ends()
+                                .only(each ->
+                                        each != Dimension.SERVICE_LATENCY
+                                                && reached.get(each) < ranges.ends().get(each)));
+        return missed.isEmpty()
+                ? Optional.empty()
                 : Optional.of(Finding.of(Code.SIZES_NOT_REACHED).with("sizes", missed));
     }
 

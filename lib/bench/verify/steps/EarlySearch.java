@@ -28,8 +28,10 @@ final class EarlySearch implements AutoCloseable {
      * to processes in the middle of a test.
      */
     static boolean suits(SimEngine engine, Request request) {
-        return engine.runtime(request) instanceof NodeRuntime.SharedJvm jvm && engine.isDeterministic(request)
-                && !engine.context().isDebugged() && !ClassFiles.usesFiles(jvm.build().jar(), _ -> true)
+        return engine.runtime(request) instanceof NodeRuntime.SharedJvm jvm
+                && engine.isDeterministic(request)
+                && !engine.context().isDebugged()
+                && !ClassFiles.usesFiles(jvm.build().jar(), _ -> true)
                 && jvm.build().libraries().stream().allMatch(ClassFiles::belongToBench);
     }
 

@@ -37,13 +37,18 @@ final class ElectionCheck {
 
     private static final int NODES = 3;
     private static final long SEED = 1;
+
     /** A node that votes twice fails most runs with latency. One that counts a late vote fails one in a few. */
     private static final int SEARCH_RUNS = 12;
+
     /** The length of such a run, and the time between its faults, in election timeouts. */
     private static final int RUN_TIMEOUTS = 40;
+
     private static final int FAULT_TIMEOUTS = 3;
+
     /** Nodes start during the first second, so the first election shows their timeout only roughly. */
     private static final long START_MILLIS = 500;
+
     private static final long MIN_TIMEOUT_MILLIS = 300;
 
     private final TestRuns runs;
@@ -59,17 +64,28 @@ final class ElectionCheck {
     }
 
     /** @param violation empty if a node has broken the run */
-    private record Failure(TestOptions test, Optional<Violation> violation) { }
+    private record Failure(TestOptions test, Optional<Violation> violation) {}
 
     ElectionCheck(TestRuns runs) {
         this.runs = runs;
-        Duration length = ElectionGrader.TIME_TO_WIN.plus(ElectionGrader.TIME_TO_LEAD)
-                .plus(ElectionGrader.TIME_TO_STAY);
-        this.calm = runs.test.spec().options().withoutFaults().withoutLimits()
-                .reset(TestOption.AVAILABILITY, TestOption.LATENCY, TestOption.LATENCY_DIST)
-                .with(TestOption.NODE_COUNT, NODES).withClients(2 * NODES).with(TestOption.RATE, 0.0)
-                .with(TestOption.REQUIRE, Set.of(Requirement.LIVENESS)) // a scenario then lasts until its faults end
-                .with(TestOption.TIME_LIMIT, length.toSeconds()).withLatestSimVersion().withSeed(SEED);
+        Duration length =
+                ElectionGrader.TIME_TO_WIN.plus(ElectionGrader.TIME_TO_LEAD).plus(ElectionGrader.TIME_TO_STAY);
+        this.calm =
+                runs.test
+                        .spec()
+                        .options()
+                        .withoutFaults()
+                        .withoutLimits()
+                        .reset(TestOption.AVAILABILITY, TestOption.LATENCY, TestOption.LATENCY_DIST)
+                        .with(TestOption.NODE_COUNT, NODES)
+                        .withClients(2 * NODES)
+                        .with(TestOption.RATE, 0.0)
+                        .with(
+                                TestOption.REQUIRE,
+                                Set.of(Requirement.LIVENESS)) // a scenario then lasts until its faults end
+                        .with(TestOption.TIME_LIMIT, length.toSeconds())
+                        .withLatestSimVersion()
+                        .withSeed(SEED);
     }
 
     After run(TestState state) throws IOException, InterruptedException {
@@ -79,8 +95,10 @@ final class ElectionCheck {
         }
         TestResult unfinished = state.result();
         Optional<RunReport> shown = failure.isPresent() ? explain(failure.get()) : Optional.empty();
-        RunReport report = shown.isPresent() ? shown.get().storeResults()
-                : withNextStage(unfinished.runs().deciding().orElseThrow());
+        RunReport report =
+                shown.isPresent()
+                        ? shown.get().storeResults()
+                        : withNextStage(unfinished.runs().deciding().orElseThrow());
         runs.listener.on(new TestEvent.RunEnded(runs.engines.sim(), report, false));
         runs.storePage(report);
         TestResult result = runs.resultOf(report).withFiguresOf(unfinished).withEnding(unfinished.ending());
@@ -113,24 +131,30 @@ final class ElectionCheck {
     private Optional<Failure> isolate(Isolation isolation) {
         long healNanos = isolation.nanos() + ElectionGrader.TIME_TO_WIN.toNanos();
         Partition partition = Partition.isolating(isolation.leader(), calm.settings().nodes());
-        List<Plan.FaultChange> faults = List.of(
-                new Plan.FaultChange(isolation.nanos(), FaultType.PARTITION, true, partition),
-                new Plan.FaultChange(healNanos, FaultType.PARTITION, false, partition));
+        List<Plan.FaultChange> faults =
+                List.of(
+                        new Plan.FaultChange(isolation.nanos(), FaultType.PARTITION, true, partition),
+                        new Plan.FaultChange(healNanos, FaultType.PARTITION, false, partition));
         Trial trial = play(calm.withPlan(new Plan(List.of(), faults, List.of(), null)), healNanos);
         return brokenRule(trial).or(() -> grade(Item.REPLACEMENT, trial.grader().replacement(isolation), trial));
     }
 
     /** Candidates compete only if a message takes a good part of an election timeout. */
     private Optional<Failure> search(long firstCampaignNanos) {
-        long timeoutMillis = Math.max(TimeUnit.NANOSECONDS.toMillis(firstCampaignNanos) - START_MILLIS,
-                MIN_TIMEOUT_MILLIS);
-        TestOptions faulty = calm.with(TestOption.NEMESIS, List.of(FaultType.PARTITION))
-                .with(TestOption.NEMESIS_INTERVAL, FAULT_TIMEOUTS * timeoutMillis / 1e3)
-                .with(TestOption.TIME_LIMIT, RUN_TIMEOUTS * timeoutMillis / 1000);
+        long timeoutMillis =
+                Math.max(TimeUnit.NANOSECONDS.toMillis(firstCampaignNanos) - START_MILLIS, MIN_TIMEOUT_MILLIS);
+        TestOptions faulty =
+                calm.with(TestOption.NEMESIS, List.of(FaultType.PARTITION))
+                        .with(TestOption.NEMESIS_INTERVAL, FAULT_TIMEOUTS * timeoutMillis / 1e3)
+                        .with(TestOption.TIME_LIMIT, RUN_TIMEOUTS * timeoutMillis / 1000);
         for (int run = 0; run < SEARCH_RUNS; run++) {
             long latencyMillis = timeoutMillis / (run % 2 == 0 ? 4 : 2);
-            Optional<Failure> failure = brokenRule(play(faulty.withSeed(SEED + run)
-                    .withLatency(new Latency(Latency.Distribution.EXPONENTIAL, latencyMillis)), Long.MAX_VALUE));
+            Optional<Failure> failure =
+                    brokenRule(
+                            play(
+                                    faulty.withSeed(SEED + run)
+                                            .withLatency(new Latency(Latency.Distribution.EXPONENTIAL, latencyMillis)),
+                                    Long.MAX_VALUE));
             if (failure.isPresent()) {
                 return failure;
             }
@@ -141,11 +165,15 @@ final class ElectionCheck {
 
     private Trial play(TestOptions test, long untilNanos) {
         RaftChecker checker = new RaftChecker(test.settings().nodes());
-        RunResult run = runs.player(test).play(test.reset(TestOption.INVARIANTS), (nanos, event) -> {
-            if (nanos < untilNanos) {
-                checker.record(nanos, event);
-            }
-        });
+        RunResult run =
+                runs.player(test)
+                        .play(
+                                test.reset(TestOption.INVARIANTS),
+                                (nanos, event) -> {
+                                    if (nanos < untilNanos) {
+                                        checker.record(nanos, event);
+                                    }
+                                });
         return new Trial(run, checker);
     }
 

@@ -8,8 +8,10 @@ import bench.finding.Finding;
 final class ElectionChecklist {
 
     private final Map<Item, String> lines = new EnumMap<>(Item.class);
+
     /** Present if a node has won an election, but has sent no heartbeat. */
     private Optional<String> silentWinner = Optional.empty();
+
     /** The fields without which the votes cannot be counted, if there are such. */
     private String unread = "";
 
@@ -46,15 +48,18 @@ final class ElectionChecklist {
     }
 
     List<String> lines() {
-        return Stream.concat(Stream.of("While clients get error 10, the elections of three nodes are tested alone:"),
-                Stream.of(Item.values()).map(item -> lines.getOrDefault(item, "- " + item.title + ": not tested")))
+        return Stream.concat(
+                        Stream.of("While clients get error 10, the elections of three nodes are tested alone:"),
+                        Stream.of(Item.values())
+                                .map(item -> lines.getOrDefault(item, "- " + item.title + ": not tested")))
                 .toList();
     }
 
     /** What to do if no item has failed. */
     Finding nextStage() {
         boolean isComplete = lines.size() == Item.values().length;
-        return Finding.of(Code.RAFT_UNFINISHED).with("unread", unread)
+        return Finding.of(Code.RAFT_UNFINISHED)
+                .with("unread", unread)
                 .with("incomplete", !isComplete && unread.isEmpty())
                 .with("winner", silentWinner.filter(_ -> isComplete).orElse(""))
                 .with("leads", isComplete && silentWinner.isEmpty());

@@ -27,19 +27,23 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
         RecordedRun failed = ofSearch.orElseGet(() -> recorded(state.result().run().orElseThrow()));
         Optional<Deadline> deadline = runs.test.spec().shrinkTime().map(Deadline::in);
         BooleanSupplier isLate = () -> deadline.isPresent() && deadline.get().isOver();
-        TestResult shown = show(shrink(failed, isLate), failed, isLate).withFiguresOf(state.result())
-                .foundBy(state.search());
+        TestResult shown =
+                show(shrink(failed, isLate), failed, isLate).withFiguresOf(state.result()).foundBy(state.search());
         boolean followsWholeRun = !state.result().isValid() && !state.result().run().orElseThrow().test().hasPlan();
-        TestResult result = !followsWholeRun ? shown
-                : shown.after(ofSearch.isEmpty() ? state.result() : state.result().ledBy(shown.findings()));
+        TestResult result =
+                !followsWholeRun
+                        ? shown
+                        : shown.after(ofSearch.isEmpty() ? state.result() : state.result().ledBy(shown.findings()));
         Outcome outcome = Outcome.of(result);
-        return state.with(result).with(outcome == Outcome.OVER_LIMITS ? state.search().withoutFailure()
-                : state.search()).after(outcome);
+        return state.with(result)
+                .with(outcome == Outcome.OVER_LIMITS ? state.search().withoutFailure() : state.search())
+                .after(outcome);
     }
 
     /** A journal that is incomplete does not have the whole schedule. */
     private RecordedRun recorded(RunResult stored) {
-        return stored.store().orElseThrow().recording().failure().isEmpty() ? RecordedRun.ofStored(stored)
+        return stored.store().orElseThrow().recording().failure().isEmpty()
+                ? RecordedRun.ofStored(stored)
                 : RecordedRun.of(stored.test(), runs.player(stored.test()));
     }
 
@@ -48,9 +52,16 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
             return new Counterexample(run.result(), Optional.empty(), false, false);
         }
         runs.listener.on(new TestEvent.ShrinkingBegan(run.result()));
-        Counterexample small = Counterexample.of(runs.test.spec(), run.result(), CounterexampleSearch.withWork(run,
-                runs.player(run.test()), runs.shrinkListener(run.result()),
-                CostModel.of(runs.engines.sim(), runs.test.request().withOptions(run.test())), isLate));
+        Counterexample small =
+                Counterexample.of(
+                        runs.test.spec(),
+                        run.result(),
+                        CounterexampleSearch.withWork(
+                                run,
+                                runs.player(run.test()),
+                                runs.shrinkListener(run.result()),
+                                CostModel.of(runs.engines.sim(), runs.test.request().withOptions(run.test())),
+                                isLate));
         runs.listener.on(new TestEvent.Idle());
         return small;
     }
@@ -82,8 +93,9 @@ record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
 
     private RunResult replay(Counterexample small, BooleanSupplier isLate) throws IOException, InterruptedException {
         if (small.shrunk().isPresent()) {
-            return runs.simulate(StallRemover.withFewStalls(runs.engines.sim(),
-                    runs.test.request().withOptions(small.test()), isLate));
+            return runs.simulate(
+                    StallRemover.withFewStalls(
+                            runs.engines.sim(), runs.test.request().withOptions(small.test()), isLate));
         } else if (small.original().store().isEmpty()) {
             return runs.simulate(small.test());
         }

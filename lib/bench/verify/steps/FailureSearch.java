@@ -32,8 +32,10 @@ final class FailureSearch {
     private final SimEngine engine;
     private final Request request;
     private final int cores;
+
     /** Each step goes on where the last one has ended. */
     private final Supplier<SwarmSearch> swarm;
+
     private final Supplier<RaceCheck> races;
     private Optional<EarlySearch> earlySearch = Optional.empty();
 
@@ -48,8 +50,9 @@ final class FailureSearch {
         this.engine = runs.engines.sim();
         this.request = runs.test.request();
         this.cores = cores;
-        this.swarm = new Lazy<>(() -> SwarmSearch.of(request.options(), engine.player(request),
-                CostModel.of(engine, request)));
+        this.swarm =
+                new Lazy<>(
+                        () -> SwarmSearch.of(request.options(), engine.player(request), CostModel.of(engine, request)));
         this.races = new Lazy<>(() -> new RaceCheck(runs, request, runs.test.spec().policy() != Policy.QUICK));
     }
 
@@ -85,14 +88,15 @@ final class FailureSearch {
      * request of the quiet run has looped, all these runs wait for it: they would only pay for that loop again.
      */
     After playEarlyRuns(TestState state) throws InterruptedException {
-        boolean hasLooped = state.quietRun().filter(quiet -> quiet.run().hasLooped() && quiet.run().operations() == 1)
-                .isPresent();
+        boolean hasLooped =
+                state.quietRun().filter(quiet -> quiet.run().hasLooped() && quiet.run().operations() == 1).isPresent();
         if (hasLooped || swarm.get().plan().earlyRuns() == 0) {
             return state.after(Outcome.PASSED);
         }
         int count = runs.test.spec().randomizedRuns().orElse(swarm.get().plan().size());
         SearchResult found = play(state, (pool, progress) -> swarm.get().playEarlyRuns(count, pool, progress));
-        return found.hasWrongAnswer() ? conclude(state, found)
+        return found.hasWrongAnswer()
+                ? conclude(state, found)
                 : state.with(state.search().withCounts(found.counts())).after(Outcome.PASSED);
     }
 
@@ -116,8 +120,18 @@ final class FailureSearch {
             races.get(); // its build goes on beside the runs
         }
         boolean isOverLimits = !state.result().isValid();
-        SearchResult found = play(state, (pool, progress) -> swarm.get().play(runs.test.spec().randomizedRuns(),
-                isOverLimits ? SwarmSearch.Until.WRONG_ANSWER : SwarmSearch.Until.FAILURE, pool, progress));
+        SearchResult found =
+                play(
+                        state,
+                        (pool, progress) ->
+                                swarm.get()
+                                        .play(
+                                                runs.test.spec().randomizedRuns(),
+                                                isOverLimits
+                                                        ? SwarmSearch.Until.WRONG_ANSWER
+                                                        : SwarmSearch.Until.FAILURE,
+                                                pool,
+                                                progress));
         return conclude(state, isOverLimits && !found.hasWrongAnswer() ? found.withoutFailure() : found);
     }
 

@@ -29,7 +29,7 @@ import bench.verify.TestSpec;
 public final class Investigation {
 
     /** The step of a run after which it is bound to fail. */
-    public record DecisiveStep(NoReturn.Answer answer, Steps steps) { }
+    public record DecisiveStep(NoReturn.Answer answer, Steps steps) {}
 
     private final TestRuns runs;
 
@@ -53,8 +53,8 @@ public final class Investigation {
      */
     public ShrinkResult shrink(RecordedRun large, boolean isStored) {
         Duration time = runs.test.spec().shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
-        CounterexampleSearch search = CounterexampleSearch.until(large, player(),
-                runs.shrinkListener(large.result()), Deadline.in(time));
+        CounterexampleSearch search =
+                CounterexampleSearch.until(large, player(), runs.shrinkListener(large.result()), Deadline.in(time));
         Optional<ShrinkResult> result = isStored ? search.shrink() : search.shrink().map(search::withSmallNumbers);
         runs.listener.on(new TestEvent.Idle());
         return result.orElseGet(() -> new ShrinkResult(large.scenario(), large.scenario(), 0, 0));
@@ -63,8 +63,11 @@ public final class Investigation {
     /** Explains a run, and leaves no files. */
     public RunReport explain(TestOptions test) throws IOException {
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
-            RunReport report = runs.explain(runs.engines.sim().run(runs.test.request().withOptions(test),
-                    scratch.path(), Engine.Observer.NONE));
+            RunReport report =
+                    runs.explain(
+                            runs.engines
+                                    .sim()
+                                    .run(runs.test.request().withOptions(test), scratch.path(), Engine.Observer.NONE));
             if (report.failsByCost()) {
                 report.profile().get(); // while a long journal still has its file
             }
@@ -86,7 +89,8 @@ public final class Investigation {
     }
 
     public TestResult result(Status ending, Optional<RunReport> shown) {
-        return runs.finish(shown.map(runs::resultOf).orElseGet(runs::withoutRun).withEnding(ending),
+        return runs.finish(
+                shown.map(runs::resultOf).orElseGet(runs::withoutRun).withEnding(ending),
                 SearchResult.empty(runs.test.spec().options().seed()));
     }
 
@@ -101,8 +105,11 @@ public final class Investigation {
 
     /** A run as a scenario, with its leading finding as title and its verdict as expectation. */
     public Scenario scenario(RunReport report) {
-        String title = report.findings().errors().stream().findFirst().map(error -> String.join("\n", error.text()))
-                .orElse("");
+        String title =
+                report.findings().errors().stream()
+                        .findFirst()
+                        .map(error -> String.join("\n", error.text()))
+                        .orElse("");
         return new Scenario(title, report.run().test(), runs.test.spec().args(), report.run().reason().toString());
     }
 
@@ -113,8 +120,15 @@ public final class Investigation {
         // A run on the helper's scheduler is so short that a second core does not pay off.
         boolean isInJvm = CostModel.of(runs.engines.sim(), runs.test.request()) == CostModel.IN_JVM;
         try (SimulationPool pool = new SimulationPool(isInJvm ? 1 : runs.context.processors(), this::player)) {
-            return new DecisiveStep(new NoReturn(scenario, steps, pool, original::failsLike,
-                    isInJvm ? NoReturn.Effort.IN_JVM : NoReturn.Effort.FOR_PROCESSES).find(), steps);
+            return new DecisiveStep(
+                    new NoReturn(
+                                    scenario,
+                                    steps,
+                                    pool,
+                                    original::failsLike,
+                                    isInJvm ? NoReturn.Effort.IN_JVM : NoReturn.Effort.FOR_PROCESSES)
+                            .find(),
+                    steps);
         }
     }
 }

@@ -37,7 +37,7 @@ public record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearc
         if (runs.test.isPartOfSearch(step)) {
             return runInSearch(step, state);
         }
-        if (!(runs.official(step, runs.test.seed(), _ -> { }).orElse(null) instanceof TestResult result)) {
+        if (!(runs.official(step, runs.test.seed(), _ -> {}).orElse(null) instanceof TestResult result)) {
             return state.after(Outcome.DIFFERS);
         }
         boolean lacksFault = result.ending() == Status.REFUSED && runs.test.isConfirmedUpstream();
@@ -51,17 +51,25 @@ public record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearc
         if (replayed.isEmpty() && state.result().isValid()) { // otherwise this run is likely to fail
             search.beginHeadStart();
         }
-        Optional<TestResult> admitted = runs.official(step, seed, run -> {
-            if (run.ending() != Status.VALID) {
-                search.cancelHeadStart();
-            }
-            remembered.keep(run);
-        });
+        Optional<TestResult> admitted =
+                runs.official(
+                        step,
+                        seed,
+                        run -> {
+                            if (run.ending() != Status.VALID) {
+                                search.cancelHeadStart();
+                            }
+                            remembered.keep(run);
+                        });
         if (!(admitted.orElse(null) instanceof TestResult result)) {
             return state.after(Outcome.DIFFERS);
         }
-        TestState next = state.withOfficialRun(result).with(state.search()
-                .withRemembered(replayed.flatMap(entry -> remembered.afterOfficialRun(entry, result))));
+        TestState next =
+                state.withOfficialRun(result)
+                        .with(
+                                state.search()
+                                        .withRemembered(
+                                                replayed.flatMap(entry -> remembered.afterOfficialRun(entry, result))));
         if (state.result().isValid()) {
             return replace(next, result);
         }
@@ -73,10 +81,15 @@ public record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearc
     After restartInRealTime(Step step, TestState state) throws IOException, InterruptedException {
         runs.listener.on(TestEvent.Restart.REAL_TIME);
         NodeFailure failure = state.result().run().flatMap(RunResult::failure).orElseThrow();
-        Engine engine = step.isUpstream() ? step.engine() : runs.engines.liveBecause(Finding.of(Code.REAL_TIME)
-                .at(List.of(failure.node()), OptionalLong.empty()).with("failure", failure.firstClause()));
-        return replace(state,
-                runs.official(new Step(step.kind(), engine, true), runs.test.seed(), _ -> { }).orElseThrow());
+        Engine engine =
+                step.isUpstream()
+                        ? step.engine()
+                        : runs.engines.liveBecause(
+                                Finding.of(Code.REAL_TIME)
+                                        .at(List.of(failure.node()), OptionalLong.empty())
+                                        .with("failure", failure.firstClause()));
+        return replace(
+                state, runs.official(new Step(step.kind(), engine, true), runs.test.seed(), _ -> {}).orElseThrow());
     }
 
     /** Lets a run take the place of the verdict so far. */
@@ -104,8 +117,10 @@ public record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearc
             }
         }
         if (spec.level().isPresent() && spec.engine().isEmpty() && run.hasExhaustedMessageLimit()) {
-            Finding flood = Finding.of(Code.FLOOD).with("limit", run.test().limits().maxMsgsPerOp())
-                    .with("reached", run.stats().serverMessagesPerOp(Math.max(1, run.operations())));
+            Finding flood =
+                    Finding.of(Code.FLOOD)
+                            .with("limit", run.test().limits().maxMsgsPerOp())
+                            .with("reached", run.stats().serverMessagesPerOp(Math.max(1, run.operations())));
             runs.notice(flood); // real time would measure only the load
             return state.with(state.result().and(List.of(flood))).after(Outcome.FAILED);
         }

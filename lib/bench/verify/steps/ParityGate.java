@@ -26,8 +26,10 @@ public final class ParityGate implements AutoCloseable {
 
     private final SimEngine sim;
     private final TestPlan plan;
+
     /** Empty if every verdict counts. */
     private final Optional<ParityCheck> check;
+
     private Optional<ProcessDifference> difference = Optional.empty();
 
     private ParityGate(SimEngine sim, TestPlan plan, Optional<ParityCheck> check) {
@@ -37,9 +39,13 @@ public final class ParityGate implements AutoCloseable {
     }
 
     public static ParityGate begin(SimEngine sim, TestPlan plan) throws IOException {
-        boolean isNeeded = plan.steps().stream().anyMatch(step -> step.engine().isRepeatable()) && !isExempt(sim, plan)
-                && plan.spec().difference().isEmpty() && sim.sharesJvm(plan.request());
-        return isNeeded ? new ParityGate(sim, plan, Optional.of(new ParityCheck(sim, plan.request())))
+        boolean isNeeded =
+                plan.steps().stream().anyMatch(step -> step.engine().isRepeatable())
+                        && !isExempt(sim, plan)
+                        && plan.spec().difference().isEmpty()
+                        && sim.sharesJvm(plan.request());
+        return isNeeded
+                ? new ParityGate(sim, plan, Optional.of(new ParityCheck(sim, plan.request())))
                 : open(sim, plan);
     }
 
@@ -49,7 +55,8 @@ public final class ParityGate implements AutoCloseable {
 
     /** A scenario has requests of its own, and a debugger would stop in the trials. */
     private static boolean isExempt(SimEngine sim, TestPlan plan) {
-        return plan.spec().options().hasPlan() || plan.spec().policy() == TestSpec.Policy.DEBUG
+        return plan.spec().options().hasPlan()
+                || plan.spec().policy() == TestSpec.Policy.DEBUG
                 || sim.context().isDebugged();
     }
 
@@ -61,8 +68,10 @@ public final class ParityGate implements AutoCloseable {
         if (sim.unsimulatedDifference(plan.request()).orElse(null) instanceof ProcessDifference unsimulated) {
             return run.brokenBy(unsimulated.asFailure());
         }
-        if (run.failure().orElse(null) instanceof NodeFailure failure && failure.kind() != NodeFailure.Kind.OVERLOAD
-                && !isExempt(sim, plan) && sim.runtime(plan.request()) instanceof NodeRuntime.SharedJvm) {
+        if (run.failure().orElse(null) instanceof NodeFailure failure
+                && failure.kind() != NodeFailure.Kind.OVERLOAD
+                && !isExempt(sim, plan)
+                && sim.runtime(plan.request()) instanceof NodeRuntime.SharedJvm) {
             return run.brokenBy(failure.confirmed());
         }
         return run;

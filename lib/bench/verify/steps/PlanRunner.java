@@ -24,15 +24,15 @@ public final class PlanRunner {
     private final FailureSearch search;
     private final FailureExplainer explainer;
 
-    public sealed interface Ending { }
+    public sealed interface Ending {}
 
-    public record Finished(TestResult result) implements Ending { }
+    public record Finished(TestResult result) implements Ending {}
 
     /** The test must begin again with one run at a time. */
-    public record Disturbed() implements Ending { }
+    public record Disturbed() implements Ending {}
 
     /** The test must begin again on processes. */
-    public record Differs() implements Ending { }
+    public record Differs() implements Ending {}
 
     public PlanRunner(Engines engines, TestPlan plan, TestListener listener, ParityGate parity, int cores) {
         this.plan = plan;
@@ -49,10 +49,10 @@ public final class PlanRunner {
         runs.listener.on(new TestEvent.Built(plan));
         plan.omissions(Finding.Kind.FALLBACK).forEach(runs::noticeOnceStarted);
         runs.noticeFallbacks(plan.steps().getFirst().engine(), plan.request());
-        TestState state = new TestState(runs.withoutRun(), SearchResult.empty(plan.seed()), Optional.empty(),
-                Optional.empty());
+        TestState state =
+                new TestState(runs.withoutRun(), SearchResult.empty(plan.seed()), Optional.empty(), Optional.empty());
         try {
-            for (List<Step> steps = plan.steps(); !steps.isEmpty();) {
+            for (List<Step> steps = plan.steps(); !steps.isEmpty(); ) {
                 After after = carryOut(steps.getFirst(), state);
                 if (after.outcome() == Outcome.DISTURBED) {
                     return new Disturbed();
@@ -66,8 +66,8 @@ public final class PlanRunner {
             search.cancelHeadStart();
             runs.awaitPages();
         }
-        TestResult result = state.result().with(state.result().runs().endingWith(state))
-                .and(state.raftWarningsOfOtherRuns());
+        TestResult result =
+                state.result().with(state.result().runs().endingWith(state)).and(state.raftWarningsOfOtherRuns());
         return new Finished(runs.finish(result.and(BlindSpots.of(runs, state)), state.search()));
     }
 

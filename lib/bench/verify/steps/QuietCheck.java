@@ -35,8 +35,8 @@ record QuietCheck(TestRuns runs) {
 
     /** Adds what the quiet run says against a node that has given no wrong answer in the others. */
     After afterOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
-        RunReport trial = state.quietRun().isPresent() ? state.quietRun().get()
-                : runs.unstored(step.engine(), request());
+        RunReport trial =
+                state.quietRun().isPresent() ? state.quietRun().get() : runs.unstored(step.engine(), request());
         TestState tried = state.withQuietRun(trial);
         if (trial.run().gaveUp()) {
             return tried.after(Outcome.PASSED);
@@ -47,11 +47,14 @@ record QuietCheck(TestRuns runs) {
     }
 
     private TestResult withWarnings(TestResult others, RunReport trial) {
-        Set<String> known = others.findings().problems().stream().map(each -> each.finding().code())
-                .collect(Collectors.toSet());
-        Explanations warnings = new Explanations(trial.findings().asWarnings().ranked().stream()
-                .filter(each -> !known.contains(each.finding().code()))
-                .map(each -> each.withOperations(List.of()).withMessages(List.of())).toList());
+        Set<String> known =
+                others.findings().problems().stream().map(each -> each.finding().code()).collect(Collectors.toSet());
+        Explanations warnings =
+                new Explanations(
+                        trial.findings().asWarnings().ranked().stream()
+                                .filter(each -> !known.contains(each.finding().code()))
+                                .map(each -> each.withOperations(List.of()).withMessages(List.of()))
+                                .toList());
         if (!warnings.ranked().isEmpty()) {
             runs.listener.on(new TestEvent.Warned(warnings));
         }
@@ -64,7 +67,7 @@ record QuietCheck(TestRuns runs) {
 
     /** Makes the run again, and shows it. In real time, it counts only if it fails both times. */
     private Optional<After> failure(Step step, TestState state) throws IOException, InterruptedException {
-        if (!(runs.single(step.engine(), request(), _ -> { }).orElse(null) instanceof TestResult shown)) {
+        if (!(runs.single(step.engine(), request(), _ -> {}).orElse(null) instanceof TestResult shown)) {
             return Optional.of(state.after(Outcome.DIFFERS));
         }
         TestResult result = shown.withFiguresOf(runs.withoutRun());

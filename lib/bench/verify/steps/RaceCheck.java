@@ -45,8 +45,9 @@ final class RaceCheck {
         this.engine = runs.engines.sim();
         this.request = request;
         this.program = (PatchedGo) engine.runtime(request);
-        this.build = BackgroundTask.start(
-                () -> new RaceBuild(context, builder.cache()).build(program.source(), waitsForLibrary));
+        this.build =
+                BackgroundTask.start(
+                        () -> new RaceBuild(context, builder.cache()).build(program.source(), waitsForLibrary));
     }
 
     /** Makes the runs. A data race is a warning, unless it is on a map, or stalls at its lines cause a violation. */
@@ -54,8 +55,11 @@ final class RaceCheck {
         RaceResult races;
         try (var _ = context.activities().begin("building and running with the race detector");
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
-            races = new RaceSearch(program.launch(), build.await(), context.patience())
-                    .play(request.options().reset(TestOption.POWER_LOSS), pool); // a race build reports no syncs
+            races =
+                    new RaceSearch(program.launch(), build.await(), context.patience())
+                            .play(
+                                    request.options().reset(TestOption.POWER_LOSS),
+                                    pool); // a race build reports no syncs
         } catch (GoPatchException e) {
             runs.notice(Finding.of(Code.NO_RACE_DETECTOR).with("reason", e.getMessage()));
             return soFar;
@@ -66,8 +70,13 @@ final class RaceCheck {
         }
         Optional<RecordedRun> harm = races.isFatal() ? Optional.empty() : provoke(races, cores);
         Code code = races.isFatal() ? Code.MAP_RACE : harm.isPresent() ? Code.HARMFUL_RACE : Code.DATA_RACE;
-        return soFar.withRaces(races, races.all().stream().limit(1).map(race ->
-                Finding.of(code).withStack(List.of(frame(race.earlier()), frame(race.later())))).toList(), harm);
+        return soFar.withRaces(
+                races,
+                races.all().stream()
+                        .limit(1)
+                        .map(race -> Finding.of(code).withStack(List.of(frame(race.earlier()), frame(race.later()))))
+                        .toList(),
+                harm);
     }
 
     private Frame frame(DataRace.Access access) {
@@ -82,8 +91,13 @@ final class RaceCheck {
         StallingBuild stalls = new StallingBuild(context, builder.cache(), program.source());
         boolean addsClients = request.options().follows(Rule.PROVOKE_RACES_IN_LARGER_RUNS);
         List<DataRace> races = addsClients ? result.all() : result.races();
-        List<String> lines = races.stream().flatMap(race -> Stream.of(race.earlier(), race.later()))
-                .flatMap(access -> stalls.name(access.file(), access.line()).stream()).distinct().sorted().toList();
+        List<String> lines =
+                races.stream()
+                        .flatMap(race -> Stream.of(race.earlier(), race.later()))
+                        .flatMap(access -> stalls.name(access.file(), access.line()).stream())
+                        .distinct()
+                        .sorted()
+                        .toList();
         if (lines.isEmpty()) {
             return Optional.empty();
         }
@@ -91,11 +105,12 @@ final class RaceCheck {
         Request stalling = request.withOptions(request.options().with(TestOption.STALL_AT, lines));
         try (var _ = context.activities().begin("stalling goroutines at the lines of a data race");
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(stalling))) {
-            SwarmSearch search = SwarmSearch.of(stalling.options(), engine.player(stalling),
-                    CostModel.of(engine, stalling));
+            SwarmSearch search =
+                    SwarmSearch.of(stalling.options(), engine.player(stalling), CostModel.of(engine, stalling));
             int count = runs.test.spec().randomizedRuns().orElse(search.plan().size());
             return search.playStressedRuns(count, kind -> kind.isLarger() ? addsClients : hasOwnRaces, pool)
-                    .failure().map(SwarmResult.Failure::run);
+                    .failure()
+                    .map(SwarmResult.Failure::run);
         } catch (BuildException e) {
             runs.notice(Finding.of(Code.NO_STALLS).with("reason", e.getMessage()));
             return Optional.empty();

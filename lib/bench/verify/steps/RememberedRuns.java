@@ -23,7 +23,7 @@ record RememberedRuns(TestRuns runs) {
      *
      * @param failure its run, if that still fails
      */
-    record Replay(Finding finding, Optional<RecordedRun> failure) { }
+    record Replay(Finding finding, Optional<RecordedRun> failure) {}
 
     /** A change of the memory's files. */
     private interface Change {
@@ -32,8 +32,10 @@ record RememberedRuns(TestRuns runs) {
 
     /** Those that the official run does not replay. */
     List<Entry> others() {
-        return runs.test.memory().stream().flatMap(memory -> memory.recalled().stream())
-                .filter(entry -> !runs.test.rememberedOfficialRun().equals(Optional.of(entry))).toList();
+        return runs.test.memory().stream()
+                .flatMap(memory -> memory.recalled().stream())
+                .filter(entry -> !runs.test.rememberedOfficialRun().equals(Optional.of(entry)))
+                .toList();
     }
 
     /** Replays a failure, and forgets it if it is fixed. */
@@ -64,7 +66,8 @@ record RememberedRuns(TestRuns runs) {
         Optional<RecordedRun> scenario = entry.scenario().map(this::play);
         if (scenario.filter(this::fails).isPresent() && !failsOnlyForItsSize(entry)) {
             return Finding.of(Code.REMEMBERED_SCENARIO_FAILS).with(new Detail.Remembered(entry.scenarioFile()));
-        } else if (isRunUndecided || scenario.filter(RememberedRuns::isUndecided).isPresent()
+        } else if (isRunUndecided
+                || scenario.filter(RememberedRuns::isUndecided).isPresent()
                 || !runs.parity.admitsPass()) {
             return undecided(entry);
         }
@@ -76,7 +79,8 @@ record RememberedRuns(TestRuns runs) {
     private boolean failsOnlyForItsSize(Entry entry) {
         TestOptions small = entry.scenario().orElseThrow();
         List<String> nodes = entry.run().orElse(small).settings().nodes();
-        return nodes.size() > small.settings().nodes().size() && !fails(play(ScenarioRepair.withAllNodes(small, nodes)));
+        return nodes.size() > small.settings().nodes().size()
+                && !fails(play(ScenarioRepair.withAllNodes(small, nodes)));
     }
 
     /** Remembers a run that has failed alone. Not so for stalls: an edit moves their lines. */
@@ -88,8 +92,13 @@ record RememberedRuns(TestRuns runs) {
 
     /** Adds the scenario to a run that is remembered, once its shrinking has ended. */
     void keepScenario(Counterexample small) {
-        small.shrunk().ifPresent(shrunk -> change(Code.NOT_REMEMBERED,
-                memory -> memory.keepScenario(small.original().test(), shrunk.after(), runs.test.spec().args())));
+        small.shrunk()
+                .ifPresent(shrunk ->
+                        change(
+                                Code.NOT_REMEMBERED,
+                                memory ->
+                                        memory.keepScenario(
+                                                small.original().test(), shrunk.after(), runs.test.spec().args())));
     }
 
     private void change(Code ifItFails, Change change) {

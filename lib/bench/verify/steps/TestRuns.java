@@ -41,6 +41,7 @@ public final class TestRuns {
 
     /** On two nodes, half of all partitions separate nothing. This many such runs in a row are one in a million. */
     private static final int MAX_INCONCLUSIVE_RUNS = 20;
+
     /** A scenario with more requests is not read step by step, and its replay would take longer than its run. */
     private static final int MAX_REPLAYED_REQUESTS = 50;
 
@@ -135,11 +136,13 @@ public final class TestRuns {
      */
     private Optional<TestResult> conclusive(Step step, long seed, Consumer<RunResult> checked)
             throws IOException, InterruptedException {
-        boolean getsOneRun = test.spec().options().required().isEmpty()
-                || step.isUpstream() && test.isConfirmedUpstream();
+        boolean getsOneRun =
+                test.spec().options().required().isEmpty() || step.isUpstream() && test.isConfirmedUpstream();
         for (int runs = 1; true; runs++) {
             Optional<TestResult> admitted = single(step.engine(), test.request().withSeed(seed + runs - 1), checked);
-            if (!(admitted.orElse(null) instanceof TestResult result) || getsOneRun || result.ending().isFailure()
+            if (!(admitted.orElse(null) instanceof TestResult result)
+                    || getsOneRun
+                    || result.ending().isFailure()
                     || result.findings().with(Finding.Kind.UNTESTED).isEmpty()) {
                 return admitted;
             } else if (runs == MAX_INCONCLUSIVE_RUNS) {
@@ -192,25 +195,29 @@ public final class TestRuns {
 
     private RunResult run(Engine engine, Request request) throws IOException, InterruptedException {
         boolean isLogged = request.isLogged();
-        RunResult run = engine.run(request, context.absoluteFolder(), new Engine.Observer() {
-            @Override
-            public void record(long nanos, Event event) {
-                noteStart(event);
-                if (isLogged) {
-                    listener.on(new TestEvent.Recorded(nanos, event));
-                }
-            }
+        RunResult run =
+                engine.run(
+                        request,
+                        context.absoluteFolder(),
+                        new Engine.Observer() {
+                            @Override
+                            public void record(long nanos, Event event) {
+                                noteStart(event);
+                                if (isLogged) {
+                                    listener.on(new TestEvent.Recorded(nanos, event));
+                                }
+                            }
 
-            @Override
-            public void progress(String phase) {
-                listener.on(new TestEvent.Running(phase));
-            }
+                            @Override
+                            public void progress(String phase) {
+                                listener.on(new TestEvent.Running(phase));
+                            }
 
-            @Override
-            public void output(byte[] bytes, boolean isError) {
-                listener.on(new TestEvent.UpstreamOutput(bytes, isError));
-            }
-        });
+                            @Override
+                            public void output(byte[] bytes, boolean isError) {
+                                listener.on(new TestEvent.UpstreamOutput(bytes, isError));
+                            }
+                        });
         listener.on(new TestEvent.Idle());
         noticeFallbacks(engine, request);
         if (run.ending().isJudged()) { // upstream Maelstrom tells no events
@@ -226,8 +233,10 @@ public final class TestRuns {
         boolean getsShrunk = engine.isRepeatable() && Counterexample.getsShrunk(test.spec(), run);
         boolean isReplaced = getsShrunk || test.spec().testsElectionsAfter(run);
         boolean getsReplay = engine.isRepeatable() && (!isReplaced || test.request().has(RunFlag.JSON_RESULT));
-        RunReport report = (getsReplay ? withStepsOfPass(explain(run)) : explainWithoutReplay(run))
-                .atLevel(test.spec().level().filter(_ -> !run.test().isQuietRun())).storeResults();
+        RunReport report =
+                (getsReplay ? withStepsOfPass(explain(run)) : explainWithoutReplay(run))
+                        .atLevel(test.spec().level().filter(_ -> !run.test().isQuietRun()))
+                        .storeResults();
         boolean precedesSearch = engine.isRepeatable() && run.ending() == Status.VALID && test.has(Step.Kind.SEARCH);
         if (precedesSearch) {
             listener.on(new TestEvent.Profiling());
@@ -250,8 +259,11 @@ public final class TestRuns {
             return plain;
         }
         if (run.history().invocations().count() > MAX_REPLAYED_REQUESTS) {
-            Finding why = Finding.of(Code.NO_SOURCE_LINES).with("reason",
-                    "this scenario passes, and has more than " + MAX_REPLAYED_REQUESTS + " requests");
+            Finding why =
+                    Finding.of(Code.NO_SOURCE_LINES)
+                            .with(
+                                    "reason",
+                                    "this scenario passes, and has more than " + MAX_REPLAYED_REQUESTS + " requests");
             return plain.with(plain.findings().and(Explanations.of(List.of(why))));
         }
         try (var _ = context.activities().begin("replaying the run for its source lines")) {
@@ -336,19 +348,24 @@ public final class TestRuns {
         RunResult run = report.run();
         Request request = test.request().withOptions(run.test());
         RunReport located = report.failsByCost() && run.failure().isEmpty() ? report : locate(report, request);
-        return run.ending().isFailure() && !report.failsByCost() ? located : located.withProfile(() -> {
-            Run known = report.explainer().run;
-            List<Long> wanted = new ArrayList<>(known.profiler().examples());
-            wanted.addAll(report.failsByCost() ? known.profiler().slowHops() : List.of());
-            Sample sample = CostSampler.of(engines.sim(), request, known, wanted);
-            return run.failure().isEmpty() ? known.profiler().profile(sample) : known.profiler().profileOfStorm(sample);
-        });
+        return run.ending().isFailure() && !report.failsByCost()
+                ? located
+                : located.withProfile(() -> {
+                    Run known = report.explainer().run;
+                    List<Long> wanted = new ArrayList<>(known.profiler().examples());
+                    wanted.addAll(report.failsByCost() ? known.profiler().slowHops() : List.of());
+                    Sample sample = CostSampler.of(engines.sim(), request, known, wanted);
+                    return run.failure().isEmpty()
+                            ? known.profiler().profile(sample)
+                            : known.profiler().profileOfStorm(sample);
+                });
     }
 
     private RunReport locate(RunReport report, Request request) {
         try (var _ = context.activities().begin("replaying the run for its source lines")) {
-            return report.withReplayed(new SourceLocator(engines.sim(), request, report.explainer())
-                    .locate(report.findings(), report.run()));
+            return report.withReplayed(
+                    new SourceLocator(engines.sim(), request, report.explainer())
+                            .locate(report.findings(), report.run()));
         }
     }
 
@@ -377,7 +394,8 @@ public final class TestRuns {
     Optional<RaceDiagnosis.Race> race(RunReport report) {
         RunResult run = report.run();
         return !run.isRunaway() && !report.failsByStaleRead()
-                ? RaceDiagnosis.of(engines.sim(), test.request().withOptions(run.test())) : Optional.empty();
+                ? RaceDiagnosis.of(engines.sim(), test.request().withOptions(run.test()))
+                : Optional.empty();
     }
 
     /** The result of a test that a simulated run decides. */
@@ -387,13 +405,21 @@ public final class TestRuns {
 
     /** The result of a test as long as no run has been stored. */
     TestResult withoutRun() {
-        return new TestResult(test.spec().name(), test.spec().bin(), engines.sim().name(), Status.VALID,
-                Explanations.NONE, Duration.ZERO);
+        return new TestResult(
+                test.spec().name(),
+                test.spec().bin(),
+                engines.sim().name(),
+                Status.VALID,
+                Explanations.NONE,
+                Duration.ZERO);
     }
 
     /** Adds what belongs to the test as a whole. */
     TestResult finish(TestResult result, SearchResult search) {
-        return result.and(List.copyOf(fallbacks)).finished(Duration.ofNanos(System.nanoTime() - beginNanos),
-                test.step(Step.Kind.SEARCH).map(_ -> new TestResult.Search(search.seed(), search.counts().ended())));
+        return result.and(List.copyOf(fallbacks))
+                .finished(
+                        Duration.ofNanos(System.nanoTime() - beginNanos),
+                        test.step(Step.Kind.SEARCH)
+                                .map(_ -> new TestResult.Search(search.seed(), search.counts().ended())));
     }
 }

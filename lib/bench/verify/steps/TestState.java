@@ -17,10 +17,11 @@ import bench.verify.plan.Outcome;
  * @param quietRun present once it has been made
  * @param official likewise
  */
-public record TestState(TestResult result, SearchResult search, Optional<RunReport> quietRun, Optional<RunReport> official) {
+public record TestState(
+        TestResult result, SearchResult search, Optional<RunReport> quietRun, Optional<RunReport> official) {
 
     /** What a step returns. */
-    record After(Outcome outcome, TestState state) { }
+    record After(Outcome outcome, TestState state) {}
 
     TestState with(TestResult other) {
         return new TestState(other, search, quietRun, official);
@@ -36,7 +37,8 @@ public record TestState(TestResult result, SearchResult search, Optional<RunRepo
 
     /** Upstream Maelstrom's run shows no latency, so a simulated one stays. */
     TestState withOfficialRun(TestResult run) {
-        return official.isPresent() && run.ranOn(EngineKind.JEPSEN) ? this
+        return official.isPresent() && run.ranOn(EngineKind.JEPSEN)
+                ? this
                 : new TestState(result, search, quietRun, run.runs().deciding());
     }
 
@@ -45,12 +47,14 @@ public record TestState(TestResult result, SearchResult search, Optional<RunRepo
         List<Finding> all = new ArrayList<>();
         Stream.concat(official.stream(), quietRun.stream()).forEach(report -> all.addAll(report.run().findings()));
         search.swarm().ifPresent(swarm -> all.addAll(swarm.raftFindings()));
-        boolean explainsElections = result.findings().errors().stream()
-                .anyMatch(error -> error.finding().code().equals(ElectionGrader.ANOMALY));
+        boolean explainsElections =
+                result.findings().errors().stream()
+                        .anyMatch(error -> error.finding().code().equals(ElectionGrader.ANOMALY));
         return Stream.of(Code.RAFT_HALF_READ, Code.NEEDLESS_ELECTIONS)
                 .filter(code -> code != Code.NEEDLESS_ELECTIONS || !explainsElections)
                 .filter(code -> result.findings().ranked().stream().noneMatch(known -> known.finding().is(code)))
-                .flatMap(code -> all.stream().filter(finding -> finding.is(code)).limit(1)).toList();
+                .flatMap(code -> all.stream().filter(finding -> finding.is(code)).limit(1))
+                .toList();
     }
 
     After after(Outcome outcome) {

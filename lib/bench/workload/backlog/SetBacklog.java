@@ -19,14 +19,19 @@ public final class SetBacklog implements Backlog {
 
     private final String node;
     private final String field;
+
     /** The invocation of the final read. */
     private final Op read;
+
     /** For each value, the operation that made it known. */
     private final SequencedMap<Object, Op> missing = new LinkedHashMap<>();
+
     /** All values that were known before the final read. */
     private final Map<Object, Op> expected = new LinkedHashMap<>();
+
     /** If so, no other check of the final read counts, and one read must have all values together. */
     private final boolean mayLag;
+
     private boolean hasReplied;
 
     private SetBacklog(String node, String field, Op read, boolean mayLag) {
@@ -73,8 +78,11 @@ public final class SetBacklog implements Backlog {
             start--;
         }
         long recoveredNanos = start == 0 ? 0 : ops.get(start - 1).time() + LivenessChecker.RECOVERY_NANOS;
-        return ops.stream().skip(start).filter(op -> !op.isInvoke())
-                .filter(end -> end.isFinal() || history.invocationOf(end).time() >= recoveredNanos).toList();
+        return ops.stream()
+                .skip(start)
+                .filter(op -> !op.isInvoke())
+                .filter(end -> end.isFinal() || history.invocationOf(end).time() >= recoveredNanos)
+                .toList();
     }
 
     private static Map<Object, Op> knownValues(History history) {
@@ -110,15 +118,18 @@ public final class SetBacklog implements Backlog {
 
     @Override
     public ClientStep.Ask request() {
-        return new ClientStep.Ask(ClientStep.request("read"), field, reply -> {
-            List<?> values = reply.list();
-            if (mayLag) {
-                missing.putAll(expected);
-            }
-            values.forEach(missing::remove);
-            hasReplied = true;
-            return new ClientStep.Done(null);
-        });
+        return new ClientStep.Ask(
+                ClientStep.request("read"),
+                field,
+                reply -> {
+                    List<?> values = reply.list();
+                    if (mayLag) {
+                        missing.putAll(expected);
+                    }
+                    values.forEach(missing::remove);
+                    hasReplied = true;
+                    return new ClientStep.Done(null);
+                });
     }
 
     @Override
@@ -130,15 +141,29 @@ public final class SetBacklog implements Backlog {
         Op known = missing.get(value);
         Violation.Others others = Violation.Others.after(List.copyOf(missing.keySet()), "value");
         if (mayLag) {
-            return Optional.of(new Violation("lost", List.of(value), List.of(known, read), _ -> List.of(
-                    "The value %s is lost on %s: %s after its final read, the node lacks it, and makes no progress."
-                            .formatted(Json.write(value), node, Times.seconds(waitedNanos))), others));
+            return Optional.of(
+                    new Violation(
+                            "lost",
+                            List.of(value),
+                            List.of(known, read),
+                            _ ->
+                                    List.of(
+                                            "The value %s is lost on %s: %s after its final read, the node lacks it, and makes no progress."
+                                                    .formatted(Json.write(value), node, Times.seconds(waitedNanos))),
+                            others));
         }
-        return Optional.of(new Violation("lost", List.of(value), List.of(known, read), clients -> List.of(
-                "The value %s is lost on %s: its final read misses it, and so do its reads for %s more."
-                        .formatted(Json.write(value), node, Times.seconds(waitedNanos)),
-                (isRead(known) ? "%s read it." : "%s got an acknowledgement for it.").formatted(clients.at(known)),
-                "Upstream Maelstrom looks only at the last read of all, so it notices this only by chance."),
-                others));
+        return Optional.of(
+                new Violation(
+                        "lost",
+                        List.of(value),
+                        List.of(known, read),
+                        clients ->
+                                List.of(
+                                        "The value %s is lost on %s: its final read misses it, and so do its reads for %s more."
+                                                .formatted(Json.write(value), node, Times.seconds(waitedNanos)),
+                                        (isRead(known) ? "%s read it." : "%s got an acknowledgement for it.")
+                                                .formatted(clients.at(known)),
+                                        "Upstream Maelstrom looks only at the last read of all, so it notices this only by chance."),
+                        others));
     }
 }

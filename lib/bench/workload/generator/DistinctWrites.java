@@ -13,8 +13,10 @@ public final class DistinctWrites implements Generator {
 
     /** Several keys, so that a read finds one of the writes that a node has lost. */
     private static final int FEW_KEYS = 4;
+
     /** If reads follow the writes, there can be so many that a lost write is seldom covered before it is read. */
     private static final int MANY_KEYS = 48;
+
     /** Each such run draws the share of operations that use the key of the one before, so that they conflict. */
     private static final List<Double> SAME_KEY = List.of(0.3, 0.5, 0.85);
 
@@ -27,8 +29,10 @@ public final class DistinctWrites implements Generator {
     private final long[] keys;
     private final Map<Object, Integer> unknown = new HashMap<>();
     private final Map<Object, Object> acknowledged = new HashMap<>();
+
     /** The key of each acknowledged write, in order. */
     private final List<Object> written = new ArrayList<>();
+
     private int slot;
     private long lastValue;
 

@@ -11,13 +11,16 @@ import bench.workload.Settings;
  * @param ofScenario given a scenario's operations, what one client must do to see all that a correct node has kept
  * @param beginsWith recognizes the first operation of a phase whose operations are not flagged as final
  */
-public record FinalPhase(Supplier<Generator> official, Supplier<Generator> strict,
-                         UnaryOperator<List<Invocation>> ofScenario, Predicate<Op> beginsWith) {
+public record FinalPhase(
+        Supplier<Generator> official,
+        Supplier<Generator> strict,
+        UnaryOperator<List<Invocation>> ofScenario,
+        Predicate<Op> beginsWith) {
 
     /** Each client reads once. Under stress, {@code stricter} may add further reads. */
     public static FinalPhase ofReads(Settings settings, Invocation read, UnaryOperator<Generator> stricter) {
         Supplier<Generator> reads = () -> Generator.deal(settings.concurrency(), List.of(read));
-        return new FinalPhase(reads, () -> stricter.apply(reads.get()), _ -> List.of(Invocation.FINAL_READ),
-                _ -> false);
+        return new FinalPhase(
+                reads, () -> stricter.apply(reads.get()), _ -> List.of(Invocation.FINAL_READ), _ -> false);
     }
 }

@@ -19,8 +19,7 @@ public interface Generator {
     Invocation next(int thread, long nowNanos);
 
     /** Called for each operation of its phase that begins or ends. */
-    default void update(int thread, Op op) {
-    }
+    default void update(int thread, Op op) {}
 
     /** Whether no process will ever get another operation. */
     default boolean isDone() {
@@ -37,9 +36,12 @@ public interface Generator {
         return new Generator() {
             @Override
             public Invocation next(int thread, long nowNanos) {
-                return Stream.generate(() -> Optional.ofNullable(all.next(thread, nowNanos))).limit(MAX_DRAWS)
-                        .filter(next -> next.isEmpty() || !kinds.contains(next.get().f())).findFirst()
-                        .flatMap(next -> next).orElse(null);
+                return Stream.generate(() -> Optional.ofNullable(all.next(thread, nowNanos)))
+                        .limit(MAX_DRAWS)
+                        .filter(next -> next.isEmpty() || !kinds.contains(next.get().f()))
+                        .findFirst()
+                        .flatMap(next -> next)
+                        .orElse(null);
             }
 
             @Override

@@ -18,8 +18,10 @@ public record Renaming(LongUnaryOperator keys, LongUnaryOperator values) {
 
     /** For an operation whose value is a list of micro-operations. */
     public Invocation inSteps(Invocation operation) {
-        return operation.withValue(Mop.all(operation.value()).stream()
-                .map(step -> new Mop(step.f(), key(step.key()), value(step.value())).toList()).toList());
+        return operation.withValue(
+                Mop.all(operation.value()).stream()
+                        .map(step -> new Mop(step.f(), key(step.key()), value(step.value())).toList())
+                        .toList());
     }
 
     private static Object apply(LongUnaryOperator names, Object part) {

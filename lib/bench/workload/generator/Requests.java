@@ -15,14 +15,26 @@ import bench.workload.larger.Ranges;
  * @param ranges        the sizes up to which a search tests the nodes, with the operations of {@code larger}
  * @param renamer       gives an operation other keys and values, where those are only names, unlike a counter's deltas
  */
-public record Requests(Generator.Factory official, Generator.Factory brief, Generator.Factory chaos,
-                       Optional<Generator.Factory> singleUseKeys, Optional<FinalPhase> finalPhase,
-                       Ranges ranges, BiFunction<Keys, RandomGenerator, Operations> larger,
-                       BiFunction<Renaming, Invocation, Invocation> renamer) {
+public record Requests(
+        Generator.Factory official,
+        Generator.Factory brief,
+        Generator.Factory chaos,
+        Optional<Generator.Factory> singleUseKeys,
+        Optional<FinalPhase> finalPhase,
+        Ranges ranges,
+        BiFunction<Keys, RandomGenerator, Operations> larger,
+        BiFunction<Renaming, Invocation, Invocation> renamer) {
 
     public static Requests of(Generator.Factory official) {
-        return new Requests(official, official, official, Optional.empty(), Optional.empty(), Ranges.NONE,
-                (_, random) -> alike(official.create(random)), (_, operation) -> operation);
+        return new Requests(
+                official,
+                official,
+                official,
+                Optional.empty(),
+                Optional.empty(),
+                Ranges.NONE,
+                (_, random) -> alike(official.create(random)),
+                (_, operation) -> operation);
     }
 
     private static Operations alike(Generator generator) {

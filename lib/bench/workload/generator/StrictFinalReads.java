@@ -11,8 +11,10 @@ import bench.history.Op;
 public final class StrictFinalReads implements Generator {
 
     private final Generator reads;
+
     /** How many elements each thread has read. */
     private final Map<Integer, Integer> counts = new TreeMap<>();
+
     private Invocation read;
     private int open;
     private boolean hasAskedAgain;
@@ -48,7 +50,8 @@ public final class StrictFinalReads implements Generator {
     }
 
     private Optional<Integer> poorest() {
-        return Set.copyOf(counts.values()).size() < 2 ? Optional.empty()
+        return Set.copyOf(counts.values()).size() < 2
+                ? Optional.empty()
                 : Optional.of(Collections.min(counts.keySet(), Comparator.comparing(counts::get)));
     }
 }

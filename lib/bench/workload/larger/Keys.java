@@ -9,12 +9,16 @@ public final class Keys {
     private final RandomGenerator random;
     private final int count;
     private final int writes;
+
     /** For each key in use, the last value that was drawn for it. */
     private final List<Long> lastValues = new ArrayList<>();
+
     /** The keys that the next writes must take, because they are new or their first write has failed. */
     private final Queue<Integer> unwritten = new ArrayDeque<>();
+
     /** For each thread, the keys that its current operation is the first to write. */
     private final Map<Integer, List<Integer>> firstWrites = new HashMap<>();
+
     private int writingThread;
     private long begunWrites;
 

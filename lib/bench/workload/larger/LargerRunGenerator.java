@@ -15,6 +15,7 @@ public final class LargerRunGenerator implements Generator {
 
     /** A client whose request has failed waits longer and longer, so a node that refuses cannot use up a run. */
     private static final long FIRST_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
     private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final RandomGenerator random;
@@ -25,15 +26,19 @@ public final class LargerRunGenerator implements Generator {
     private final Set<Integer> writingThreads = new HashSet<>();
     private final Map<Integer, Backoff> backoffs = new HashMap<>();
     private int acknowledged;
+
     /** It is drawn once for each operation, or the threads that may only read would make most of them. */
     private boolean isReadNext;
 
-    private record Backoff(long nanos, long endNanos) {
-    }
+    private record Backoff(long nanos, long endNanos) {}
 
     /** @param hotNode the node that gets all writes, if there is one */
-    public LargerRunGenerator(Function<Keys, Operations> ofWorkload, Settings settings, int writes,
-                              Optional<String> hotNode, RandomGenerator random) {
+    public LargerRunGenerator(
+            Function<Keys, Operations> ofWorkload,
+            Settings settings,
+            int writes,
+            Optional<String> hotNode,
+            RandomGenerator random) {
         this.random = random;
         this.keys = new Keys(random, Objects.requireNonNullElse(settings.keyCount(), 1), writes);
         this.operations = ofWorkload.apply(keys);
@@ -72,8 +77,10 @@ public final class LargerRunGenerator implements Generator {
             keys.noteFailedWrite(thread);
         }
         if (op.error() != null && !RegisterCall.isNegativeAnswer(op)) {
-            long nanos = backoffs.get(thread) instanceof Backoff last ? Math.min(2 * last.nanos, MAX_BACKOFF_NANOS)
-                    : FIRST_BACKOFF_NANOS;
+            long nanos =
+                    backoffs.get(thread) instanceof Backoff last
+                            ? Math.min(2 * last.nanos, MAX_BACKOFF_NANOS)
+                            : FIRST_BACKOFF_NANOS;
             backoffs.put(thread, new Backoff(nanos, op.time() + nanos));
         } else if (wasWrite && op.isOk()) {
             acknowledged++;

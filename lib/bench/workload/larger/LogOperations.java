@@ -82,6 +82,7 @@ public final class LogOperations implements Operations {
 
         /** The next operations of each thread. */
         private final List<Queue<Invocation>> due = new ArrayList<>();
+
         private final Map<Integer, Set<Map.Entry<String, Long>>> reachedOffsets = new HashMap<>();
 
         FinalPolls() {
@@ -104,7 +105,8 @@ public final class LogOperations implements Operations {
 
         /** Whether an operation is a poll that has returned something new. */
         private boolean advances(int thread, Op op) {
-            return reachedOffsets.computeIfAbsent(thread, _ -> new HashSet<>())
+            return reachedOffsets
+                    .computeIfAbsent(thread, _ -> new HashSet<>())
                     .addAll(OpRecords.of(op).maxOffsets().entrySet());
         }
 

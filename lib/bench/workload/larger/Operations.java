@@ -17,8 +17,7 @@ public interface Operations {
     Invocation read(int thread);
 
     /** Called for each operation that ends. */
-    default void update(int thread, Op end) {
-    }
+    default void update(int thread, Op end) {}
 
     /** Reads everything once the nodes have recovered. Empty if there is nothing to read, or if an audit does it. */
     default Optional<Generator> finalReads() {

@@ -14,12 +14,16 @@ public record Ranges(Sizes ends, String container, String item) {
 
     /** A little beyond 1,000 and 1,024, the usual capacities of a queue, a page or a segment. */
     private static final int MAX_WRITES = 1_100;
+
     /** Beyond caches of 500 and 512 entries. */
     private static final int MAX_KEYS = 550;
+
     /** Ten times the official length, and more steps than an int has bits. */
     private static final int MAX_TXN_LENGTH = 40;
+
     /** One request at work, and several that wait for it. */
     private static final int MAX_OVERLAP = 4;
+
     /** Long enough for other requests to come in between, and too short for any timeout. */
     private static final int MAX_SERVICE_LATENCY_MILLIS = 5;
 
@@ -58,7 +62,9 @@ public record Ranges(Sizes ends, String container, String item) {
 
     /** The sizes of many runs, such as "4 requests at once on a node, logs of 1,100 messages". */
     public String describeRuns(Sizes sizes) {
-        return sizes.dimensions().filter(ends::has).map(each -> ofRuns(each, sizes.get(each)))
+        return sizes.dimensions()
+                .filter(ends::has)
+                .map(each -> ofRuns(each, sizes.get(each)))
                 .collect(Collectors.joining(", "));
     }
 

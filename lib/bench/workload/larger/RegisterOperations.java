@@ -13,6 +13,7 @@ public final class RegisterOperations implements Operations {
 
     /** Each change with an unknown outcome multiplies the checker's work, so a key gets no writes after this many. */
     private static final int MAX_UNKNOWN = 4;
+
     private static final double CAS_SHARE = 0.25;
 
     private final Settings settings;

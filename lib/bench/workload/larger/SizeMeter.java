@@ -17,8 +17,10 @@ public final class SizeMeter {
     private final Map<Dimension, Integer> largest = new EnumMap<>(Dimension.class);
     private final Map<String, Integer> openRequests = new HashMap<>();
     private final Map<Object, Integer> keyWrites = new HashMap<>();
+
     /** By node, its writes since the partition began. */
     private final Map<String, Integer> backlogs = new HashMap<>();
+
     private boolean isPartitioned;
 
     private SizeMeter(KeyAccess.Reader requested, Settings settings) {

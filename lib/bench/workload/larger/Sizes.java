@@ -36,12 +36,14 @@ public record Sizes(Map<Dimension, Integer> values) {
 
     /** Those that a failure may depend on. A backlog stands for the writes that it consists of. */
     public Sizes notable() {
-        return only(dimension -> get(dimension) > switch (dimension) {
-            case OVERLAP -> 1;
-            case KEY_WRITES -> Math.max(FEW, get(Dimension.BACKLOG));
-            case BACKLOG, KEYS, TXN_LENGTH -> FEW;
-            case SERVICE_LATENCY -> 0;
-        });
+        return only(dimension ->
+                get(dimension)
+                        > switch (dimension) {
+                            case OVERLAP -> 1;
+                            case KEY_WRITES -> Math.max(FEW, get(Dimension.BACKLOG));
+                            case BACKLOG, KEYS, TXN_LENGTH -> FEW;
+                            case SERVICE_LATENCY -> 0;
+                        });
     }
 
     /** The larger size in each dimension. */

@@ -53,7 +53,15 @@ public record TxnOperations(Settings settings, Keys keys, RandomGenerator random
     /** Registers have an audit instead. */
     @Override
     public Optional<Generator> finalReads() {
-        return !ofLists ? Optional.empty() : Optional.of(Generator.finalReads(settings, keys.allUsed().boxed()
-                .gather(Gatherers.windowFixed(settings.maxTxnLength())).map(TxnOperations::readOf).toList()));
+        return !ofLists
+                ? Optional.empty()
+                : Optional.of(
+                        Generator.finalReads(
+                                settings,
+                                keys.allUsed()
+                                        .boxed()
+                                        .gather(Gatherers.windowFixed(settings.maxTxnLength()))
+                                        .map(TxnOperations::readOf)
+                                        .toList()));
     }
 }

@@ -19,12 +19,12 @@ public final class EchoModel implements Model {
     @Override
     public Optional<Expected> expect(Request request) {
         return request.type().equals("echo") && request.get("echo") instanceof String text
-                ? Optional.of(Expected.value(Kind.READ, "echo", text)) : Optional.empty();
+                ? Optional.of(Expected.value(Kind.READ, "echo", text))
+                : Optional.empty();
     }
 
     @Override
-    public void apply(Exchange exchange) {
-    }
+    public void apply(Exchange exchange) {}
 
     @Override
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {

@@ -15,8 +15,8 @@ public record Exchange(Request request, Op end) {
 
     /** @param begin the invocation of a {@link RequestExpectation} */
     public static Exchange of(String node, Op begin, Op end) {
-        return new Exchange(new Request(node, (Map<?, ?>) RequestExpectation.of(begin.value()).body(), begin.time()),
-                end);
+        return new Exchange(
+                new Request(node, (Map<?, ?>) RequestExpectation.of(begin.value()).body(), begin.time()), end);
     }
 
     String node() {

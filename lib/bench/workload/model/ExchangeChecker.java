@@ -37,11 +37,15 @@ final class ExchangeChecker {
     private final List<Exchange> changes = new ArrayList<>();
     private Optional<Mismatch> mismatch = Optional.empty();
     private Optional<Mismatch> firstTolerated = Optional.empty();
+
     /** Null if the last exchange needs no retry. */
     private Tries tries;
+
     private boolean isElectionOver;
+
     /** Until this time, a node may still hold a lock for the last change. */
     private long settledNanos;
+
     private int checked;
 
     /** The consecutive tries of one request. A round of them ends with a reply that is not a follower's refusal. */
@@ -57,7 +61,8 @@ final class ExchangeChecker {
         }
 
         boolean areContinuedBy(Request request) {
-            return request.body().equals(first.request().body()) && request.nanos() - last.end().time() < BREAK_NANOS
+            return request.body().equals(first.request().body())
+                    && request.nanos() - last.end().time() < BREAK_NANOS
                     && (request.node().equals(first.node()) || isFromFollower(last));
         }
 
@@ -147,6 +152,7 @@ final class ExchangeChecker {
     QuietRun.Deviations deviations() {
         return new QuietRun.Deviations(
                 mismatch.map(found -> Map.of(found.requirement(), found.violation())).orElse(Map.of()),
-                firstTolerated.map(Mismatch::warning), checked);
+                firstTolerated.map(Mismatch::warning),
+                checked);
     }
 }

@@ -12,8 +12,13 @@ import bench.history.format.Json;
  * @param tolerates whether a whole reply that is not right deserves only a warning
  * @param form      what the field must be like for Maelstrom's checker to give any verdict; null if anything will do
  */
-public record Expected(Kind kind, String field, Object shown, Predicate<Object> accepts,
-                       Predicate<Map<?, ?>> tolerates, Expected form) {
+public record Expected(
+        Kind kind,
+        String field,
+        Object shown,
+        Predicate<Object> accepts,
+        Predicate<Map<?, ?>> tolerates,
+        Expected form) {
 
     static final Expected ACKNOWLEDGED_CHANGE = value(Kind.CHANGE, null, null);
 
@@ -31,8 +36,7 @@ public record Expected(Kind kind, String field, Object shown, Predicate<Object> 
     }
 
     /** Stands for the many values that are right, as in "any id". */
-    record Description(String text) {
-    }
+    record Description(String text) {}
 
     static Expected value(Kind kind, String field, Object value) {
         return like(kind, field, value, actual -> Objects.equals(value, actual));
@@ -65,7 +69,8 @@ public record Expected(Kind kind, String field, Object shown, Predicate<Object> 
 
     boolean isMetBy(Exchange exchange) {
         Map<?, ?> reply = exchange.reply();
-        return type(exchange).equals(reply.get("type")) && !isUnusable(exchange)
+        return type(exchange).equals(reply.get("type"))
+                && !isUnusable(exchange)
                 && (field == null || reply.containsKey(field) && accepts.test(reply.get(field)));
     }
 
@@ -73,8 +78,13 @@ public record Expected(Kind kind, String field, Object shown, Predicate<Object> 
         if (isUnusable(exchange)) {
             return form.describe(exchange);
         }
-        return type(exchange) + (field == null ? "" : " {\"%s\":%s}".formatted(field,
-                shown instanceof Description(String text) ? " " + text : Json.write(shown)));
+        return type(exchange)
+                + (field == null
+                        ? ""
+                        : " {\"%s\":%s}"
+                                .formatted(
+                                        field,
+                                        shown instanceof Description(String text) ? " " + text : Json.write(shown)));
     }
 
     private String type(Exchange exchange) {

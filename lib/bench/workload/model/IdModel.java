@@ -14,9 +14,11 @@ public final class IdModel implements Model {
 
     /** @param orderedIds says in words which ids can be sorted */
     public IdModel(BiPredicate<Object, Object> haveOrder, String orderedIds) {
-        unused = Expected.like(Kind.CHANGE, "id", new Description("an unused id"), id -> !ids.contains(id))
-                .inForm(new Description("an id that can be sorted: " + orderedIds),
-                        id -> ids.stream().allMatch(other -> haveOrder.test(id, other)));
+        unused =
+                Expected.like(Kind.CHANGE, "id", new Description("an unused id"), id -> !ids.contains(id))
+                        .inForm(
+                                new Description("an id that can be sorted: " + orderedIds),
+                                id -> ids.stream().allMatch(other -> haveOrder.test(id, other)));
     }
 
     @Override
@@ -37,7 +39,8 @@ public final class IdModel implements Model {
     /** The request that got the same id. */
     @Override
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
-        return changes.stream().filter(change -> Objects.equals(change.reply().get("id"), failed.reply().get("id")))
+        return changes.stream()
+                .filter(change -> Objects.equals(change.reply().get("id"), failed.reply().get("id")))
                 .toList();
     }
 }

@@ -18,6 +18,7 @@ public final class LogModel implements Model {
 
     /** Enough keys that each node of a small cluster owns some, however it divides them. */
     private static final int MIN_ROUNDS = 6;
+
     /** So that no message looks like its offset. */
     private static final long FIRST_MESSAGE = 101;
 
@@ -30,10 +31,13 @@ public final class LogModel implements Model {
     private static final class Log {
 
         final NavigableMap<Long, Long> messages = new TreeMap<>();
+
         /** For each node, the offset after the highest one that its polls have returned. */
         final Map<String, Long> polledEnds = new HashMap<>();
+
         /** Null until the first commit. */
         Long committed;
+
         String committedAt;
 
         long polledEnd(String node) {
@@ -42,7 +46,8 @@ public final class LogModel implements Model {
 
         /** The messages from this offset on, as a poll returns them. */
         List<List<Long>> from(long offset) {
-            return messages.tailMap(offset).entrySet().stream().map(each -> List.of(each.getKey(), each.getValue()))
+            return messages.tailMap(offset).entrySet().stream()
+                    .map(each -> List.of(each.getKey(), each.getValue()))
                     .toList();
         }
     }
@@ -129,11 +134,18 @@ public final class LogModel implements Model {
             return Optional.empty();
         }
         long lowest = log.polledEnds.values().stream().reduce(0L, Math::max);
-        return Optional.of(Expected.like(Kind.CHANGE, "offset",
-                new Description("an unused offset from " + lowest + " on"),
-                value -> value instanceof Long offset && offset >= lowest && !log.messages.containsKey(offset))
-                .inForm(new Description("an offset of at most " + maxOffset),
-                        value -> !(value instanceof Long offset) || offset <= maxOffset));
+        return Optional.of(
+                Expected.like(
+                                Kind.CHANGE,
+                                "offset",
+                                new Description("an unused offset from " + lowest + " on"),
+                                value ->
+                                        value instanceof Long offset
+                                                && offset >= lowest
+                                                && !log.messages.containsKey(offset))
+                        .inForm(
+                                new Description("an offset of at most " + maxOffset),
+                                value -> !(value instanceof Long offset) || offset <= maxOffset));
     }
 
     private Optional<Expected> expectPoll(Request request) {
@@ -141,8 +153,12 @@ public final class LogModel implements Model {
         if (from.keySet().stream().anyMatch(key -> from.get(key) > log(key).polledEnd(request.node()))) {
             return Optional.empty();
         }
-        return Optional.of(Expected.like(Kind.LAGGING_READ, "msgs", messages(from),
-                polled -> polled instanceof Map && wrongKeys(from, polled).isEmpty()));
+        return Optional.of(
+                Expected.like(
+                        Kind.LAGGING_READ,
+                        "msgs",
+                        messages(from),
+                        polled -> polled instanceof Map && wrongKeys(from, polled).isEmpty()));
     }
 
     /** The longest correct reply to a poll. */
@@ -166,12 +182,15 @@ public final class LogModel implements Model {
 
     /** If a commit went backwards, a node could keep either offset. */
     private Optional<Expected> expectCommit(Request request) {
-        boolean isPlausible = offsets(request).entrySet().stream().allMatch(commit -> {
-            Log log = log(commit.getKey());
-            long offset = commit.getValue();
-            return log.messages.containsKey(offset) && offset < log.polledEnd(request.node())
-                    && (log.committed == null || offset >= log.committed);
-        });
+        boolean isPlausible =
+                offsets(request).entrySet().stream()
+                        .allMatch(commit -> {
+                            Log log = log(commit.getKey());
+                            long offset = commit.getValue();
+                            return log.messages.containsKey(offset)
+                                    && offset < log.polledEnd(request.node())
+                                    && (log.committed == null || offset >= log.committed);
+                        });
         return isPlausible ? Optional.of(Expected.ACKNOWLEDGED_CHANGE) : Optional.empty();
     }
 
@@ -184,11 +203,18 @@ public final class LogModel implements Model {
             return Optional.empty();
         }
         return Optional.of(
-                Expected.like(Kind.LAGGING_READ, "offsets", committed,
+                Expected.like(
+                                Kind.LAGGING_READ,
+                                "offsets",
+                                committed,
                                 offsets -> hasCommits(offsets, keys, Objects::isNull))
-                        .warningOf(reply -> hasCommits(reply.get("offsets"), keys,
-                                none -> none == null || none instanceof Long offset && offset <= 0))
-                        .inForm(new Description("a whole number for each key with a commit, and no other key"),
+                        .warningOf(reply ->
+                                hasCommits(
+                                        reply.get("offsets"),
+                                        keys,
+                                        none -> none == null || none instanceof Long offset && offset <= 0))
+                        .inForm(
+                                new Description("a whole number for each key with a commit, and no other key"),
                                 offsets -> !listsOnlyNumbers || hasOnlyNumbers(offsets)));
     }
 
@@ -197,8 +223,12 @@ public final class LogModel implements Model {
     }
 
     private boolean hasCommits(Object offsets, List<String> keys, Predicate<Object> meansNone) {
-        return offsets instanceof Map<?, ?> listed && keys.stream().allMatch(key -> log(key).committed == null
-                ? meansNone.test(listed.get(key)) : log(key).committed.equals(listed.get(key)));
+        return offsets instanceof Map<?, ?> listed
+                && keys.stream()
+                        .allMatch(key ->
+                                log(key).committed == null
+                                        ? meansNone.test(listed.get(key))
+                                        : log(key).committed.equals(listed.get(key)));
     }
 
     @Override
@@ -211,13 +241,14 @@ public final class LogModel implements Model {
                     log.messages.put((Long) exchange.reply().get("offset"), (Long) request.get("msg"));
                     sends++;
                 }
-                case "poll" -> endOf(pairs(exchange.reply().get("msgs"), key))
-                        .ifPresent(end -> log.polledEnds.merge(request.node(), end, Math::max));
+                case "poll" ->
+                        endOf(pairs(exchange.reply().get("msgs"), key))
+                                .ifPresent(end -> log.polledEnds.merge(request.node(), end, Math::max));
                 case "commit_offsets" -> {
                     log.committed = offsets(request).get(key);
                     log.committedAt = request.node();
                 }
-                default -> { }
+                default -> {}
             }
         }
     }
@@ -236,7 +267,8 @@ public final class LogModel implements Model {
             return related;
         }
         return changesOf(keys(missed.get().request()), related).stream()
-                .filter(change -> change == missed.get() || !change.request().type().equals("send")).toList();
+                .filter(change -> change == missed.get() || !change.request().type().equals("send"))
+                .toList();
     }
 
     private static List<Exchange> changesOf(Collection<String> keys, List<Exchange> changes) {
@@ -245,20 +277,23 @@ public final class LogModel implements Model {
 
     private static boolean isMissed(Exchange change, Map<String, Long> from, Object polled) {
         return change.request().get("key") instanceof String key
-                && change.reply().get("offset") instanceof Long offset && offset >= from.get(key)
+                && change.reply().get("offset") instanceof Long offset
+                && offset >= from.get(key)
                 && !pairs(polled, key).contains(List.of(offset, change.request().get("msg")));
     }
 
     /** The keys that a request names; empty if it is malformed, or of an unknown type. */
     private static List<String> keys(Request request) {
-        Object named = switch (request.type()) {
-            case "send" -> Collections.singleton(request.get("key"));
-            case "poll", "commit_offsets" -> offsets(request).keySet();
-            case "list_committed_offsets" -> request.get("keys");
-            default -> null;
-        };
+        Object named =
+                switch (request.type()) {
+                    case "send" -> Collections.singleton(request.get("key"));
+                    case "poll", "commit_offsets" -> offsets(request).keySet();
+                    case "list_committed_offsets" -> request.get("keys");
+                    default -> null;
+                };
         return named instanceof Collection<?> keys && keys.stream().allMatch(String.class::isInstance)
-                ? keys.stream().map(String.class::cast).toList() : List.of();
+                ? keys.stream().map(String.class::cast).toList()
+                : List.of();
     }
 
     /** The offsets of a poll or a commit; empty if they are malformed. */

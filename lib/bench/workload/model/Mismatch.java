@@ -45,24 +45,37 @@ record Mismatch(List<Exchange> causes, Exchange firstTry, Exchange lastTry, Expe
     private Violation violation(String anomaly, String verb, List<Exchange> before) {
         int hidden = Math.max(0, before.size() - MAX_SHOWN_CHANGES);
         List<Exchange> shown = before.subList(hidden, before.size());
-        List<Op> proof = Stream.concat(shown.stream(), Stream.of(firstTry, lastTry)).map(Exchange::end).distinct()
-                .toList();
-        return new Violation(anomaly, List.of(), proof, clients -> {
-            List<String> lines = new ArrayList<>(List.of("%s %s %s, with no fault and no other request in flight."
-                    .formatted(lastTry.node(), verb, Json.write(lastTry.request().type()))));
-            String repeated = waitedNanos == 0 ? ""
-                    : (clients.areTraced() ? ", after tries for " : ", repeated for ") + Times.seconds(waitedNanos);
-            if (!clients.areTraced()) {
-                if (hidden > 0) {
-                    lines.add("  … " + Nouns.count(hidden, "earlier change"));
-                }
-                shown.forEach(change ->
-                        lines.add("  " + change.describeRequest() + " → " + change.describeReply(clients)));
-                lines.add("  " + lastTry.describeRequest() + repeated);
-            }
-            lines.add("  expected: " + expected.describe(lastTry));
-            lines.add("  got:      " + lastTry.describeReply(clients) + (clients.areTraced() ? repeated : ""));
-            return lines;
-        });
+        List<Op> proof =
+                Stream.concat(shown.stream(), Stream.of(firstTry, lastTry)).map(Exchange::end).distinct().toList();
+        return new Violation(
+                anomaly,
+                List.of(),
+                proof,
+                clients -> {
+                    List<String> lines =
+                            new ArrayList<>(
+                                    List.of(
+                                            "%s %s %s, with no fault and no other request in flight."
+                                                    .formatted(
+                                                            lastTry.node(),
+                                                            verb,
+                                                            Json.write(lastTry.request().type()))));
+                    String repeated =
+                            waitedNanos == 0
+                                    ? ""
+                                    : (clients.areTraced() ? ", after tries for " : ", repeated for ")
+                                            + Times.seconds(waitedNanos);
+                    if (!clients.areTraced()) {
+                        if (hidden > 0) {
+                            lines.add("  … " + Nouns.count(hidden, "earlier change"));
+                        }
+                        shown.forEach(change ->
+                                lines.add("  " + change.describeRequest() + " → " + change.describeReply(clients)));
+                        lines.add("  " + lastTry.describeRequest() + repeated);
+                    }
+                    lines.add("  expected: " + expected.describe(lastTry));
+                    lines.add("  got:      " + lastTry.describeReply(clients) + (clients.areTraced() ? repeated : ""));
+                    return lines;
+                });
     }
 }

@@ -11,11 +11,15 @@ public final class QuietClient {
 
     /** Three times what the official tests allow for an election, or for a value to spread. */
     public static final long MAX_WAIT_NANOS = 3 * LivenessChecker.RECOVERY_NANOS;
+
     /** The pause before a request is repeated doubles, so that a quick node costs little time. */
     private static final Duration FIRST_RETRY = Duration.ofMillis(20);
+
     public static final Duration MAX_RETRY = Duration.ofSeconds(1);
+
     /** A node may still hold a lock for a moment after its reply. */
     private static final Duration SETTLING_TIME = Duration.ofMillis(100);
+
     /** A node that fails every tenth request of a kind shows it within this many. */
     private static final int MIN_TURNS = 12;
 
@@ -27,11 +31,14 @@ public final class QuietClient {
     private Duration pause = Duration.ZERO;
 
     /** Ends a script: after a mismatch, or because the run has ended. */
-    static final class StopException extends RuntimeException {
-    }
+    static final class StopException extends RuntimeException {}
 
-    QuietClient(List<String> nodes, Coordination coordination, QuietRun.Transport transport, ExchangeChecker checker,
-                Set<String> skippedTypes) {
+    QuietClient(
+            List<String> nodes,
+            Coordination coordination,
+            QuietRun.Transport transport,
+            ExchangeChecker checker,
+            Set<String> skippedTypes) {
         this.nodes = nodes;
         this.coordination = coordination;
         this.transport = transport;
@@ -106,8 +113,8 @@ public final class QuietClient {
     }
 
     private Exchange send(String node, Map<String, Object> request) {
-        Invocation invocation = new Invocation(RequestExpectation.REQUEST,
-                new RequestExpectation(request, List.of(), false).value());
+        Invocation invocation =
+                new Invocation(RequestExpectation.REQUEST, new RequestExpectation(request, List.of(), false).value());
         Exchange exchange = transport.perform(pause, node, invocation).orElseThrow(StopException::new);
         pause = Duration.ZERO;
         return exchange;

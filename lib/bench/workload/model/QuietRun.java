@@ -25,16 +25,14 @@ public record QuietRun(Workload workload, Settings settings, boolean isAlwaysAva
         Optional<Exchange> perform(Duration pause, String node, Invocation request);
 
         /** Hears that the last request has got its expected reply, so that the next one is no retry. */
-        default void accepted(Exchange exchange) {
-        }
+        default void accepted(Exchange exchange) {}
     }
 
     /**
      * @param violations at most one, because checking ends with it
      * @param checked    how many requests were compared with the model, from the first one on
      */
-    public record Deviations(Map<Requirement, Violation> violations, Optional<Violation> warning, int checked) {
-    }
+    public record Deviations(Map<Requirement, Violation> violations, Optional<Violation> warning, int checked) {}
 
     /** Sends the requests of the model's script, up to the first mismatch. {@link #check} gives the verdict. */
     public void drive(Transport transport) {
@@ -45,8 +43,13 @@ public record QuietRun(Workload workload, Settings settings, boolean isAlwaysAva
     public void drive(Transport transport, Set<String> without) {
         Model model = workload.model();
         try {
-            model.exercise(new QuietClient(settings.nodes(), coordination(), transport, checker(model),
-                    model.buildsOnReplies() ? Set.of() : without));
+            model.exercise(
+                    new QuietClient(
+                            settings.nodes(),
+                            coordination(),
+                            transport,
+                            checker(model),
+                            model.buildsOnReplies() ? Set.of() : without));
         } catch (QuietClient.StopException _) {
             // the history shows why
         }
@@ -88,8 +91,12 @@ public record QuietRun(Workload workload, Settings settings, boolean isAlwaysAva
      * @param proof invocations; it then ends with the first try and the last one
      */
     public static Optional<Op> firstTry(List<Op> proof) {
-        return proof.reversed().stream().skip(1).findFirst().filter(first ->
-                first.f().equals(RequestExpectation.REQUEST) && first.value().equals(proof.getLast().value())
-                        && proof.getLast().time() - first.time() > QuietClient.MAX_WAIT_NANOS / 2);
+        return proof.reversed().stream()
+                .skip(1)
+                .findFirst()
+                .filter(first ->
+                        first.f().equals(RequestExpectation.REQUEST)
+                                && first.value().equals(proof.getLast().value())
+                                && proof.getLast().time() - first.time() > QuietClient.MAX_WAIT_NANOS / 2);
     }
 }

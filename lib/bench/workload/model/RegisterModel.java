@@ -10,10 +10,11 @@ import bench.workload.model.Expected.Kind;
 public final class RegisterModel implements Model {
 
     private static final Expected OTHER_VALUE = Expected.error(Kind.CHANGE, RegisterCall.PRECONDITION_FAILED);
-    private static final Expected NO_KEY_TO_CHANGE = Expected.error(Kind.CHANGE, RegisterCall.NO_SUCH_KEY)
-            .warningOf(reply -> OTHER_VALUE.accepts().test(reply.get("code")));
-    private static final Expected NO_KEY_TO_READ = Expected.error(Kind.READ, RegisterCall.NO_SUCH_KEY)
-            .warningOf(body("read_ok", "value", null)::equals);
+    private static final Expected NO_KEY_TO_CHANGE =
+            Expected.error(Kind.CHANGE, RegisterCall.NO_SUCH_KEY)
+                    .warningOf(reply -> OTHER_VALUE.accepts().test(reply.get("code")));
+    private static final Expected NO_KEY_TO_READ =
+            Expected.error(Kind.READ, RegisterCall.NO_SUCH_KEY).warningOf(body("read_ok", "value", null)::equals);
 
     private final Map<Object, Object> values = new HashMap<>();
 
@@ -51,8 +52,9 @@ public final class RegisterModel implements Model {
     public Optional<Expected> expect(Request request) {
         Object value = values.get(request.get("key"));
         return switch (request.type()) {
-            case "read" -> withNumbers(request, "key")
-                    .map(_ -> value == null ? NO_KEY_TO_READ : Expected.value(Kind.READ, "value", value));
+            case "read" ->
+                    withNumbers(request, "key")
+                            .map(_ -> value == null ? NO_KEY_TO_READ : Expected.value(Kind.READ, "value", value));
             case "write" -> withNumbers(request, "key", "value").map(_ -> Expected.ACKNOWLEDGED_CHANGE);
             case "cas" -> withNumbers(request, "key", "from", "to").map(cas -> ofCas(value, cas.get("from")));
             default -> Optional.empty();
@@ -61,7 +63,8 @@ public final class RegisterModel implements Model {
 
     /** The request, if each of these fields is an integer. */
     private static Optional<Request> withNumbers(Request request, String... fields) {
-        return Stream.of(fields).map(request::get).allMatch(Long.class::isInstance) ? Optional.of(request)
+        return Stream.of(fields).map(request::get).allMatch(Long.class::isInstance)
+                ? Optional.of(request)
                 : Optional.empty();
     }
 
@@ -78,14 +81,15 @@ public final class RegisterModel implements Model {
         switch (request.type()) {
             case "write" -> values.put(request.get("key"), request.get("value"));
             case "cas" -> values.replace(request.get("key"), request.get("from"), request.get("to"));
-            default -> { }
+            default -> {}
         }
     }
 
     /** The changes of the same key. */
     @Override
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
-        return changes.stream().filter(change -> change.request().get("key").equals(failed.request().get("key")))
+        return changes.stream()
+                .filter(change -> change.request().get("key").equals(failed.request().get("key")))
                 .toList();
     }
 }

@@ -36,7 +36,8 @@ public final class SetModel implements Model {
             return Optional.of(Expected.like(Kind.LAGGING_READ, readField, List.copyOf(set), this::isWholeSet));
         }
         return request.type().equals(addType) && request.get(addField) instanceof Long
-                ? Optional.of(Expected.ACKNOWLEDGED_CHANGE) : Optional.empty();
+                ? Optional.of(Expected.ACKNOWLEDGED_CHANGE)
+                : Optional.empty();
     }
 
     private boolean isWholeSet(Object read) {
@@ -56,7 +57,10 @@ public final class SetModel implements Model {
         if (!(failed.reply().get(readField) instanceof List<?> elements)) {
             return changes;
         }
-        return changes.stream().filter(change -> !elements.contains(change.request().get(addField))).findFirst()
-                .map(List::of).orElse(changes);
+        return changes.stream()
+                .filter(change -> !elements.contains(change.request().get(addField)))
+                .findFirst()
+                .map(List::of)
+                .orElse(changes);
     }
 }

@@ -14,6 +14,7 @@ public final class SumModel implements Model {
     private final boolean onlyGrows;
     private long sum;
     private int additions;
+
     /** For each node, how many additions there were at its last correct read. */
     private final Map<String, Integer> additionsRead = new HashMap<>();
 
@@ -43,7 +44,8 @@ public final class SumModel implements Model {
             return Optional.of(Expected.value(Kind.LAGGING_READ, "value", sum));
         }
         return request.type().equals("add") && request.get("delta") instanceof Long delta && (delta >= 0 || !onlyGrows)
-                ? Optional.of(Expected.ACKNOWLEDGED_CHANGE) : Optional.empty();
+                ? Optional.of(Expected.ACKNOWLEDGED_CHANGE)
+                : Optional.empty();
     }
 
     @Override

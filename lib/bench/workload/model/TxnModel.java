@@ -16,8 +16,10 @@ public final class TxnModel implements Model {
 
     /** Two writes that are closer in time may get the same timestamp, and then either may win. */
     private static final Duration TIE = Duration.ofSeconds(1);
+
     /** Longer than a tie, so that a replay whose writes take a little longer has none either. */
     private static final Duration PAUSE_BETWEEN_WRITES = TIE.plusMillis(100);
+
     private static final int MIN_ROUNDS = 4;
 
     private final boolean ofLists;
@@ -34,8 +36,7 @@ public final class TxnModel implements Model {
     }
 
     /** @param readers the nodes that have shown the write in a later transaction */
-    private record LastWrite(long endNanos, Set<String> readers) {
-    }
+    private record LastWrite(long endNanos, Set<String> readers) {}
 
     public TxnModel(boolean ofLists, boolean mayLag) {
         this.ofLists = ofLists;
@@ -47,15 +48,16 @@ public final class TxnModel implements Model {
         for (int round = 0; round < Math.max(MIN_ROUNDS, client.nodes().size()); round++) {
             long x = 2L * round;
             long y = x + 1;
-            List<List<List<Object>>> changes = List.of(
-                    List.of(read(x), write(x, 5), read(x)),
-                    List.of(write(y, 4), read(y), write(y, 3), read(y)),
-                    List.of(write(x, 2), write(y, 6)),
-                    List.of(write(x, 1), read(x)));
+            List<List<List<Object>>> changes =
+                    List.of(
+                            List.of(read(x), write(x, 5), read(x)),
+                            List.of(write(y, 4), read(y), write(y, 3), read(y)),
+                            List.of(write(x, 2), write(y, 6)),
+                            List.of(write(x, 1), read(x)));
             for (int i = 0; i < changes.size(); i++) {
                 client.ask(client.node(round + i / 2), body("txn", "txn", changes.get(i)));
-                client.nodes().forEach(node ->
-                        client.ask(node, body("txn", "txn", List.of(read(x), read(y), read(0)))));
+                client.nodes()
+                        .forEach(node -> client.ask(node, body("txn", "txn", List.of(read(x), read(y), read(0)))));
                 client.pause(PAUSE_BETWEEN_WRITES);
             }
         }
@@ -73,14 +75,19 @@ public final class TxnModel implements Model {
     public Optional<Expected> expect(Request request) {
         List<Step> steps = steps(request);
         boolean isChange = steps.stream().anyMatch(Step::isWrite);
-        if (steps.isEmpty() || steps.stream().anyMatch(this::repeatsAWrite)
+        if (steps.isEmpty()
+                || steps.stream().anyMatch(this::repeatsAWrite)
                 || isChange && mayLag && !steps.stream().allMatch(step -> followsLastWrite(request, step.key()))) {
             return Optional.empty();
         }
         Kind ofReads = mayLag ? Kind.LAGGING_READ : Kind.READ;
         List<List<Object>> results = results(steps);
-        return Optional.of(Expected.like(isChange ? Kind.CHANGE : ofReads, "txn", results,
-                actual -> results.equals(normalized(actual))));
+        return Optional.of(
+                Expected.like(
+                        isChange ? Kind.CHANGE : ofReads,
+                        "txn",
+                        results,
+                        actual -> results.equals(normalized(actual))));
     }
 
     /** Empty unless the request is a well-formed transaction. */
@@ -164,10 +171,15 @@ public final class TxnModel implements Model {
         List<?> actual = normalized(failed.reply().get("txn")) instanceof List<?> results ? results : List.of();
         List<Step> steps = steps(failed.request());
         List<List<Object>> expected = results(steps);
-        Set<Long> wrongKeys = IntStream.range(0, steps.size())
-                .filter(i -> i >= actual.size() || !expected.get(i).equals(actual.get(i)))
-                .mapToObj(i -> steps.get(i).key()).collect(Collectors.toSet());
-        return changes.stream().filter(change -> steps(change.request()).stream()
-                .anyMatch(step -> step.isWrite() && wrongKeys.contains(step.key()))).toList();
+        Set<Long> wrongKeys =
+                IntStream.range(0, steps.size())
+                        .filter(i -> i >= actual.size() || !expected.get(i).equals(actual.get(i)))
+                        .mapToObj(i -> steps.get(i).key())
+                        .collect(Collectors.toSet());
+        return changes.stream()
+                .filter(change ->
+                        steps(change.request()).stream()
+                                .anyMatch(step -> step.isWrite() && wrongKeys.contains(step.key())))
+                .toList();
     }
 }

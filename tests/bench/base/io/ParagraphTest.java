@@ -11,21 +11,24 @@ class ParagraphTest {
     @ParameterizedTest
     @ValueSource(strings = {"\n", "\r\n"})
     void skipsCommentsAndJoinsContinuedLines(String lineEnd) {
-        List<Paragraph> entries = Paragraph.parse("""
-                # About the file.
+        List<Paragraph> entries =
+                Paragraph.parse(
+                        """
+                        # About the file.
 
-                # About an entry.
-                lost
-                stale
-                  Send it
-                    again.
-                  See #2.
+                        # About an entry.
+                        lost
+                        stale
+                          Send it
+                            again.
+                          See #2.
 
 
-                slow
-                """.replace("\n", lineEnd));
-        assertEquals(List.of(List.of("lost", "stale"), List.of("slow")),
-                entries.stream().map(Paragraph::headings).toList());
+                        slow
+                        """
+                                .replace("\n", lineEnd));
+        assertEquals(
+                List.of(List.of("lost", "stale"), List.of("slow")), entries.stream().map(Paragraph::headings).toList());
         assertEquals(List.of("Send it again.", "See #2."), entries.getFirst().body());
     }
 }

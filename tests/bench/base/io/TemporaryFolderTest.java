@@ -9,8 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TemporaryFolderTest {
 
-    @TempDir
-    private Path parent;
+    @TempDir private Path parent;
 
     @Test
     void closingDeletesItWithItsContents() throws IOException {
@@ -32,8 +31,7 @@ class TemporaryFolderTest {
 
     static final class Busy {
 
-        private Busy() {
-        }
+        private Busy() {}
 
         static void main(String... args) throws IOException {
             Path here = Path.of("").toAbsolutePath();

@@ -15,8 +15,7 @@ class CpuActivityProbeTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-    @TempDir
-    static Path folder;
+    @TempDir static Path folder;
 
     @Tag("slow")
     @ParameterizedTest
@@ -42,19 +41,22 @@ class CpuActivityProbeTest {
 
     /** The first four are in the format of macOS, the others in that of POSIX. An ended process has no line. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            R+     0:02.50 | true  | PT2.5S
-            U    125:00.01 | true  | PT2H5M0.01S
-            Ss     0:00.00 | false | PT0S
-            S      1:00,25 | false | PT1M0.25S
-            R     01:02:03 | true  | PT1H2M3S
-            S   2-00:00:01 | false | PT48H1S
-            ''             | false | PT0S
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    R+     0:02.50 | true  | PT2.5S
+                    U    125:00.01 | true  | PT2H5M0.01S
+                    Ss     0:00.00 | false | PT0S
+                    S      1:00,25 | false | PT1M0.25S
+                    R     01:02:03 | true  | PT1H2M3S
+                    S   2-00:00:01 | false | PT48H1S
+                    ''             | false | PT0S
+                    """)
     void withoutLinuxPsTellsTheStateAndTheProcessorTime(String line, boolean computes, Duration time)
             throws IOException {
-        CpuActivityProbe looks = new CpuActivityProbe(folder, Shell.program(folder.resolve("ps"), "echo '" + line + "'")
-                .toString());
+        CpuActivityProbe looks =
+                new CpuActivityProbe(folder, Shell.program(folder.resolve("ps"), "echo '" + line + "'").toString());
         assertEquals(computes, looks.computes(ProcessHandle.current()));
         assertEquals(time, looks.processorTime(ProcessHandle.current()));
     }

@@ -20,10 +20,11 @@ class CpuAffinityTest {
         assumeTrue(Runtime.getRuntime().availableProcessors() > 1, "there is only one core");
         String before = allowed(THREAD);
         Process process = new ProcessBuilder("cat").start();
-        FutureTask<String> sharing = new FutureTask<>(() -> {
-            CpuAffinity.shareWith(process.toHandle());
-            return allowed(THREAD);
-        });
+        FutureTask<String> sharing =
+                new FutureTask<>(() -> {
+                    CpuAffinity.shareWith(process.toHandle());
+                    return allowed(THREAD);
+                });
         Thread.ofPlatform().start(sharing);
         try {
             assertTrue(sharing.get().matches("\\d+"), sharing.get());

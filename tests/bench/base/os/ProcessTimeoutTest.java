@@ -33,10 +33,15 @@ class ProcessTimeoutTest {
     @Tag("slow")
     @Test
     void aProcessAtWorkIsWaitedForBeyondItsIdleTime() throws Exception {
-        assertEquals(Optional.of("done"), of(LOOP, LONG).await(() -> {
-            Thread.sleep(SHORT.multipliedBy(4));
-            return "done";
-        }, SHORT));
+        assertEquals(
+                Optional.of("done"),
+                of(LOOP, LONG)
+                        .await(
+                                () -> {
+                                    Thread.sleep(SHORT.multipliedBy(4));
+                                    return "done";
+                                },
+                                SHORT));
     }
 
     @Test

@@ -15,8 +15,13 @@ class ShellSplitterTest {
         Random random = new Random(1);
         String alphabet = "a '\"\\$#~|\né";
         for (int i = 0; i < 500; i++) {
-            List<String> arguments = Stream.generate(() -> random.ints(random.nextInt(6), 0, alphabet.length())
-                    .mapToObj(at -> alphabet.substring(at, at + 1)).collect(Collectors.joining())).limit(3).toList();
+            List<String> arguments =
+                    Stream.generate(() ->
+                                    random.ints(random.nextInt(6), 0, alphabet.length())
+                                            .mapToObj(at -> alphabet.substring(at, at + 1))
+                                            .collect(Collectors.joining()))
+                            .limit(3)
+                            .toList();
             assertEquals(arguments, ShellSplitter.split(ShellQuoting.command(arguments), Assertions::fail));
         }
     }
@@ -30,7 +35,8 @@ class ShellSplitterTest {
 
     @Test
     void aPastedCommandMayHaveEscapesAndVariables() {
-        assertEquals(List.of("test", "--bin", "$HOME/my node"),
+        assertEquals(
+                List.of("test", "--bin", "$HOME/my node"),
                 Arguments.pasted("$ ./maelstrom test --bin $HOME/my\\ node \\"));
     }
 }

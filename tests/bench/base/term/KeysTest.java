@@ -25,8 +25,19 @@ class KeysTest {
     static final class MockConsole extends AbstractWindowsTerminal<Void> {
 
         MockConsole() throws IOException {
-            super(null, null, Writer.nullWriter(), "test", "xterm", StandardCharsets.UTF_8, false,
-                    SignalHandler.SIG_DFL, null, 0, null, 0);
+            super(
+                    null,
+                    null,
+                    Writer.nullWriter(),
+                    "test",
+                    "xterm",
+                    StandardCharsets.UTF_8,
+                    false,
+                    SignalHandler.SIG_DFL,
+                    null,
+                    0,
+                    null,
+                    0);
         }
 
         @SuppressWarnings("deprecation") // JLine has no other way to replace the system's terminal
@@ -46,8 +57,7 @@ class KeysTest {
         }
 
         @Override
-        protected void setConsoleMode(Void console, int mode) {
-        }
+        protected void setConsoleMode(Void console, int mode) {}
 
         @Override
         protected boolean processConsoleInput() {

@@ -12,11 +12,14 @@ class LineWrapperTest {
 
     @Test
     void aLineIsBrokenBetweenWordsAndItsRestIsIndented() {
-        assertEquals("  n0 has\n    seen 7.\n  n1 has\n    not.",
+        assertEquals(
+                "  n0 has\n    seen 7.\n  n1 has\n    not.",
                 LineWrapper.wrap("  n0 has seen 7.\n  n1 has not.", 4, 11));
         assertEquals("short", LineWrapper.wrap("short", 4, 11));
-        assertEquals("Report\n  store/echo/20260101/report.html\n  is there",
-                LineWrapper.wrap("Report store/echo/20260101/report.html is there", 2, 11), "a path stays whole");
+        assertEquals(
+                "Report\n  store/echo/20260101/report.html\n  is there",
+                LineWrapper.wrap("Report store/echo/20260101/report.html is there", 2, 11),
+                "a path stays whole");
         assertEquals("    averylongword", LineWrapper.wrap("    averylongword", 4, 11));
     }
 
@@ -33,8 +36,10 @@ class LineWrapperTest {
     void theExplanationFitsTheTerminalAndIsNotFaint(@TempDir Path folder) throws IOException {
         MaelstromCommand.install(folder.resolve("maelstrom"));
         try (Terminal terminal = Terminal.open(folder)) {
-            terminal.type("stty cols 60; ./maelstrom challenge 3c " + Shell.home().resolve(
-                    "tests/broken/broadcast_sent_once.java") + " --engine sim --seed 1v5");
+            terminal.type(
+                    "stty cols 60; ./maelstrom challenge 3c "
+                            + Shell.home().resolve("tests/broken/broadcast_sent_once.java")
+                            + " --engine sim --seed 1v5");
             String screen = terminal.await("Repeat  ");
             String story = screen.substring(screen.indexOf("✗ The value"), screen.indexOf("Repeat  "));
             assertEquals(0, story.lines().filter(line -> line.length() > 60).count(), story);

@@ -13,10 +13,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MisspellingTest {
 
     @ParameterizedTest
-    @CsvSource({"serialisable, serializable", "snapshot, snapshot-isolation", "SI, snapshot-isolation",
-        "RC, read-committed", "linearizability, linearizable", "causal-consistency, causal",
-        "Read Committed, read-committed", "repeatable, repeatable-read", "uniqueid, unique-ids", "counter, g-counter",
-        "kafka-log, kafka", "txn-append, txn-list-append", "linkv, lin-kv", "xyz,"})
+    @CsvSource({
+        "serialisable, serializable",
+        "snapshot, snapshot-isolation",
+        "SI, snapshot-isolation",
+        "RC, read-committed",
+        "linearizability, linearizable",
+        "causal-consistency, causal",
+        "Read Committed, read-committed",
+        "repeatable, repeatable-read",
+        "uniqueid, unique-ids",
+        "counter, g-counter",
+        "kafka-log, kafka",
+        "txn-append, txn-list-append",
+        "linkv, lin-kv",
+        "xyz,"
+    })
     void theNearestNameIsFound(String typed, String meant) {
         List<String> names = Stream.concat(ConsistencyModels.names().stream(), Workloads.names().stream()).toList();
         assertEquals(Optional.ofNullable(meant), Misspelling.closest(typed, names));

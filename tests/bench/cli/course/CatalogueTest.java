@@ -20,8 +20,7 @@ class CatalogueTest {
 
     private static final String FIRST = "\"echo\": ";
 
-    @TempDir
-    private Path home;
+    @TempDir private Path home;
     private String devbox;
 
     @BeforeEach
@@ -47,36 +46,46 @@ class CatalogueTest {
     void aChangedEntryIsTheUsersOwnTestAndChangesNoLevel() throws IOException {
         List<Catalogue.Challenge> tests = tests(devbox.replace("'jbang echo.java' --node-count 1", "mine.py --rate 7"));
         assertEquals(Catalogue.levels(), tests.subList(0, tests.size() - 1));
-        assertEquals(List.of("-w", "echo", "--rate", "7", "--time-limit", "10"),
+        assertEquals(
+                List.of("-w", "echo", "--rate", "7", "--time-limit", "10"),
                 OwnTest.of(home, List.of(Files.createFile(home.resolve("mine.py")))).orElseThrow().options());
     }
 
     @Test
     void theLevelsAreThoseOfFlyIo() throws IOException {
-        assertEquals("1 2 3a 3b 3c 3d 3e 4 5a 5b 5c 6a 6b 6c", Catalogue.challenges().stream()
-                .map(Catalogue.Challenge::level).collect(Collectors.joining(" ")));
-        assertEquals("7a 7b 7c 7d 8 9", Catalogue.levels().stream().skip(14).map(Catalogue.Challenge::level)
-                .collect(Collectors.joining(" ")), "the levels beyond");
+        assertEquals(
+                "1 2 3a 3b 3c 3d 3e 4 5a 5b 5c 6a 6b 6c",
+                Catalogue.challenges().stream().map(Catalogue.Challenge::level).collect(Collectors.joining(" ")));
+        assertEquals(
+                "7a 7b 7c 7d 8 9",
+                Catalogue.levels().stream().skip(14).map(Catalogue.Challenge::level).collect(Collectors.joining(" ")),
+                "the levels beyond");
         for (String level : List.of("3C", "#3c", "3-c", "Challenge #3c:", "broadcast-fault-tolerant")) {
             assertEquals("broadcast-fault-tolerant", Catalogue.named(level).orElseThrow().name());
         }
-        assertTrue(Catalogue.named("6c").orElseThrow().command().contains("--consistency-models read-committed "
-                + "--availability total"), "no stronger model than fly.io's");
+        assertTrue(
+                Catalogue.named("6c")
+                        .orElseThrow()
+                        .command()
+                        .contains("--consistency-models read-committed " + "--availability total"),
+                "no stronger model than fly.io's");
     }
 
     /** Each stands in front of all levels. */
     @ParameterizedTest
-    @ValueSource(strings = {
-        "'mine': 'maelstrom test -w broadcast --bin broadcast.java --node-count 2',",
-        "'mine': 'maelstrom test -w echo --bin ./echo.py',",
-        "'mine': 'maelstrom test --bin \"$NODE\" | tee log',",
-        "'mine': 'maelstrom test --help',",
-        "'mine': ['cd nodes', 'maelstrom test -w kafka --bin kafka.java'],",
-        "'mine': [],",
-        "// mine\n /* a 'quoted' remark */"})
+    @ValueSource(
+            strings = {
+                "'mine': 'maelstrom test -w broadcast --bin broadcast.java --node-count 2',",
+                "'mine': 'maelstrom test -w echo --bin ./echo.py',",
+                "'mine': 'maelstrom test --bin \"$NODE\" | tee log',",
+                "'mine': 'maelstrom test --help',",
+                "'mine': ['cd nodes', 'maelstrom test -w kafka --bin kafka.java'],",
+                "'mine': [],",
+                "// mine\n /* a 'quoted' remark */"
+            })
     void whatSomebodyAddsChangesNoLevel(String added) throws IOException {
-        List<Catalogue.Challenge> tests = tests(devbox.replace(FIRST,
-                added.replace("\"", "\\\"").replace('\'', '"') + "\n" + FIRST));
+        List<Catalogue.Challenge> tests =
+                tests(devbox.replace(FIRST, added.replace("\"", "\\\"").replace('\'', '"') + "\n" + FIRST));
         assertEquals(Catalogue.levels(), tests.stream().filter(test -> !test.level().isEmpty()).toList());
     }
 
@@ -85,18 +94,25 @@ class CatalogueTest {
         List<Catalogue.Challenge> before = tests(devbox);
         List<String> lines = devbox.lines().toList();
         List<String> tests = lines.stream().filter(line -> line.contains("\"maelstrom test ")).toList();
-        String turned = tests.reversed().stream().map(line -> line.replaceFirst(": (\".*\"),?$", ": [\n$1,\n],"))
-                .collect(Collectors.joining("\n"));
+        String turned =
+                tests.reversed().stream()
+                        .map(line -> line.replaceFirst(": (\".*\"),?$", ": [\n$1,\n],"))
+                        .collect(Collectors.joining("\n"));
         String rest = lines.stream().filter(line -> !tests.contains(line)).collect(Collectors.joining("\n"));
-        assertEquals(before, tests("\uFEFF" + rest.replaceFirst("\"scripts\": \\{",
-                Matcher.quoteReplacement("\"scripts\": {\n" + turned))));
+        assertEquals(
+                before,
+                tests(
+                        "\uFEFF"
+                                + rest.replaceFirst(
+                                        "\"scripts\": \\{", Matcher.quoteReplacement("\"scripts\": {\n" + turned))));
     }
 
     @Test
     void whatAShellDoesBeforeAndAfterATestIsNoPartOfIt() throws IOException {
         List<Catalogue.Challenge> before = tests(devbox);
-        String more = devbox.replace("\"maelstrom test -w echo", "\"echo one && DEBUG=1 maelstrom test -w echo")
-                .replace("--node-count 1 --time-limit 10", "--node-count 1 --time-limit 10 && echo done");
+        String more =
+                devbox.replace("\"maelstrom test -w echo", "\"echo one && DEBUG=1 maelstrom test -w echo")
+                        .replace("--node-count 1 --time-limit 10", "--node-count 1 --time-limit 10 && echo done");
         assertTrue(more.contains("one") && more.contains("done"));
         assertEquals(before, tests(more));
     }
@@ -110,8 +126,8 @@ class CatalogueTest {
     @Test
     void whatIsWrongIsNamedWithItsLine() {
         var mistake = assertThrows(IllegalArgumentException.class, () -> tests("{\n  \"shell\": {\n  oops\n}}"));
-        assertTrue(mistake.getMessage().matches(".*devbox.json, line 3: .*oops.*double quotes.*"),
-                mistake.getMessage());
+        assertTrue(
+                mistake.getMessage().matches(".*devbox.json, line 3: .*oops.*double quotes.*"), mistake.getMessage());
     }
 
     // ---- the test line of a script ----
@@ -123,29 +139,34 @@ class CatalogueTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "# test: -w echo --rate 5",
-        "# test: \u2013w echo \u2014rate 5",
-        "# test: -w\u00a0echo --rate\u00a05\u200b",
-        "# test: -w echo \\\n#   --rate 5",
-        "# test: -w echo --rate 5 \\",
-        "# test: -w echo --rate 5   # slowly (at first)",
-        "# test: maelstrom test -w echo --bin my.py --rate 5",
-        "#test: -w echo --rate 5\r",
-        "  # Test: -w echo --rate 5",
-        "/* test: -w echo --rate 5 */",
-        "/**\n * test: -w echo --rate 5\n */",
-        "-- test : -w echo --rate 5",
-        "// test: -w 'echo' --rate \u201c5\u201d"})
+    @ValueSource(
+            strings = {
+                "# test: -w echo --rate 5",
+                "# test: \u2013w echo \u2014rate 5",
+                "# test: -w\u00a0echo --rate\u00a05\u200b",
+                "# test: -w echo \\\n#   --rate 5",
+                "# test: -w echo --rate 5 \\",
+                "# test: -w echo --rate 5   # slowly (at first)",
+                "# test: maelstrom test -w echo --bin my.py --rate 5",
+                "#test: -w echo --rate 5\r",
+                "  # Test: -w echo --rate 5",
+                "/* test: -w echo --rate 5 */",
+                "/**\n * test: -w echo --rate 5\n */",
+                "-- test : -w echo --rate 5",
+                "// test: -w 'echo' --rate \u201c5\u201d"
+            })
     void eachOfTheseLinesSaysTheSame(String line) throws IOException {
         assertEquals(List.of("-w", "echo", "--rate", "5"), options(line));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '>', textBlock = """
-            // test: -w echo (slowly) > my.py, line 2: ( has no meaning among the options of a test
-            // test: -w 'echo         > my.py, line 2: a quote is not closed
-            """)
+    @CsvSource(
+            delimiter = '>',
+            textBlock =
+                    """
+                    // test: -w echo (slowly) > my.py, line 2: ( has no meaning among the options of a test
+                    // test: -w 'echo         > my.py, line 2: a quote is not closed
+                    """)
     void aLineThatCannotBeReadIsNamed(String line, String reason) {
         var mistake = assertThrows(BuildException.class, () -> options(line));
         assertTrue(mistake.getMessage().startsWith(reason), mistake.getMessage());

@@ -13,7 +13,8 @@ class IdeTest {
 
     private static final Path JDK = Path.of(System.getProperty("java.home"), "bin");
 
-    private static final String RUNNER = """
+    private static final String RUNNER =
+            """
             import org.junit.platform.engine.discovery.DiscoverySelectors;
             import org.junit.platform.launcher.core.*;
             import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
@@ -28,15 +29,23 @@ class IdeTest {
             }
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private String runTest(String example, String jvmOption) throws IOException {
-        Files.writeString(folder.resolve("broadcast.java"), Files.readString(
-                Shell.home().resolve("lib/examples/" + example + ".java")).replace("../Maelstrom", "lib/Maelstrom"));
-        Shell.Result result = Shell.in(folder).with("PATH", "/nowhere").with("XDG_CACHE_HOME", folder.resolve("cache"))
-                .run("", Stream.concat(Shell.SHORT_LIVED_JAVA.stream(),
-                        Stream.of(jvmOption, "-cp", "out:.ide/jars/*", "Runner")).toArray());
+        Files.writeString(
+                folder.resolve("broadcast.java"),
+                Files.readString(Shell.home().resolve("lib/examples/" + example + ".java"))
+                        .replace("../Maelstrom", "lib/Maelstrom"));
+        Shell.Result result =
+                Shell.in(folder)
+                        .with("PATH", "/nowhere")
+                        .with("XDG_CACHE_HOME", folder.resolve("cache"))
+                        .run(
+                                "",
+                                Stream.concat(
+                                                Shell.SHORT_LIVED_JAVA.stream(),
+                                                Stream.of(jvmOption, "-cp", "out:.ide/jars/*", "Runner"))
+                                        .toArray());
         return result.out() + result.err();
     }
 
@@ -45,14 +54,26 @@ class IdeTest {
     void theTestRunsWithOnlyTheFoldersClassPath() throws IOException {
         MaelstromCommand.run(folder, "init", ".");
         Files.writeString(folder.resolve("Runner.java"), RUNNER);
-        Shell.Result compiled = Shell.in(folder).run("", JDK.resolve("javac"), "-J-XX:TieredStopAtLevel=1",
-                "-proc:none", "-cp", ".ide/jars/*", "-d", "out",
-                "Runner.java", "broadcast.java", "lib/Maelstrom.java", "tests/BroadcastTest.java");
+        Shell.Result compiled =
+                Shell.in(folder)
+                        .run(
+                                "",
+                                JDK.resolve("javac"),
+                                "-J-XX:TieredStopAtLevel=1",
+                                "-proc:none",
+                                "-cp",
+                                ".ide/jars/*",
+                                "-d",
+                                "out",
+                                "Runner.java",
+                                "broadcast.java",
+                                "lib/Maelstrom.java",
+                                "tests/BroadcastTest.java");
         assertEquals(0, compiled.status(), compiled.err());
 
         String failed = runTest("flooding", "-Duser.language=de");
-        assertTrue(failed.contains("(dropped by the partition)") && failed.contains("0 passed, debugged: false"),
-                failed);
+        assertTrue(
+                failed.contains("(dropped by the partition)") && failed.contains("0 passed, debugged: false"), failed);
         assertTrue(failed.contains("n0.messages: +7") && failed.contains("broadcast.java:"), failed);
         assertTrue(Files.exists(folder.resolve(failed.split("Report: ")[1].lines().findFirst().orElseThrow())), failed);
 
@@ -76,8 +97,10 @@ class IdeTest {
         MaelstromCommand.run(folder, "init", ".");
         Path helper = folder.resolve("lib/Maelstrom.java");
         Files.writeString(helper, Files.readString(helper).replace(" forward(", " other("));
-        Files.writeString(folder.resolve("kafka.java"), Files.readString(
-                Shell.home().resolve("lib/examples/owner_logs.java")).replace("../Maelstrom", "lib/Maelstrom"));
+        Files.writeString(
+                folder.resolve("kafka.java"),
+                Files.readString(Shell.home().resolve("lib/examples/owner_logs.java"))
+                        .replace("../Maelstrom", "lib/Maelstrom"));
         String error = MaelstromCommand.run(folder, "challenge", "5b", "kafka.java").err();
         assertTrue(error.matches("(?s).*lib/Maelstrom.java [^\n]*earlier version[^\n]*Replace.*"), error);
     }

@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The folder that {@code maelstrom init} makes is complete, holds no solution, and keeps a participant's work. */
 class InitTest {
 
-    @TempDir
-    private Path parent;
+    @TempDir private Path parent;
 
     private Path init(String language) {
         Shell.Result result = MaelstromCommand.run(parent, "init", "my work", "--language", language);
@@ -39,8 +38,16 @@ class InitTest {
     @Test
     void allCodeCompilesWithTheJarsOfTheIdesAndNoStarterPassesALevel(@TempDir Path classes) throws IOException {
         Path folder = init("java");
-        List<String> javac = new ArrayList<>(List.of("-g", "-parameters", "-proc:none", "-d", classes.toString(),
-                "-cp", String.join(File.pathSeparator, files(folder.resolve(".ide/jars"), ".jar"))));
+        List<String> javac =
+                new ArrayList<>(
+                        List.of(
+                                "-g",
+                                "-parameters",
+                                "-proc:none",
+                                "-d",
+                                classes.toString(),
+                                "-cp",
+                                String.join(File.pathSeparator, files(folder.resolve(".ide/jars"), ".jar"))));
         javac.addAll(files(folder, ".java"));
         assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, javac.toArray(String[]::new)));
 

@@ -23,8 +23,7 @@ class RaftCourseTest {
     private static final Path PLAIN_RAFT = Shell.home().resolve("lib/examples/plain_raft.java");
     private static final String HEADER = "// test 7c: --invariants raft\n";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private Shell.Result run(int status, String command) {
         Shell.Result result = MaelstromCommand.run(folder, command.split(" "));
@@ -47,7 +46,7 @@ class RaftCourseTest {
     }
 
     private Progress progress() {
-        return new ProgressFiles(folder, _ -> { }).read();
+        return new ProgressFiles(folder, _ -> {}).read();
     }
 
     @ParameterizedTest
@@ -63,9 +62,12 @@ class RaftCourseTest {
     @Test
     void theStarterDeclaresOnlyWhatThePlainRaftDeclares() throws IOException {
         List<String> solution = Files.readAllLines(PLAIN_RAFT);
-        assertEquals(List.of(), Files.readAllLines(starter("lin_kv.java")).stream()
-                .filter(line -> line.matches("\\w.*") && !line.matches("\\w+Ok \\w+\\(.*|.* todo\\(\\) \\{"))
-                .filter(line -> !solution.contains(line)).toList());
+        assertEquals(
+                List.of(),
+                Files.readAllLines(starter("lin_kv.java")).stream()
+                        .filter(line -> line.matches("\\w.*") && !line.matches("\\w+Ok \\w+\\(.*|.* todo\\(\\) \\{"))
+                        .filter(line -> !solution.contains(line))
+                        .toList());
     }
 
     @Tag("slow")
@@ -103,14 +105,19 @@ class RaftCourseTest {
     @Tag("slow")
     @Test
     void noSeriesPassesWithMessagesThatTheCheckCannotRead() throws IOException {
-        Files.writeString(folder.resolve("write.scenario"), """
+        Files.writeString(
+                folder.resolve("write.scenario"),
+                """
                 test -w lin-kv --node-count 3 --concurrency 2n --seed 1v5
                 ----
                 1.000 s  n1 write [0 1]
                 """);
         String node = " --invariants raft --bin " + Shell.home().resolve("lib/examples/leader.java");
-        for (String command : List.of("soak 7b --shard 2/2", "test --scenario write.scenario --exhaustive",
-                "test --scenario write.scenario --seeds 1..2v5")) {
+        for (String command :
+                List.of(
+                        "soak 7b --shard 2/2",
+                        "test --scenario write.scenario --exhaustive",
+                        "test --scenario write.scenario --seeds 1..2v5")) {
             Shell.Result result = run(2, command + node);
             assertTrue((result.out() + result.err()).contains("has checked nothing"), result::toString);
         }

@@ -18,8 +18,7 @@ class OptionGroupTest {
 
     private static final Pattern OPTION = Pattern.compile("(?m)^(?: {6}|  -\\w, )(--[\\w-]+)");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private String help(String command, int columns) {
         return help(command, "--help", columns);
@@ -27,8 +26,9 @@ class OptionGroupTest {
 
     private String help(String command, String option, int columns) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Context context = Contexts.of(Shell.in(folder), out, out, 1, Context.NodeLimits.DEFAULT)
-                .printingTo(TerminalStream.of(out, false, Map.of()).in(new Tty.Size(24, columns)));
+        Context context =
+                Contexts.of(Shell.in(folder), out, out, 1, Context.NodeLimits.DEFAULT)
+                        .printingTo(TerminalStream.of(out, false, Map.of()).in(new Tty.Size(24, columns)));
         assertEquals(0, Bench.run(context, null, command, option), out::toString);
         return out.toString(StandardCharsets.UTF_8);
     }
@@ -58,9 +58,10 @@ class OptionGroupTest {
     @ParameterizedTest
     @ValueSource(strings = {"test", "challenge", "why"})
     void eachOptionIsInOneGroup(String command) {
-        List<OptionSpec> all = new CommandLine(new TestCommand()).getCommandSpec().mixinStandardHelpOptions(true)
-                .options();
-        assertEquals(all.stream().filter(option -> !option.hidden()).map(OptionSpec::longestName).sorted().toList(),
+        List<OptionSpec> all =
+                new CommandLine(new TestCommand()).getCommandSpec().mixinStandardHelpOptions(true).options();
+        assertEquals(
+                all.stream().filter(option -> !option.hidden()).map(OptionSpec::longestName).sorted().toList(),
                 options(help(command, 80)));
     }
 

@@ -11,35 +11,45 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code maelstrom junit} in a user's folder. PackageTest runs the manual's example with a correct node. */
 class JUnitCommandTest {
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
 
     @Tag("slow")
     @Test
     void theManualsExampleFailsWithABuggyNodeAndNamesReports() throws IOException {
-        String[] command = JUnitExample.writeTo(folder,
-                node -> node.replace("new ReadOk(values)", "new ReadOk(Set.of())"));
+        String[] command =
+                JUnitExample.writeTo(folder, node -> node.replace("new ReadOk(values)", "new ReadOk(Set.of())"));
         Shell.Result result = MaelstromCommand.alone(Shell.in(folder), command);
         assertEquals(1, result.status(), result::toString);
         String page = JUnitExample.page();
         String shown = page.substring(page.indexOf("    ✗"), page.indexOf('…')).stripIndent();
         assertTrue(result.out().contains(shown) && result.out().contains("not pass level 3b"), result::toString);
-        List<Path> reports = Pattern.compile("Report: (.+)").matcher(result.out()).results()
-                .map(found -> folder.resolve(found.group(1))).filter(Files::exists).sorted().toList();
+        List<Path> reports =
+                Pattern.compile("Report: (.+)")
+                        .matcher(result.out())
+                        .results()
+                        .map(found -> folder.resolve(found.group(1)))
+                        .filter(Files::exists)
+                        .sorted()
+                        .toList();
         assertEquals(2, reports.size(), result::toString);
         assertTrue(Files.readString(reports.getLast()).contains("aValueCrossesAHealedPartition() failed: expected"));
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            kv.write("sum", kv.readOr("sum", 0L) + add.delta())                          | expected: <3> but was: <2>
-            node.withLock(1, () -> kv.write("sum", kv.readOr("sum", 0L) + add.delta()))  | 1 passed, 0 failed
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    kv.write("sum", kv.readOr("sum", 0L) + add.delta())                          | expected: <3> but was: <2>
+                    node.withLock(1, () -> kv.write("sum", kv.readOr("sum", 0L) + add.delta()))  | 1 passed, 0 failed
+                    """)
     void theManualsLostUpdateNeedsALock(String addition, String expected) throws IOException {
         JUnitExample.writeTo(folder, UnaryOperator.identity());
         String records = "record Add(long delta) {} record AddOk() {} record Read() {} record ReadOk(long value) {}";
-        Files.writeString(folder.resolve("my_counter.java"), """
+        Files.writeString(
+                folder.resolve("my_counter.java"),
+                """
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 //SOURCES lib/Maelstrom.java
                 %s
@@ -50,10 +60,13 @@ class JUnitCommandTest {
                         node.on(Read.class, _ -> new ReadOk(kv.readOr("sum", 0L)));
                     });
                 }
-                """.formatted(records, addition));
+                """
+                        .formatted(records, addition));
         String[] parts = JUnitExample.page().split("```(java)?\n");
-        Files.writeString(folder.resolve("CounterTest.java"), "%s class CounterTest { %s @Test void adds() { %s } }"
-                .formatted(parts[1].split("class BroadcastTest")[0], records, parts[3]));
+        Files.writeString(
+                folder.resolve("CounterTest.java"),
+                "%s class CounterTest { %s @Test void adds() { %s } }"
+                        .formatted(parts[1].split("class BroadcastTest")[0], records, parts[3]));
         Shell.Result result = MaelstromCommand.alone(Shell.in(folder), "junit", "CounterTest.java");
         assertTrue(result.out().contains(expected), result::toString);
     }
@@ -61,7 +74,9 @@ class JUnitCommandTest {
     @Tag("slow")
     @Test
     void aFailureThatManyTestsFollowIsRepeatedAtTheEnd() throws IOException {
-        Files.writeString(folder.resolve("MyTest.java"), """
+        Files.writeString(
+                folder.resolve("MyTest.java"),
+                """
                 import org.junit.jupiter.api.*;
                 @TestMethodOrder(MethodOrderer.MethodName.class)
                 class MyTest {
@@ -70,16 +85,20 @@ class JUnitCommandTest {
                 }
                 """);
         String out = MaelstromCommand.run(folder, "junit", "MyTest.java").out();
-        assertEquals(List.of("✗ first()", "    it is lost", "    at MyTest.java:4", "50 passed, 1 failed"),
+        assertEquals(
+                List.of("✗ first()", "    it is lost", "    at MyTest.java:4", "50 passed, 1 failed"),
                 out.lines().toList().reversed().subList(0, 4).reversed());
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            MyTest.java | class MyTest {}        | MyTest.java: there is no method with @Test
-            MyTest.java | class MyTest { int x } | MyTest.java:1: error
-            Other.java  | class Other {}         | MyTest.java: there is no such .java file
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    MyTest.java | class MyTest {}        | MyTest.java: there is no method with @Test
+                    MyTest.java | class MyTest { int x } | MyTest.java:1: error
+                    Other.java  | class Other {}         | MyTest.java: there is no such .java file
+                    """)
     void aFileWithoutRunnableTestsIsRefused(String file, String text, String reason) throws IOException {
         Files.writeString(folder.resolve(file), text);
         Shell.Result result = MaelstromCommand.run(folder, "junit", "MyTest.java");

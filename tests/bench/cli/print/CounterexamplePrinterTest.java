@@ -14,9 +14,13 @@ class CounterexamplePrinterTest {
 
     @Test
     void aShortenedRunShowsAllMetricsBesideTheOfficialLimits(@TempDir Path folder) {
-        TestOptions official = Scripts.parse(List.of(("-w broadcast --node-count 5 --topology "
-                + "line --rate 100 --latency 100 --max-msgs-per-op 30 --max-median 50 --max-latency 200").split(" ")),
-                1);
+        TestOptions official =
+                Scripts.parse(
+                        List.of(
+                                ("-w broadcast --node-count 5 --topology "
+                                                + "line --rate 100 --latency 100 --max-msgs-per-op 30 --max-median 50 --max-latency 200")
+                                        .split(" ")),
+                        1);
         TestOptions shortened = official.shortened(2);
         RunResult run = Specimen.compiled().run("broadcast_sent_once", shortened, Journal.NOBODY).outcome();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -24,10 +28,12 @@ class CounterexamplePrinterTest {
 
         new CounterexamplePrinter(context).metrics(run, official.limits());
 
-        assertLinesMatch(List.of("Limits +the randomized run lasted 2 s, .*",
-                " +[\\d.]+ server messages per operation \\(limit 30\\)",
-                " +\\d+ ms median stable latency \\(limit 50, exceeded\\)",
-                " +\\d+ ms largest stable latency \\(limit 200, exceeded\\)"),
+        assertLinesMatch(
+                List.of(
+                        "Limits +the randomized run lasted 2 s, .*",
+                        " +[\\d.]+ server messages per operation \\(limit 30\\)",
+                        " +\\d+ ms median stable latency \\(limit 50, exceeded\\)",
+                        " +\\d+ ms largest stable latency \\(limit 200, exceeded\\)"),
                 out.toString(StandardCharsets.UTF_8).lines().toList());
     }
 }

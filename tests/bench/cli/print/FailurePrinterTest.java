@@ -12,21 +12,25 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** However a test of several runs fails, it prints one verdict, one report and one command. */
 class FailurePrinterTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            the quiet run    | tests/broken/txn_alone.java           | challenge 6b
-            the official run | lib/examples/flooding.java            | challenge 3c
-            randomized run 1 | tests/broken/txn_alone.java           | challenge 6b --time-limit 21
-            randomized run   | tests/broken/broadcast_throttled.java | challenge 3b --rate 2 --time-limit 5
-            no wrong answer  | lib/examples/flooding.java            | challenge 3b --max-msgs-per-op 1
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    the quiet run    | tests/broken/txn_alone.java           | challenge 6b
+                    the official run | lib/examples/flooding.java            | challenge 3c
+                    randomized run 1 | tests/broken/txn_alone.java           | challenge 6b --time-limit 21
+                    randomized run   | tests/broken/broadcast_throttled.java | challenge 3b --rate 2 --time-limit 5
+                    no wrong answer  | lib/examples/flooding.java            | challenge 3b --max-msgs-per-op 1
+                    """)
     void theOneCommandRepeatsTheOneVerdict(String origin, String script, String command) {
-        String out = fail("maelstrom %s --engine sim --search-seed 1 --other-runs 20 --bin '%s'"
-                .formatted(command, Shell.home().resolve(script)));
+        String out =
+                fail(
+                        "maelstrom %s --engine sim --search-seed 1 --other-runs 20 --bin '%s'"
+                                .formatted(command, Shell.home().resolve(script)));
         String verdict = only("✗ Invalid: ", out);
         assertTrue(verdict.contains(origin), out);
         assertFalse(out.contains("✓"), out);

@@ -17,12 +17,13 @@ class JUnitFileTest {
 
     private static final String HOSTILE = "]]></failure><b a=\"'&amp;\u0000\u001b[2J\uFFFF\uD800 é 😀";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private static TestResult result(String program, String level, Status ending, String... story) {
-        Finding finding = Finding.of(Code.FAILED_TEST).with("reason", String.join("\n", story))
-                .with(ending == Status.VALID ? Finding.Severity.WARNING : Finding.Severity.ERROR);
+        Finding finding =
+                Finding.of(Code.FAILED_TEST)
+                        .with("reason", String.join("\n", story))
+                        .with(ending == Status.VALID ? Finding.Severity.WARNING : Finding.Severity.ERROR);
         Explanations findings = story.length == 0 ? Explanations.NONE : Explanations.of(List.of(finding));
         return new TestResult(level, program, "sim", ending, findings, Duration.ofMillis(1500));
     }
@@ -40,11 +41,21 @@ class JUnitFileTest {
 
     @Test
     void everySuiteCountsItsTests() throws Exception {
-        Element suite = first(write(result("a", "1", Status.VALID),
-                result("a", "2", Status.INVALID, "7 is lost.", "n0 had it."),
-                result("a", "3a", Status.REFUSED, "no program"), result("b", "1", Status.VALID)), "testsuite");
-        assertEquals("a 3 1 1 4.500", String.join(" ", List.of("name", "tests", "failures", "errors", "time").stream()
-                .map(suite::getAttribute).toList()));
+        Element suite =
+                first(
+                        write(
+                                result("a", "1", Status.VALID),
+                                result("a", "2", Status.INVALID, "7 is lost.", "n0 had it."),
+                                result("a", "3a", Status.REFUSED, "no program"),
+                                result("b", "1", Status.VALID)),
+                        "testsuite");
+        assertEquals(
+                "a 3 1 1 4.500",
+                String.join(
+                        " ",
+                        List.of("name", "tests", "failures", "errors", "time").stream()
+                                .map(suite::getAttribute)
+                                .toList()));
         assertEquals("7 is lost.", first(suite, "failure").getAttribute("message"));
         assertEquals("7 is lost.\nn0 had it.", first(suite, "failure").getTextContent());
         assertEquals("no program", first(suite, "error").getTextContent());

@@ -17,7 +17,8 @@ class LongFailureTest {
 
     private static final int SCREEN_ROWS = 40;
     private static final int TOO_MANY_LINES = 100;
-    private static final String FORGETFUL = """
+    private static final String FORGETFUL =
+            """
             //JAVA 25+
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
@@ -40,12 +41,12 @@ class LongFailureTest {
             }
             """;
 
-    @TempDir
-    private static Path folder;
+    @TempDir private static Path folder;
 
     static Stream<Arguments> commands() {
         String test = " -w broadcast --node-count 1 --time-limit 3 --bin node.java ";
-        return Stream.of(arguments("Repeat", "challenge 3a node.java --seed 1v5"),
+        return Stream.of(
+                arguments("Repeat", "challenge 3a node.java --seed 1v5"),
                 arguments("Repeat", "test" + test + "--engine sim --search-seed 1"),
                 arguments("Replay", "test" + test + "--seed 1v5 --shrink"),
                 arguments("Replay", "why" + test + "--seed 1v5"),
@@ -53,8 +54,11 @@ class LongFailureTest {
     }
 
     private static Path writeNode(int lines) throws IOException {
-        return Files.writeString(folder.resolve("node.java"), FORGETFUL.formatted(
-                Shell.home().resolve("lib/Maelstrom.java"), "            sum += request.message();\n".repeat(lines)));
+        return Files.writeString(
+                folder.resolve("node.java"),
+                FORGETFUL.formatted(
+                        Shell.home().resolve("lib/Maelstrom.java"),
+                        "            sum += request.message();\n".repeat(lines)));
     }
 
     private static Shell.Result run(int lines, String command) throws IOException {
@@ -71,8 +75,14 @@ class LongFailureTest {
     /** Asserts that the last line with this label names a file with all of the code, which the bench may delete. */
     private static void assertOnlyTheFileHasTheCode(String label, String text) throws IOException {
         assertEquals(0, codeLinesIn(text), text);
-        Path file = folder.resolve(Pattern.compile(label + " +(\\S+) \\(\\d+ steps, with the code\\)").matcher(text)
-                .results().reduce((_, last) -> last).orElseThrow(() -> new AssertionError(text)).group(1));
+        Path file =
+                folder.resolve(
+                        Pattern.compile(label + " +(\\S+) \\(\\d+ steps, with the code\\)")
+                                .matcher(text)
+                                .results()
+                                .reduce((_, last) -> last)
+                                .orElseThrow(() -> new AssertionError(text))
+                                .group(1));
         assertEquals(TOO_MANY_LINES, codeLinesIn(Files.readString(file)));
         assertTrue(OwnedRun.at(file.getParent()).isPresent());
     }
@@ -94,7 +104,9 @@ class LongFailureTest {
     @Test
     void aFailedAssertionNamesThatFile() throws IOException {
         writeNode(TOO_MANY_LINES);
-        Files.writeString(folder.resolve("NodeTest.java"), """
+        Files.writeString(
+                folder.resolve("NodeTest.java"),
+                """
                 class NodeTest {
                     @org.junit.jupiter.api.Test
                     void passes() { bench.testkit.Levels.assertPasses("3a", "node.java"); }

@@ -19,17 +19,22 @@ class ProgressPrinterTest {
 
     @Test
     void shrinkingSaysWhatHasFailed() throws InterruptedException {
-        RunResult lost = Specimen.of(Shell.home().resolve("tests/broken/broadcast_sent_once.java")).conviction().run()
-                .outcome();
-        assertEquals("a run has failed (a value lost); shrinking is at run 7, and the smallest failure has "
-                + "30 operations", lineFor(new TestEvent.Shrinking(lost, 30, 7)));
+        RunResult lost =
+                Specimen.of(Shell.home().resolve("tests/broken/broadcast_sent_once.java")).conviction().run().outcome();
+        assertEquals(
+                "a run has failed (a value lost); shrinking is at run 7, and the smallest failure has "
+                        + "30 operations",
+                lineFor(new TestEvent.Shrinking(lost, 30, 7)));
     }
 
     @Test
     void everyAnomalyHasWordsForALineOfProgress() {
-        List<String> names = Paragraph.read("bench/check/anomalies.txt").stream()
-                .flatMap(entry -> entry.headings().stream()).map(heading -> heading.split("[ :]")[0])
-                .filter(name -> !name.contains("@")).toList();
+        List<String> names =
+                Paragraph.read("bench/check/anomalies.txt").stream()
+                        .flatMap(entry -> entry.headings().stream())
+                        .map(heading -> heading.split("[ :]")[0])
+                        .filter(name -> !name.contains("@"))
+                        .toList();
         assertTrue(names.contains("G1c") && names.contains("poll-skip"), names::toString);
         assertEquals(List.of(), names.stream().filter(name -> !Anomaly.named(name).inWords().contains(" ")).toList());
         assertEquals(Anomaly.named("G1c").inWords(), Anomaly.named("G1c-realtime").inWords());
@@ -38,8 +43,14 @@ class ProgressPrinterTest {
 
     private static String lineFor(TestEvent event) throws InterruptedException {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
-        ProgressPrinter printer = new ProgressPrinter(Contexts.of(Shell.in(Shell.home()),
-                OutputStream.nullOutputStream(), err, 1, Context.NodeLimits.DEFAULT));
+        ProgressPrinter printer =
+                new ProgressPrinter(
+                        Contexts.of(
+                                Shell.in(Shell.home()),
+                                OutputStream.nullOutputStream(),
+                                err,
+                                1,
+                                Context.NodeLimits.DEFAULT));
         printer.on(event);
         while (!err.toString().contains("\n")) {
             Thread.sleep(20);

@@ -17,15 +17,24 @@ import org.junit.jupiter.api.io.TempDir;
 /** The number of randomized runs is printed once, and counts only runs that got a verdict. */
 class SearchPrinterTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @Test
     void aPassPrintsTheNumberOnce() {
-        Shell.Result result = MaelstromCommand.run(folder, "challenge", "1",
-                Shell.home().resolve("echo.java").toString(), "--engine", "sim", "--other-runs", "3");
-        assertEquals(List.of("✓ Valid, also in 3 randomized runs"),
-                result.out().lines().filter(line -> line.contains("randomized run")).toList(), result::toString);
+        Shell.Result result =
+                MaelstromCommand.run(
+                        folder,
+                        "challenge",
+                        "1",
+                        Shell.home().resolve("echo.java").toString(),
+                        "--engine",
+                        "sim",
+                        "--other-runs",
+                        "3");
+        assertEquals(
+                List.of("✓ Valid, also in 3 randomized runs"),
+                result.out().lines().filter(line -> line.contains("randomized run")).toList(),
+                result::toString);
         assertTrue(result.out().contains("--search-seed"), result::toString);
     }
 
@@ -33,30 +42,35 @@ class SearchPrinterTest {
     @Tag("slow")
     @Test
     void runsThatWereCutShortDoNotSpeakForANodeThatExceedsALimit() throws IOException, InterruptedException {
-        Path script = Files.writeString(folder.resolve("wasteful.java"), """
-                //JAVA 25+
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
-                //SOURCES %s/lib/Maelstrom.java
-                //SOURCES %<s/tests/broken/Messages.java
-                void main() {
-                    Maelstrom.serve(node -> new Messages(node) {
-                        {
-                            node.every(20, () -> node.sendAll(node.peers(), new News(messages)));
-                        }
+        Path script =
+                Files.writeString(
+                        folder.resolve("wasteful.java"),
+                        """
+                        //JAVA 25+
+                        //DEPS tools.jackson.core:jackson-databind:3.2.4
+                        //SOURCES %s/lib/Maelstrom.java
+                        //SOURCES %<s/tests/broken/Messages.java
+                        void main() {
+                            Maelstrom.serve(node -> new Messages(node) {
+                                {
+                                    node.every(20, () -> node.sendAll(node.peers(), new News(messages)));
+                                }
 
-                        @Override
-                        void accept(long message) {
-                            messages.add(message);
+                                @Override
+                                void accept(long message) {
+                                    messages.add(message);
+                                }
+                            });
                         }
-                    });
-                }
-                """.formatted(Shell.home()));
+                        """
+                                .formatted(Shell.home()));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Context context = Contexts.of(Shell.in(folder), out, OutputStream.nullOutputStream(), 1,
-                Context.NodeLimits.DEFAULT);
+        Context context =
+                Contexts.of(Shell.in(folder), out, OutputStream.nullOutputStream(), 1, Context.NodeLimits.DEFAULT);
         String options = "-w broadcast --node-count 5 --rate 10 --time-limit 5 --max-msgs-per-op 1 --seed 1v5";
-        TestSpec spec = TestSpec.of(script.toString(), CommandReader.parse(List.of(options.split(" "))))
-                .withEngine(EngineKind.SIM);
+        TestSpec spec =
+                TestSpec.of(script.toString(), CommandReader.parse(List.of(options.split(" "))))
+                        .withEngine(EngineKind.SIM);
 
         TestResult result = new TestPrinter(context, "", false).print(new TestService(context), spec);
 

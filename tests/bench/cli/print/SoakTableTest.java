@@ -25,29 +25,43 @@ class SoakTableTest {
         List<String> lines = lines(table);
         assertTrue(lines.getFirst().endsWith("| violations | no verdict |"), lines::toString);
         assertTrue(lines.get(2).endsWith("|          0 |          1 |"), lines::toString);
-        assertTrue(lines.get(3).matches("\\? soak x, run 1: no verdict: Key .* has offset 2000000000000.*"),
+        assertTrue(
+                lines.get(3).matches("\\? soak x, run 1: no verdict: Key .* has offset 2000000000000.*"),
                 lines::toString);
         assertEquals(Status.UNKNOWN, table.worst().ending());
     }
 
     @Test
     void eachStricterCheckIsNamedEvenBesideOtherAnomalies() {
-        List<String> lines = lines(table(List.of(
-                new Tally.Failure(1, Reason.parse("invalid: G1c, fractured-read, stale-read"), null, ""),
-                new Tally.Failure(2, Reason.parse("invalid: forgotten-key"), null, ""),
-                new Tally.Failure(3, Reason.parse("invalid: lost"), null, ""))));
+        List<String> lines =
+                lines(
+                        table(
+                                List.of(
+                                        new Tally.Failure(
+                                                1, Reason.parse("invalid: G1c, fractured-read, stale-read"), null, ""),
+                                        new Tally.Failure(2, Reason.parse("invalid: forgotten-key"), null, ""),
+                                        new Tally.Failure(3, Reason.parse("invalid: lost"), null, ""))));
         assertTrue(lines.getFirst().endsWith("| violations |"), lines::toString);
-        assertEquals(List.of(
-                "  Note: upstream Maelstrom has a weaker check of causality for registers, so it would not report "
-                        + "fractured-read and stale-read (1 of the 3 runs that are not valid)",
-                "  Note: upstream Maelstrom ignores a request that finds no key, so it would not report forgotten-key "
-                        + "(1 of the 3 runs that are not valid)"),
+        assertEquals(
+                List.of(
+                        "  Note: upstream Maelstrom has a weaker check of causality for registers, so it would not report "
+                                + "fractured-read and stale-read (1 of the 3 runs that are not valid)",
+                        "  Note: upstream Maelstrom ignores a request that finds no key, so it would not report forgotten-key "
+                                + "(1 of the 3 runs that are not valid)"),
                 lines.stream().filter(line -> line.contains("Note")).toList());
     }
 
     private static SoakTable table(List<Tally.Failure> failures) {
-        return new SoakTable(_ -> Optional.empty(), List.of(new Tally(List.of("soak", "x"), Seeds.parse("1..3"), 3,
-                failures, Tally.Counts.NONE, new TreeMap<>())));
+        return new SoakTable(
+                _ -> Optional.empty(),
+                List.of(
+                        new Tally(
+                                List.of("soak", "x"),
+                                Seeds.parse("1..3"),
+                                3,
+                                failures,
+                                Tally.Counts.NONE,
+                                new TreeMap<>())));
     }
 
     private static List<String> lines(SoakTable table) {

@@ -24,8 +24,10 @@ class PackageTest {
     private Path folder;
     private Path home;
     private Path maelstrom;
+
     /** A machine without a network. */
     private Shell offline;
+
     /** The folder of a df that reports no room, so that no command goes on to train an archive in the background. */
     private Path noRoom;
 
@@ -35,9 +37,15 @@ class PackageTest {
         this.folder = folder.toRealPath();
         Shell here = Shell.in(this.folder);
         Path fastGzip = Shell.program(this.folder.resolve("fast/gzip"), "PATH=${PATH#*:} exec gzip -1 \"$@\"");
-        Shell.Result packed = here.with("PATH", fastGzip.getParent() + ":" + Shell.path()).run("",
-                Shell.home().resolve("lib/bin/maelstrom"), "package", "--to", "made",
-                HAS_JLINK ? "--with-java" : "--to=made");
+        Shell.Result packed =
+                here.with("PATH", fastGzip.getParent() + ":" + Shell.path())
+                        .run(
+                                "",
+                                Shell.home().resolve("lib/bin/maelstrom"),
+                                "package",
+                                "--to",
+                                "made",
+                                HAS_JLINK ? "--with-java" : "--to=made");
         assertEquals(0, packed.status(), packed.err());
         String archive = packed.out().strip();
         assertTrue(archive.matches(".*/gossip-glomers-\\d+(-(linux|macos)-(x64|arm64))?\\.tar\\.gz"), archive);
@@ -52,8 +60,11 @@ class PackageTest {
             Shell.program(none.resolve(command), "echo called >>'" + this.folder + "/calls'; exit 1");
         }
         noRoom = Shell.program(this.folder.resolve("no room/nice"), "exit 1").getParent();
-        offline = here.with("HOME", this.folder).with("XDG_CACHE_HOME", this.folder.resolve("cache"))
-                .with("JAVA_HOME", JDK).with("PATH", none + ":" + noRoom + ":" + Shell.path());
+        offline =
+                here.with("HOME", this.folder)
+                        .with("XDG_CACHE_HOME", this.folder.resolve("cache"))
+                        .with("JAVA_HOME", JDK)
+                        .with("PATH", none + ":" + noRoom + ":" + Shell.path());
         borrowStartupArchive();
     }
 
@@ -73,8 +84,8 @@ class PackageTest {
     @Test
     void theManualsJUnitExamplePassesOfflineInAnotherFolder(@TempDir Path own) throws IOException {
         Stream<String> arguments = Stream.of(JUnitExample.writeTo(own, UnaryOperator.identity()));
-        Shell.Result run = new Shell(own, offline.environment())
-                .run("", Stream.concat(Stream.of(maelstrom), arguments).toArray());
+        Shell.Result run =
+                new Shell(own, offline.environment()).run("", Stream.concat(Stream.of(maelstrom), arguments).toArray());
         assertEquals(0, run.status(), run.out() + run.err());
         assertTrue(run.out().endsWith("2 passed, 0 failed\n"), run.out());
         assertFalse(Files.exists(folder.resolve("calls")), "a program that needs the network was called");
@@ -86,8 +97,19 @@ class PackageTest {
         assertEquals("", offline.run("", "find", "-L", home, "!", "-perm", "-o=r").out(), "others cannot read that");
         Path page = home.resolve("lib/bench/report.html");
         byte[] before = Files.readAllBytes(page);
-        Shell.Result run = offline.run("", maelstrom, "test", "--bin", home.resolve("broadcast.java"), "--node-count",
-                "1", "--time-limit", "1", "--rate", "50"); // so that some of them are writes
+        Shell.Result run =
+                offline.run(
+                        "",
+                        maelstrom,
+                        "test",
+                        "--bin",
+                        home.resolve("broadcast.java"),
+                        "--node-count",
+                        "1",
+                        "--time-limit",
+                        "1",
+                        "--rate",
+                        "50"); // so that some of them are writes
         assertEquals(0, run.status(), run.out() + run.err());
         assertTrue(run.out().contains("Everything looks good!"), run.out());
         assertFalse(Files.exists(folder.resolve("calls")), "a program that needs the network was called");
@@ -96,10 +118,29 @@ class PackageTest {
 
     @Test
     void asProcessesTheyStartWithAnArchiveThatHoldsTheHelperToo() throws IOException {
-        Path script = Files.writeString(home.resolve("my_echo.java"), Files.readString(home.resolve("echo.java"))
-                .replace("void main() {", "void main() { System.err.println(ProcessHandle.current().info());"));
-        Shell.Result run = offline.run("", maelstrom, "test", "-w", "echo", "--engine", "live", "--bin", script,
-                "--node-count", "1", "--time-limit", "1", "--log-stderr");
+        Path script =
+                Files.writeString(
+                        home.resolve("my_echo.java"),
+                        Files.readString(home.resolve("echo.java"))
+                                .replace(
+                                        "void main() {",
+                                        "void main() { System.err.println(ProcessHandle.current().info());"));
+        Shell.Result run =
+                offline.run(
+                        "",
+                        maelstrom,
+                        "test",
+                        "-w",
+                        "echo",
+                        "--engine",
+                        "live",
+                        "--bin",
+                        script,
+                        "--node-count",
+                        "1",
+                        "--time-limit",
+                        "1",
+                        "--log-stderr");
         Files.delete(script);
         assertEquals(0, run.status(), run.out() + run.err());
         assertTrue((run.out() + run.err()).matches("(?s).*SharedArchiveFile=.*/lib/helper\\.jar.*"), run::toString);
@@ -119,8 +160,16 @@ class PackageTest {
 
     @Test
     void plainJavaWithThreadsPassesALevelInOneJvm() {
-        Shell.Result run = withoutJava().run("", maelstrom, "challenge", "3c",
-                Shell.home().resolve("tests/benchmarks/nodes/hub_with_threads.java"), "--other-runs", "3");
+        Shell.Result run =
+                withoutJava()
+                        .run(
+                                "",
+                                maelstrom,
+                                "challenge",
+                                "3c",
+                                Shell.home().resolve("tests/benchmarks/nodes/hub_with_threads.java"),
+                                "--other-runs",
+                                "3");
         assertEquals(0, run.status(), run::toString);
         assertTrue(run.out().contains("a missing volatile"), run::toString);
     }
@@ -128,8 +177,10 @@ class PackageTest {
     /** The README's commands are for a package, too. Only JUnit needs the network. */
     @Test
     void itsOwnTestsRun() {
-        Shell.Result run = Shell.in(home).with("PATH", noRoom + ":" + Shell.path())
-                .run("", "lib/bin/jbang", "tests/AllTests.java", "ReleasedSignaturesTest");
+        Shell.Result run =
+                Shell.in(home)
+                        .with("PATH", noRoom + ":" + Shell.path())
+                        .run("", "lib/bin/jbang", "tests/AllTests.java", "ReleasedSignaturesTest");
         assertEquals(0, run.status(), run.out() + run.err());
         assertTrue(run.out().endsWith(" passed, 0 failed\n"), run.out());
     }
@@ -151,10 +202,20 @@ class PackageTest {
         Shell.Result packed = MaelstromCommand.run(folder, "package", "--to", "5 MB");
         assertEquals(0, packed.status(), packed.err());
         String files = offline.run("", "tar", "-tzf", packed.out().strip()).out().replaceAll("(?m)^[^/]*/", "");
-        Set<String> ours = Set.copyOf(offline.run("", "sh", "-c", "cd '" + home + "' && find . ! -path './lib/java*'")
-                .out().lines().skip(1).map(file -> file.substring("./".length())).toList());
-        assertEquals(ours, files.lines().map(file -> file.replaceAll("/$", "")).filter(file -> !file.isEmpty())
-                .collect(Collectors.toSet()));
+        Set<String> ours =
+                Set.copyOf(
+                        offline.run("", "sh", "-c", "cd '" + home + "' && find . ! -path './lib/java*'")
+                                .out()
+                                .lines()
+                                .skip(1)
+                                .map(file -> file.substring("./".length()))
+                                .toList());
+        assertEquals(
+                ours,
+                files.lines()
+                        .map(file -> file.replaceAll("/$", ""))
+                        .filter(file -> !file.isEmpty())
+                        .collect(Collectors.toSet()));
     }
 
     // ---- its own Java ----
@@ -166,12 +227,12 @@ class PackageTest {
 
     @Test
     void itsOwnJavaIsFoundBeforeAnotherAndCannotMakeOne() throws IOException {
-        assertEquals(home.resolve("lib/java") + "\n", BareMachine.withCommon(withoutJava(),
-                "lib='" + home + "/lib'; find_jdk && echo \"$JAVA_HOME\"").out());
+        assertEquals(
+                home.resolve("lib/java") + "\n",
+                BareMachine.withCommon(withoutJava(), "lib='" + home + "/lib'; find_jdk && echo \"$JAVA_HOME\"").out());
         Shell.Result refused = withoutJava().run("", maelstrom, "package", "--with-java");
         assertEquals(254, refused.status());
-        assertTrue(refused.err().matches("Java \\d+ .*/lib/java .*jlink.*JDK\n"),
-                refused.err());
+        assertTrue(refused.err().matches("Java \\d+ .*/lib/java .*jlink.*JDK\n"), refused.err());
     }
 
     @Test
@@ -185,9 +246,17 @@ class PackageTest {
     @Test
     void withoutItsOwnJavaItJudgesWithOneThatHasNoCompiler() throws IOException {
         Path jre = folder.resolve("jre");
-        Shell.Result linked = withoutJava().run("", JDK.resolve("bin/jlink"), "-J-XX:TieredStopAtLevel=1",
-                "-J-XX:+UseSerialGC", "--add-modules",
-                "java.se,jdk.unsupported,jdk.httpserver,jdk.zipfs,jdk.management", "--output", jre);
+        Shell.Result linked =
+                withoutJava()
+                        .run(
+                                "",
+                                JDK.resolve("bin/jlink"),
+                                "-J-XX:TieredStopAtLevel=1",
+                                "-J-XX:+UseSerialGC",
+                                "--add-modules",
+                                "java.se,jdk.unsupported,jdk.httpserver,jdk.zipfs,jdk.management",
+                                "--output",
+                                jre);
         assumeTrue(linked.status() == 0, linked.out());
         Shell.Result run = judgeWithoutJdk(withoutJava().with("JAVA_HOME", jre), home.resolve("lib/java").toString());
         assertTrue(run.out().contains("Everything looks good!"), run.out() + run.err());
@@ -199,12 +268,21 @@ class PackageTest {
     private Shell.Result judgeWithoutJdk(Shell shell, String hidden) {
         Python.assumeInstalled();
         List<Object> command = new ArrayList<>(namespaces(shell));
-        command.addAll(List.of("sh", "-c", """
-                for java in "$1" /usr/lib/jvm "$2"; do [ ! -d "$java" ] || mount -t tmpfs none "$java" || exit; done
-                test() { "$home"/bin/maelstrom test --time-limit 1 --rate 50 --node-count 2 "$@"; }
-                home=$3
-                test -w broadcast --bin "$4" && test --bin "$home"/broadcast.java
-                """, "sh", JDK, hidden, home, String.join(" ", Python.command("programs/gossip.py"))));
+        command.addAll(
+                List.of(
+                        "sh",
+                        "-c",
+                        """
+                        for java in "$1" /usr/lib/jvm "$2"; do [ ! -d "$java" ] || mount -t tmpfs none "$java" || exit; done
+                        test() { "$home"/bin/maelstrom test --time-limit 1 --rate 50 --node-count 2 "$@"; }
+                        home=$3
+                        test -w broadcast --bin "$4" && test --bin "$home"/broadcast.java
+                        """,
+                        "sh",
+                        JDK,
+                        hidden,
+                        home,
+                        String.join(" ", Python.command("programs/gossip.py"))));
         return shell.run("", command.toArray());
     }
 

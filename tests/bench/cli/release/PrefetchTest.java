@@ -14,8 +14,11 @@ class PrefetchTest {
     @Test
     void prefetchChecksTheMachineWithARealTest(@TempDir Path folder) throws Exception {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
-        Builder builder = new Builder(Contexts.printingTo(out, Contexts.in(folder)),
-                Contexts.cache(folder.resolve("cache")), Shell.home().resolve("lib/bin/jbang"));
+        Builder builder =
+                new Builder(
+                        Contexts.printingTo(out, Contexts.in(folder)),
+                        Contexts.cache(folder.resolve("cache")),
+                        Shell.home().resolve("lib/bin/jbang"));
         assertEquals(Status.VALID, new Prefetch(builder, null).check()); // it does not need upstream Maelstrom
         assertTrue(out.toString().contains("is ready"), out.toString());
         assertTrue(Files.notExists(folder.resolve("store")));

@@ -17,8 +17,7 @@ class InvariantsOptionTest {
     private static final String SHORT =
             "test -w lin-kv --node-count 3 --concurrency 2n --time-limit 5 --rate 100 --bin ";
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
 
     private JsonResult run(String command) {
         return JsonResult.run(folder, command.split(" "));
@@ -26,8 +25,11 @@ class InvariantsOptionTest {
 
     @Test
     void aViolationIsShrunkRememberedAndRepeatedWithTheOption() throws IOException {
-        String source = Files.readString(Path.of(PLAIN)).replace(" && log.get(n).term() == currentTerm", "")
-                .replaceAll("(?m)^// test.*$", "//").replace("../Maelstrom", Shell.home() + "/lib/Maelstrom");
+        String source =
+                Files.readString(Path.of(PLAIN))
+                        .replace(" && log.get(n).term() == currentTerm", "")
+                        .replaceAll("(?m)^// test.*$", "//")
+                        .replace("../Maelstrom", Shell.home() + "/lib/Maelstrom");
         Files.writeString(folder.resolve("buggy.java"), source);
         JsonResult failed = run("challenge 7c buggy.java --invariants raft --search-seed 1v5");
         assertEquals("broken-invariant", failed.codes().getFirst(), failed::toString);
@@ -72,8 +74,10 @@ class InvariantsOptionTest {
         JsonResult result = run("challenge 7c edited.java --seed 1v5");
         assertEquals(0, result.status(), result::toString);
         assertTrue(result.finding("needless-elections").toString().contains("reset the election timer"));
-        assertFalse(run(SHORT + "edited.java --invariants raft --latency 5 --seed 1v5").codes()
-                .contains("needless-elections"));
+        assertFalse(
+                run(SHORT + "edited.java --invariants raft --latency 5 --seed 1v5")
+                        .codes()
+                        .contains("needless-elections"));
     }
 
     @Test
@@ -98,7 +102,9 @@ class InvariantsOptionTest {
 
     @Test
     void thePlainRaftReadsAWrittenNull() throws IOException {
-        Files.writeString(folder.resolve("null.scenario"), """
+        Files.writeString(
+                folder.resolve("null.scenario"),
+                """
                 test --nodes n0 --seed 1v5
                 ----
                 3 s  n0 {"type":"write","key":1,"value":null} -> {"type":"write_ok"}

@@ -19,8 +19,7 @@ class JepsenOptionsTest {
     private static final String SECRET = "hunter2";
     private static final String ECHO = Shell.home().resolve("echo.java").toString();
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private List<String> nodes(byte[] file, String options) throws IOException {
         List<String> arguments = new ArrayList<>(List.of(("-w echo " + options).split(" ")));
@@ -29,8 +28,8 @@ class JepsenOptionsTest {
     }
 
     private Shell.Result run(String command, String bin) {
-        return MaelstromCommand.run(folder,
-                Stream.concat(Stream.of(command.split(" ")), Stream.of("--bin", bin)).toArray(String[]::new));
+        return MaelstromCommand.run(
+                folder, Stream.concat(Stream.of(command.split(" ")), Stream.of("--bin", bin)).toArray(String[]::new));
     }
 
     @ParameterizedTest
@@ -42,26 +41,32 @@ class JepsenOptionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            --node z --nodes x,y --node w | a,x,y,z,w
-            --node-count 2 --nodes x      | a,n0,n1
-            --nodes n1,n2,n3,n4,n5        | a,n1,n2,n3,n4,n5
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --node z --nodes x,y --node w | a,x,y,z,w
+                    --node-count 2 --nodes x      | a,n0,n1
+                    --nodes n1,n2,n3,n4,n5        | a,n1,n2,n3,n4,n5
+                    """)
     void nodesAddUpInJepsensOrder(String options, String expected) throws IOException {
         assertEquals(expected, String.join(",", nodes(new byte[] {'a'}, options)));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            nodes   | ;;      | 0 nodes
-            nodes   | a;;b,d  | line 3
-            nodes   | a;a     | line 2
-            nodes   | lin-kv  | line 1
-            nodes   | a;bé;   | line 2
-            nodes   | n0      | twice
-            missing | a       | missing
-            .       | a       | folder
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    nodes   | ;;      | 0 nodes
+                    nodes   | a;;b,d  | line 3
+                    nodes   | a;a     | line 2
+                    nodes   | lin-kv  | line 1
+                    nodes   | a;bé;   | line 2
+                    nodes   | n0      | twice
+                    missing | a       | missing
+                    .       | a       | folder
+                    """)
     void aBadNodesFileGetsOneLine(String name, String lines, String expected) throws IOException {
         Files.writeString(folder.resolve("nodes"), lines.replace(';', '\n'), StandardCharsets.ISO_8859_1);
         Shell.Result result = run("test -w echo --node-count 1 --json out.json --nodes-file " + name, ECHO);
@@ -72,8 +77,16 @@ class JepsenOptionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"test --password %s --rate x", "test --rate --password=%s", "soak --password %s",
-        "--password=%s test", "test --pasword=%s", "test --bin x -password %s", "test \u2013password=%s"})
+    @ValueSource(
+            strings = {
+                "test --password %s --rate x",
+                "test --rate --password=%s",
+                "soak --password %s",
+                "--password=%s test",
+                "test --pasword=%s",
+                "test --bin x -password %s",
+                "test \u2013password=%s"
+            })
     void noErrorHasThePassword(String command) {
         Shell.Result result = run(command.formatted(SECRET), ECHO);
         assertEquals(254, result.status(), result::toString);
@@ -91,9 +104,13 @@ class JepsenOptionsTest {
     void aFailureIsRepeatedWithoutTheFileAndNothingHasThePassword() throws IOException {
         Path nodes = Files.writeString(folder.resolve("nodes"), "a\nb\n");
         String buggy = Shell.home().resolve("tests/broken/echo_in_upper_case.java").toString();
-        Shell.Result result = run(("challenge 1 --seed 1v5 --nodes-file nodes --json out.json --junit out.xml --no-ssh "
-                + "--username me --password %1$s --password=%1$s --ssh-private-key none --strict-host-key-checking "
-                + "--leave-db-running --logging-json").formatted(SECRET), buggy);
+        Shell.Result result =
+                run(
+                        ("challenge 1 --seed 1v5 --nodes-file nodes --json out.json --junit out.xml --no-ssh "
+                                        + "--username me --password %1$s --password=%1$s --ssh-private-key none --strict-host-key-checking "
+                                        + "--leave-db-running --logging-json")
+                                .formatted(SECRET),
+                        buggy);
         assertEquals(1, result.status(), result::toString);
         assertTrue(result.out().contains("--no-ssh, --username, --password"), result.out());
         assertFalse((result.out() + result.err()).contains(SECRET), result::toString);
@@ -102,8 +119,8 @@ class JepsenOptionsTest {
                 assertFalse(Files.readString(file, StandardCharsets.ISO_8859_1).contains(SECRET), file::toString);
             }
         }
-        String shard = run("challenge 1 --seeds 1..1v5 --shard 1/1 --nodes-file nodes --password " + SECRET, buggy)
-                .out();
+        String shard =
+                run("challenge 1 --seeds 1..1v5 --shard 1/1 --nodes-file nodes --password " + SECRET, buggy).out();
         assertTrue(shard.contains("\"--nodes\",\"a,b\""), shard);
         assertFalse(Stream.of("--node-count", "--nodes-file", "--password").anyMatch(shard::contains), shard);
         Files.delete(nodes);
@@ -114,11 +131,14 @@ class JepsenOptionsTest {
     @Test
     void aScenarioMayHaveTheOptionsToo() throws IOException {
         Files.writeString(folder.resolve("nodes"), "a\n");
-        Files.writeString(folder.resolve("one.scenario"), """
+        Files.writeString(
+                folder.resolve("one.scenario"),
+                """
                 test -w echo --seed 1v5 --nodes-file nodes --password %s
                 ----
                 0.1 s  a echo "hi"
-                """.formatted(SECRET));
+                """
+                        .formatted(SECRET));
         Shell.Result result = run("test --scenario one.scenario", ECHO);
         assertEquals(0, result.status(), result::toString);
         assertFalse(result.out().contains(SECRET), result.out());

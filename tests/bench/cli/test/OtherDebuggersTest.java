@@ -10,20 +10,37 @@ import org.junit.jupiter.api.io.TempDir;
 class OtherDebuggersTest {
 
     /** Waits at its first request for longer than a client has patience otherwise. */
-    private static final String NODE = """
+    private static final String NODE =
+"""
             echo 'port 5678'
             while IFS= read -r line; do
               case $line in *'"echo":'*) [ -n "$stopped" ] || sleep 6; stopped=true ;; esac
               printf '%s\\n' "$line" | sed -E 's/.*"src":"([^"]+)","dest":"([^"]+)","body":\\{"type":"([a-z]+)"(.*),\
 "msg_id":([0-9]+)\\}\\}/{"src":"\\2","dest":"\\1","body":{"type":"\\3_ok"\\4,"in_reply_to":\\5}}/; s/"node_id[^]]*],//'
-            done""";
+            done\
+""";
 
     @Tag("slow")
     @Test
     void aNodeThatStandsStillIsNotBlamed(@TempDir Path folder) throws IOException {
         Shell.program(folder.resolve("node.sh"), NODE);
-        Shell.Result run = MaelstromCommand.run(folder, "test", "-w", "echo", "--bin", "./node.sh", "--node-count", "1",
-                "--time-limit", "1", "--rate", "2", "--nemesis", "pause", "--debug");
+        Shell.Result run =
+                MaelstromCommand.run(
+                        folder,
+                        "test",
+                        "-w",
+                        "echo",
+                        "--bin",
+                        "./node.sh",
+                        "--node-count",
+                        "1",
+                        "--time-limit",
+                        "1",
+                        "--rate",
+                        "2",
+                        "--nemesis",
+                        "pause",
+                        "--debug");
         assertEquals(0, run.status(), run.out() + run.err());
         assertTrue(run.out().contains("port 5678"), run.out());
         assertTrue(run.out().matches("(?s).*Operations +(all )?\\d+ answered.*"), run.out());

@@ -17,21 +17,36 @@ class SimVersionTest {
 
     private static final String LATEST = "v" + SimVersion.LATEST;
     private static final String IDS = "test -w unique-ids --node-count 2 --time-limit 2 --rate 50 --bin BUGGY";
-    private static final Map<String, String> FILES = Map.of("ECHO", "echo.java", "BROADCAST", "broadcast.java",
-            "BUGGY", "tests/broken/ids_by_counting.java", "SOAK_1", "tests/compatibility/d6180f2c_soak.jsonl",
-            "SOAK_2", "tests/compatibility/db319b3d_soak.jsonl", "SOAK_3", "tests/compatibility/ec4c7c62_soak.jsonl",
-            "SOAK_4", "tests/compatibility/f79d5ab8_soak.jsonl");
+    private static final Map<String, String> FILES =
+            Map.of(
+                    "ECHO",
+                    "echo.java",
+                    "BROADCAST",
+                    "broadcast.java",
+                    "BUGGY",
+                    "tests/broken/ids_by_counting.java",
+                    "SOAK_1",
+                    "tests/compatibility/d6180f2c_soak.jsonl",
+                    "SOAK_2",
+                    "tests/compatibility/db319b3d_soak.jsonl",
+                    "SOAK_3",
+                    "tests/compatibility/ec4c7c62_soak.jsonl",
+                    "SOAK_4",
+                    "tests/compatibility/f79d5ab8_soak.jsonl");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private static Path file(String name) {
         return Shell.home().resolve(FILES.get(name));
     }
 
     private Shell.Result run(int status, String command) {
-        Shell.Result result = MaelstromCommand.run(folder, Stream.of(command.split(" "))
-                .map(word -> FILES.containsKey(word) ? file(word).toString() : word).toArray(String[]::new));
+        Shell.Result result =
+                MaelstromCommand.run(
+                        folder,
+                        Stream.of(command.split(" "))
+                                .map(word -> FILES.containsKey(word) ? file(word).toString() : word)
+                                .toArray(String[]::new));
         assertEquals(status, result.status(), () -> command + ": " + result);
         return result;
     }
@@ -48,19 +63,21 @@ class SimVersionTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            --once,                        LATEST
-            --stress,                      LATEST
-            --quiet-run --require safety,  LATEST
-            --search-seed 3,               LATEST
-            --search-seed 3v2,             v2
-            --seed 3 --sim-version 2,      v2
-            --seeds 3..3 --sim-version=2,  v2
-            --seeds 3..3v2,                v2
-            --seed 3,                      ''
-            --seeds 3..3,                  ''
-            --once --sim-version 1,        ''
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    --once,                        LATEST
+                    --stress,                      LATEST
+                    --quiet-run --require safety,  LATEST
+                    --search-seed 3,               LATEST
+                    --search-seed 3v2,             v2
+                    --seed 3 --sim-version 2,      v2
+                    --seeds 3..3 --sim-version=2,  v2
+                    --seeds 3..3v2,                v2
+                    --seed 3,                      ''
+                    --seeds 3..3,                  ''
+                    --once --sim-version 1,        ''
+                    """)
     void aPrintedSeedHasTheVersionOfItsRun(String options, String suffix) {
         String command = find("maelstrom ((?:test|why) .*--seed .*)", run(1, IDS + " " + options).out());
         assertEquals(suffix.replace("LATEST", LATEST), find("--seed \\d+(\\S*)", command));
@@ -75,18 +92,21 @@ class SimVersionTest {
         run(1, IDS + " --seed=3v2");
         assertEquals(files, List.of(stored("history.edn"), stored("test.edn")));
         assertTrue(stored("report.html").contains("--seed 3v2"));
-        assertEquals(run(1, IDS + " --sim-version 2 --seeds 1..2 --shard 1/2").out(),
+        assertEquals(
+                run(1, IDS + " --sim-version 2 --seeds 1..2 --shard 1/2").out(),
                 run(1, IDS + " --seeds 1..2v2 --shard 1/2").out());
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            --seed 3v2 --sim-version 1,  --seed 3v2 and --sim-version 1 name different versions
-            --seed 3v99,                 --seed 3v99: end it with one version
-            --seed 3v,                   as in 17v2
-            --seeds 1v2..3v2,            or 1..9v2
-            --seeds 3v2,                 Must be a range
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    --seed 3v2 --sim-version 1,  --seed 3v2 and --sim-version 1 name different versions
+                    --seed 3v99,                 --seed 3v99: end it with one version
+                    --seed 3v,                   as in 17v2
+                    --seeds 1v2..3v2,            or 1..9v2
+                    --seeds 3v2,                 Must be a range
+                    """)
     void aWrongVersionIsRefusedInOneLine(String options, String reason) {
         String err = run(254, IDS + " " + options).err();
         assertTrue(err.contains(reason) && err.lines().count() == 1, err);
@@ -119,8 +139,8 @@ class SimVersionTest {
     void aScenarioKeepsTheVersionOfItsRun(String options, boolean isVersioned) throws IOException {
         run(1, IDS + " " + options);
         Files.writeString(folder.resolve("kept"), stored("shrunk.scenario").replaceFirst(" --seed \\d+", ""));
-        assertEquals(isVersioned,
-                find("(Engine: .*)", run(1, "test --scenario kept --bin BUGGY").out()).contains(LATEST));
+        assertEquals(
+                isVersioned, find("(Engine: .*)", run(1, "test --scenario kept --bin BUGGY").out()).contains(LATEST));
     }
 
     @Tag("slow")
@@ -135,8 +155,8 @@ class SimVersionTest {
         String replayed = run(1, test).out();
         assertTrue(replayed.contains("remembered run still fails") && !replayed.contains(LATEST), replayed);
 
-        Files.writeString(node,
-                Files.readString(Shell.home().resolve("unique_ids.java")).replaceFirst("//SOURCES .*", helper));
+        Files.writeString(
+                node, Files.readString(Shell.home().resolve("unique_ids.java")).replaceFirst("//SOURCES .*", helper));
         String fixed = run(0, test).out();
         assertTrue(fixed.contains("failure is fixed") && fixed.contains(LATEST), fixed);
     }
@@ -156,17 +176,19 @@ class SimVersionTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            --seed 1 --max-median 900 --test-count 2,    1
-            --seed 1 --max-latency 900,                  1
-            --seed 1 --max-msgs-per-op 90,               1
-            --seed 1 --max-latency 900 --sim-version 1,  0
-            --seed 1 --max-latency 900 --sim-version 2,  0
-            --once --max-latency 900,                    0
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    --seed 1 --max-median 900 --test-count 2,    1
+                    --seed 1 --max-latency 900,                  1
+                    --seed 1 --max-msgs-per-op 90,               1
+                    --seed 1 --max-latency 900 --sim-version 1,  0
+                    --seed 1 --max-latency 900 --sim-version 2,  0
+                    --once --max-latency 900,                    0
+                    """)
     void aBareSeedGetsOneNote(String options, int notes) {
-        String err = run(0, "test -w broadcast --node-count 2 --time-limit 2 --rate 30 --bin BROADCAST " + options)
-                .err();
+        String err =
+                run(0, "test -w broadcast --node-count 2 --time-limit 2 --rate 30 --bin BROADCAST " + options).err();
         assertEquals(notes, err.lines().filter(line -> line.contains(LATEST)).count(), err);
     }
 
@@ -180,7 +202,8 @@ class SimVersionTest {
         assertEquals("2", find("Speed +(\\d+) runs", continued.out()));
 
         run(0, "soak 3c 4 --runs 11 --out again --sim-version " + version);
-        assertEquals(Set.copyOf(Files.readAllLines(folder.resolve("old"))),
+        assertEquals(
+                Set.copyOf(Files.readAllLines(folder.resolve("old"))),
                 Set.copyOf(Files.readAllLines(folder.resolve("again"))));
     }
 

@@ -17,8 +17,7 @@ class RerunSessionTest {
 
     private final Pipe keys;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     RerunSessionTest() throws IOException {
         keys = Pipe.open();
@@ -31,41 +30,55 @@ class RerunSessionTest {
     /** Starts with seed 1, and presses the next of these keys whenever the session is idle. */
     private Status watch(RerunSession.Attempt attempt, Character... whenIdle) throws InterruptedException {
         Iterator<Character> next = List.of(whenIdle).iterator();
-        OutputStream screen = new ByteArrayOutputStream() {
-            @Override
-            public void flush() throws IOException {
-                if (toString().contains("q quit")) {
-                    reset();
-                    press(next.next());
-                }
-            }
-        };
-        Context context = Contexts.of(Shell.in(folder), Channels.newInputStream(keys.source()), screen, screen, 1,
-                Context.NodeLimits.DEFAULT);
+        OutputStream screen =
+                new ByteArrayOutputStream() {
+                    @Override
+                    public void flush() throws IOException {
+                        if (toString().contains("q quit")) {
+                            reset();
+                            press(next.next());
+                        }
+                    }
+                };
+        Context context =
+                Contexts.of(
+                        Shell.in(folder),
+                        Channels.newInputStream(keys.source()),
+                        screen,
+                        screen,
+                        1,
+                        Context.NodeLimits.DEFAULT);
         return new RerunSession(context, BinParser.parse("sh", context), 1, attempt).run();
     }
 
     @Test
     void anErrorReplacesAnEarlierPass() throws InterruptedException {
-        assertEquals(Status.BROKEN, watch(seed -> {
-            if (seed > 1) {
-                throw new StackOverflowError();
-            }
-            return PASS;
-        }, 'n', 'q'));
+        assertEquals(
+                Status.BROKEN,
+                watch(
+                        seed -> {
+                            if (seed > 1) {
+                                throw new StackOverflowError();
+                            }
+                            return PASS;
+                        },
+                        'n',
+                        'q'));
     }
 
     @Test
     void aCancelledRunDeliversNoResult() throws InterruptedException {
-        assertEquals(Status.BROKEN, watch(seed -> {
-            BackgroundTask.start(() -> { // on this thread, the interrupt could close the pipe
-                press(seed == 1 ? 'n' : 'q');
-                return null;
-            });
-            while (!Thread.interrupted()) {
-                LockSupport.park();
-            }
-            return PASS;
-        }));
+        assertEquals(
+                Status.BROKEN,
+                watch(seed -> {
+                    BackgroundTask.start(() -> { // on this thread, the interrupt could close the pipe
+                        press(seed == 1 ? 'n' : 'q');
+                        return null;
+                    });
+                    while (!Thread.interrupted()) {
+                        LockSupport.park();
+                    }
+                    return PASS;
+                }));
     }
 }

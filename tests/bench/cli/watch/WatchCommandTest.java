@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** {@code maelstrom watch} as a participant sees it in a real terminal. */
 class WatchCommandTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @Tag("slow")
     @Test
@@ -36,8 +35,11 @@ class WatchCommandTest {
 
             Files.writeString(file, correct.replace("new EchoOk(request.echo())", "{ while (true) { } }"));
             terminal.await("quiet run");
-            Files.writeString(file, correct.replace("new EchoOk(request.echo())",
-                    "{ IO.println(\"got \" + request.echo()); return new EchoOk(request.echo()); }"));
+            Files.writeString(
+                    file,
+                    correct.replace(
+                            "new EchoOk(request.echo())",
+                            "{ IO.println(\"got \" + request.echo()); return new EchoOk(request.echo()); }"));
             terminal.await("Press n for level 2");
             terminal.press("p");
             terminal.await("got Please echo");
@@ -71,8 +73,12 @@ class WatchCommandTest {
             terminal.press("q");
             terminal.await("ended with 0");
         }
-        assertEquals(List.of(foreignRun), StoredRun.allIn(folder.resolve("store")).stream().map(StoredRun::folder)
-                .filter(run -> !Store.isDisposable(run)).toList());
+        assertEquals(
+                List.of(foreignRun),
+                StoredRun.allIn(folder.resolve("store")).stream()
+                        .map(StoredRun::folder)
+                        .filter(run -> !Store.isDisposable(run))
+                        .toList());
     }
 
     @Tag("slow")
@@ -104,9 +110,11 @@ class WatchCommandTest {
     void aPassNamesTheExceptionOfItsWarning() throws IOException {
         try (Terminal terminal = watch("echo.java", "./maelstrom watch")) {
             terminal.await("q quit");
-            Files.writeString(folder.resolve("echo.java"), Files.readString(Shell.home().resolve("echo.java"))
-                    .replace("node.on(", "{ node.after(500, () -> List.of().getFirst()); node.on(")
-                    .replace("echo())));", "echo())); });"));
+            Files.writeString(
+                    folder.resolve("echo.java"),
+                    Files.readString(Shell.home().resolve("echo.java"))
+                            .replace("node.on(", "{ node.after(500, () -> List.of().getFirst()); node.on(")
+                            .replace("echo())));", "echo())); });"));
             String pass = terminal.await("Press n for level 2");
             assertTrue(pass.contains("NoSuchElementException"), pass);
         }
@@ -114,8 +122,11 @@ class WatchCommandTest {
 
     @Test
     void aNewcomerIsToldHowToBegin() {
-        for (Shell.Result result : List.of(MaelstromCommand.run(folder), MaelstromCommand.run(folder, "watch"),
-                MaelstromCommand.run(Shell.home(), "watch"))) {
+        for (Shell.Result result :
+                List.of(
+                        MaelstromCommand.run(folder),
+                        MaelstromCommand.run(folder, "watch"),
+                        MaelstromCommand.run(Shell.home(), "watch"))) {
             assertEquals(254, result.status());
             assertTrue(result.err().contains("maelstrom init my-glomers"), result.err());
         }
@@ -132,8 +143,10 @@ class WatchCommandTest {
     }
 
     private void saveExample(String name) throws IOException {
-        Files.writeString(folder.resolve("broadcast.java"), Files.readString(
-                Shell.home().resolve("lib/examples/" + name + ".java")).replace("../Maelstrom", "lib/Maelstrom"));
+        Files.writeString(
+                folder.resolve("broadcast.java"),
+                Files.readString(Shell.home().resolve("lib/examples/" + name + ".java"))
+                        .replace("../Maelstrom", "lib/Maelstrom"));
     }
 
     private static void assertShows(Terminal terminal, String last, String... texts) {
@@ -179,10 +192,12 @@ class WatchCommandTest {
     @Test
     void aLongFailureOpensAtItsFailingStepAndWShowsTheListing() throws IOException {
         String manyChanges = "counts.put(counts.size(), 1);\n".repeat(110);
-        String wrong = Files.readString(Shell.home().resolve("echo.java"))
-                .replace("void main()", "final Map<Integer, Integer> counts = new TreeMap<>();\nvoid main()")
-                .replace("new EchoOk(request.echo())",
-                        "{\n" + manyChanges + "return new EchoOk(counts.size() < 200 ? request.echo() : 0); }");
+        String wrong =
+                Files.readString(Shell.home().resolve("echo.java"))
+                        .replace("void main()", "final Map<Integer, Integer> counts = new TreeMap<>();\nvoid main()")
+                        .replace(
+                                "new EchoOk(request.echo())",
+                                "{\n" + manyChanges + "return new EchoOk(counts.size() < 200 ? request.echo() : 0); }");
         try (Terminal terminal = watch("echo.java", "./maelstrom watch 1")) {
             terminal.await("edit it and save");
             Files.writeString(folder.resolve("echo.java"), wrong);
@@ -274,8 +289,8 @@ class WatchCommandTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(strings = {"TERM=dumb ./maelstrom watch", "./maelstrom watch 2>&1 | cat",
-        "./maelstrom watch --log-stderr"})
+    @ValueSource(
+            strings = {"TERM=dumb ./maelstrom watch", "./maelstrom watch 2>&1 | cat", "./maelstrom watch --log-stderr"})
     void otherwiseOutputIsAppendedAndAFailingSaveDoesNotSayPassed(String command) throws IOException {
         MaelstromCommand.run(folder, "challenge", "1", Shell.home().resolve("echo.java").toString(), "--seed", "1v5");
         try (Terminal terminal = watch("echo.java", command)) {

@@ -22,7 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SubmissionFinderTest {
 
     /** Acknowledges init and the given types of requests, and exits on any other, as Maelstrom's Go library does. */
-    private static final String NODE = """
+    private static final String NODE =
+            """
             import json, sys
             def send(dest, **body): print(json.dumps({"src": "n0", "dest": dest, "body": body}), flush=True)
             for line in sys.stdin:
@@ -40,7 +41,8 @@ class SubmissionFinderTest {
                 send(message["src"], type=kind + "_ok", in_reply_to=message["body"]["msg_id"])
             """;
 
-    private static final String RUST_NODE = """
+    private static final String RUST_NODE =
+            """
             fn main() {
                 for (i, line) in std::io::stdin().lines().enumerate() {
                     let kind = if i == 0 { "init_ok" } else { "generate_ok" };
@@ -50,10 +52,8 @@ class SubmissionFinderTest {
             }
             """;
 
-    @TempDir
-    private Path folder;
-    @TempDir
-    private Path cache;
+    @TempDir private Path folder;
+    @TempDir private Path cache;
     private List<String> notes;
 
     private Path write(String name, String text) throws IOException {
@@ -63,15 +63,27 @@ class SubmissionFinderTest {
 
     /** Fake tools belong into {@code .bin}. */
     private String find() throws Exception {
-        Shell shell = Shell.in(folder).with("PATH", folder.resolve(".bin") + ":" + Shell.path())
-                .with("JAVA_HOME", "/other/jdk").with("MAELSTROM_USER_JAVA_HOME", "/users/jdk");
-        Context context = Contexts.of(shell, OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), 1,
-                Context.NodeLimits.DEFAULT);
+        Shell shell =
+                Shell.in(folder)
+                        .with("PATH", folder.resolve(".bin") + ":" + Shell.path())
+                        .with("JAVA_HOME", "/other/jdk")
+                        .with("MAELSTROM_USER_JAVA_HOME", "/users/jdk");
+        Context context =
+                Contexts.of(
+                        shell,
+                        OutputStream.nullOutputStream(),
+                        OutputStream.nullOutputStream(),
+                        1,
+                        Context.NodeLimits.DEFAULT);
         Builder builder = new Builder(context, Contexts.cache(cache), Path.of("jbang"));
         SubmissionFinder finder = new SubmissionFinder(builder, folder);
         notes = finder.notes();
-        return finder.find().stream().map(each -> each.shown() + ": " + each.levels().stream().map(Challenge::level)
-                .collect(Collectors.joining(" ")) + each.refusal().map(_ -> " refused").orElse(""))
+        return finder.find().stream()
+                .map(each ->
+                        each.shown()
+                                + ": "
+                                + each.levels().stream().map(Challenge::level).collect(Collectors.joining(" "))
+                                + each.refusal().map(_ -> " refused").orElse(""))
                 .collect(Collectors.joining(", "));
     }
 
@@ -81,30 +93,33 @@ class SubmissionFinderTest {
 
     /** The programs are in Java, because the finder need not start those. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            ch3a-broadcast/main ch3c/main       | ch3a-broadcast/main: 3a, ch3c/main: 3c
-            6bc-txn Broadcast3D 05_a_kafka      | 05_a_kafka: 5a, 6bc-txn: 6b 6c, Broadcast3D: 3d
-            challenge-3bc 5ab/main              | 5ab/main: 5a 5b, challenge-3bc: 3b 3c
-            broadcast broadcast_d               | broadcast: 3a 3b 3c 3e, broadcast_d: 3d
-            kafka/a/main kafka/c/main           | kafka/a/main: 5a, kafka/c/main: 5c
-            3a/broadcast 3b/broadcast           | 3a/broadcast: 3a, 3b/broadcast: 3b
-            fault-tolerant-efficient-broadcast  | fault-tolerant-efficient-broadcast: 3c 3d 3e
-            kafka/multi-node-efficient/main     | kafka/multi-node-efficient/main: 5c
-            txn_read_uncommitted txn_single     | txn_read_uncommitted: 6b, txn_single: 6a
-            3e-multi-node-broadcast             | 3e-multi-node-broadcast: 3e
-            kafka performant_kafka              | kafka: 5a 5b, performant_kafka: 5c
-            ch3b2-broadcast broadcast_3d3e      | broadcast_3d3e: 3d 3e, ch3b2-broadcast: 3b
-            3e_efficiency_part_2/main           | 3e_efficiency_part_2/main: 3e
-            singletxn multitxn                  | multitxn: 6b 6c, singletxn: 6a
-            multi-broadcast-partition-tolerance | multi-broadcast-partition-tolerance: 3c
-            broadcast/part5/main kafka/part2    | broadcast/part5/main: 3e, kafka/part2: 5b
-            part5/main part3/broadcast          | part3/broadcast: 3a 3b 3c 3d 3e, part5/main: 5a 5b 5c
-            broadcast broadcast_b               | broadcast: 3a, broadcast_b: 3b
-            broadcast-efficiency-two            | broadcast-efficiency-two: 3e
-            multi-broadcast-ft                  | multi-broadcast-ft: 3c
-            5-bad-kafka                         | 5-bad-kafka: 5a 5b 5c
-            counter/cas/main counter/crdt/main  | counter/cas/main: 4, counter/crdt/main: 4
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    ch3a-broadcast/main ch3c/main       | ch3a-broadcast/main: 3a, ch3c/main: 3c
+                    6bc-txn Broadcast3D 05_a_kafka      | 05_a_kafka: 5a, 6bc-txn: 6b 6c, Broadcast3D: 3d
+                    challenge-3bc 5ab/main              | 5ab/main: 5a 5b, challenge-3bc: 3b 3c
+                    broadcast broadcast_d               | broadcast: 3a 3b 3c 3e, broadcast_d: 3d
+                    kafka/a/main kafka/c/main           | kafka/a/main: 5a, kafka/c/main: 5c
+                    3a/broadcast 3b/broadcast           | 3a/broadcast: 3a, 3b/broadcast: 3b
+                    fault-tolerant-efficient-broadcast  | fault-tolerant-efficient-broadcast: 3c 3d 3e
+                    kafka/multi-node-efficient/main     | kafka/multi-node-efficient/main: 5c
+                    txn_read_uncommitted txn_single     | txn_read_uncommitted: 6b, txn_single: 6a
+                    3e-multi-node-broadcast             | 3e-multi-node-broadcast: 3e
+                    kafka performant_kafka              | kafka: 5a 5b, performant_kafka: 5c
+                    ch3b2-broadcast broadcast_3d3e      | broadcast_3d3e: 3d 3e, ch3b2-broadcast: 3b
+                    3e_efficiency_part_2/main           | 3e_efficiency_part_2/main: 3e
+                    singletxn multitxn                  | multitxn: 6b 6c, singletxn: 6a
+                    multi-broadcast-partition-tolerance | multi-broadcast-partition-tolerance: 3c
+                    broadcast/part5/main kafka/part2    | broadcast/part5/main: 3e, kafka/part2: 5b
+                    part5/main part3/broadcast          | part3/broadcast: 3a 3b 3c 3d 3e, part5/main: 5a 5b 5c
+                    broadcast broadcast_b               | broadcast: 3a, broadcast_b: 3b
+                    broadcast-efficiency-two            | broadcast-efficiency-two: 3e
+                    multi-broadcast-ft                  | multi-broadcast-ft: 3c
+                    5-bad-kafka                         | 5-bad-kafka: 5a 5b 5c
+                    counter/cas/main counter/crdt/main  | counter/cas/main: 4, counter/crdt/main: 4
+                    """)
     void aNameWithALevelGetsOnlyThatLevel(String files, String levels) throws Exception {
         for (String name : files.split(" ")) {
             write(name + ".java", "void main() {}");
@@ -137,8 +152,10 @@ class SubmissionFinderTest {
     @Test
     void aProgramThatNeedsPeersForInitIsTestedOnItsOnlyWorkload() throws Exception {
         Python.assumeInstalled();
-        write("main.py", NODE.formatted("txn_ok").replace("    kind =",
-                "    peer = message['body']['node_ids'][1]\n    kind ="));
+        write(
+                "main.py",
+                NODE.formatted("txn_ok")
+                        .replace("    kind =", "    peer = message['body']['node_ids'][1]\n    kind ="));
         write("library.py", "import sys\ndef serve(): return sys.stdin, 'in_reply_to', 'init_ok', 'echo_ok'");
         assertEquals("main.py: 6a 6b 6c", find());
     }
@@ -172,18 +189,23 @@ class SubmissionFinderTest {
         write("package.json", "{}");
         write("bun.lockb", "");
         Path npx = Shell.program(folder.resolve(".bin/npx"), "");
-        assertEquals(Optional.of(List.of("npx", "tsx")), ExecDiagnostics.usualInterpreter(write("main.ts", ""),
-                Contexts.in(folder).with("PATH", npx.getParent().toString())));
+        assertEquals(
+                Optional.of(List.of("npx", "tsx")),
+                ExecDiagnostics.usualInterpreter(
+                        write("main.ts", ""), Contexts.in(folder).with("PATH", npx.getParent().toString())));
     }
 
     @Tag("slow")
     @Test
     void aProgramIsTestedWithEachArgumentThatChoosesAWorkload() throws Exception {
         Python.assumeInstalled();
-        write("main.py", """
+        write(
+                "main.py",
+                """
                 import sys
                 reply = {"unique": "generate_ok", "kafka": "send_ok", "5c": "send_ok", "txn": "todo"}[sys.argv[1]]
-                """ + NODE.replace("\"init_ok %s\".split()", "['init_ok', reply]"));
+                """
+                        + NODE.replace("\"init_ok %s\".split()", "['init_ok', reply]"));
         assertEquals("main.py 5c: 5c, main.py kafka: 5a 5b, main.py unique: 2", find());
         assertEquals(List.of(), notes);
     }
@@ -192,7 +214,9 @@ class SubmissionFinderTest {
     @Test
     void theUsageMessageTellsTheOptionAndItsValuesAndNoOtherOptionIsTried() throws Exception {
         Python.assumeInstalled();
-        write("lib/options.py", """
+        write(
+                "lib/options.py",
+                """
                 import argparse
                 parser = argparse.ArgumentParser()
                 parser.add_argument("--output", type=argparse.FileType("w"))
@@ -241,7 +265,9 @@ class SubmissionFinderTest {
     @Test
     void aGoNodeNeedNotSpellOutItsRepliesOrReadItsName() throws Exception {
         Shell.assumeThereIs("go");
-        write("main.go", """
+        write(
+                "main.go",
+                """
                 package main
                 import ("encoding/json"; "os")
                 func main() {
@@ -251,7 +277,8 @@ class SubmissionFinderTest {
                         m.Body["type"], m.Body["in_reply_to"] = m.Body["type"].(string)+"_ok", m.Body["msg_id"]
                         json.NewEncoder(os.Stdout).Encode(map[string]any{"src": m.Dest, "dest": m.Src, "body": m.Body})
                     }
-                }""");
+                }\
+                """);
         String found = find();
         assertTrue(found.startsWith("main.go: 1 "), found);
     }
@@ -262,7 +289,9 @@ class SubmissionFinderTest {
     void goFilesThatThePackageDoesNotUseGetNoLevel() throws Exception {
         Python.assumeInstalled();
         Shell.assumeThereIs("go");
-        write("main.go", """
+        write(
+                "main.go",
+                """
                 package main
                 import ("bufio"; "fmt"; "os")
                 func main() {
@@ -271,7 +300,8 @@ class SubmissionFinderTest {
                         input.Scan()
                         fmt.Printf(`{"dest":"c1","body":{"type":%q,"in_reply_to":%d}}`+"\\n", kind, i+1)
                     }
-                }""");
+                }\
+                """);
         write("echo.go", "package main\nfunc serveEcho() {}");
         write("go.mod", "module unique\n"); // also a package of Go 1.23
         write("_kafka.go", "package main\nfunc main() {}");
@@ -285,7 +315,8 @@ class SubmissionFinderTest {
         Python.assumeInstalled();
         write(".bin/node", NODE.formatted("add_ok"));
         write("build/install/app/lib/maelstrom.jar", "");
-        Shell.program(folder.resolve("build/install/app/bin/app"),
+        Shell.program(
+                folder.resolve("build/install/app/bin/app"),
                 "[ \"$JAVA_HOME\" = '%s' ] && exec python3 .bin/node".formatted(System.getProperty("java.home")));
         assertEquals("build/install/app/bin/app: 4", find());
     }
@@ -339,7 +370,8 @@ class SubmissionFinderTest {
         write("src/maelstrom/workload/echo.clj", "; echo_ok");
         write("node.c", "int main(void) { return serve(); }");
         write("CMakeLists.txt", "");
-        Shell.program(folder.resolve(".bin/cmake"),
+        Shell.program(
+                folder.resolve(".bin/cmake"),
                 "echo 'node.c: undefined reference to serve'; echo 'collect2: error: ld returned 1'; exit 1");
         assertEquals("", find());
         assertLinesMatch(List.of("CMakeLists.txt [^:]*: node.c: undefined reference to serve"), notes.subList(0, 1));
@@ -363,8 +395,19 @@ class SubmissionFinderTest {
     void aBinaryFromAnotherLinuxMakesWayForAProgramThatRuns() throws Exception {
         Python.assumeInstalled();
         Shell.assumeThereIs("cc");
-        assertEquals(0, Shell.in(folder).run("int main(void) { return 0; }", "cc", "-x", "c", "-", "-o", "echo",
-                "-Wl,--dynamic-linker=/nix/none/ld.so").status());
+        assertEquals(
+                0,
+                Shell.in(folder)
+                        .run(
+                                "int main(void) { return 0; }",
+                                "cc",
+                                "-x",
+                                "c",
+                                "-",
+                                "-o",
+                                "echo",
+                                "-Wl,--dynamic-linker=/nix/none/ld.so")
+                        .status());
         assertEquals("echo: 1 refused", find());
         write("src/echo.py", NODE.formatted("echo_ok"));
         assertEquals("src/echo.py: 1", find());
@@ -372,9 +415,12 @@ class SubmissionFinderTest {
 
     @Test
     void aRubyErrorAtTheStartIsShownWithItsMessage() throws Exception {
-        Shell.program(folder.resolve(".bin/ruby"), """
+        Shell.program(
+                folder.resolve(".bin/ruby"),
+                """
                 printf "main.rb:3:in 'require': cannot load oj (LoadError)\\n\\tfrom main.rb:3:in '<main>'\\n" >&2
-                exit 1""");
+                exit 1\
+                """);
         write("main.rb", "# answers init_ok");
         find();
         assertNotes("main.rb .*status 1 [^:]*: cannot load oj \\(LoadError\\) \\(main.rb:3\\)");
@@ -411,9 +457,12 @@ class SubmissionFinderTest {
     @Test
     void aPanicAtTheStartIsShownWithItsReason() throws Exception {
         Python.assumeInstalled();
-        Shell.program(folder.resolve("echo-node"), """
+        Shell.program(
+                folder.resolve("echo-node"),
+                """
                 printf "thread 'main' panicked at src/main.rs:3:5:\\nno argument\\nnote: run with a backtrace\\n" >&2
-                exit 101""");
+                exit 101\
+                """);
         write("src/echo.py", NODE.formatted("echo_ok"));
         find();
         assertNotes("echo-node .*status 101 [^:]*: panic: no argument \\(main.rs:3\\)");
@@ -444,8 +493,10 @@ class SubmissionFinderTest {
     @Test
     void aProgramIsNotBlamedForMissingArgumentsOrForAnotherOnesLock() throws Exception {
         Python.assumeInstalled();
-        String locking = "import fcntl, time\nlock = open('%s', 'w')\n".formatted(folder.resolve("lock"))
-                + "fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)\ntime.sleep(1)\n" + NODE.formatted("");
+        String locking =
+                "import fcntl, time\nlock = open('%s', 'w')\n".formatted(folder.resolve("lock"))
+                        + "fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)\ntime.sleep(1)\n"
+                        + NODE.formatted("");
         write("echo.py", locking);
         write("unique_ids.py", locking);
         write("counter.py", "# test 4: -- 100\nimport sys\nsys.argv[1]");
@@ -495,10 +546,13 @@ class SubmissionFinderTest {
     void aDotnetProjectIsBuiltAndItsAssemblyIsProbed() throws Exception {
         Python.assumeInstalled();
         write(".bin/node", NODE.formatted("add_ok"));
-        Shell.program(folder.resolve(".bin/dotnet"), """
+        Shell.program(
+                folder.resolve(".bin/dotnet"),
+                """
                 [ "$1" = build ] || exec python3 .bin/node
                 mkdir -p bin/Debug && cd bin/Debug && touch App.runtimeconfig.json
-                printf 'MZi\\0n\\0i\\0t\\0_\\0o\\0k\\0' >App.dll""");
+                printf 'MZi\\0n\\0i\\0t\\0_\\0o\\0k\\0' >App.dll\
+                """);
         write("App.csproj", "");
         write("Program.cs", "await new Node().Run();");
         write("KafkaLog.cs", "class KafkaLog {}");
@@ -511,8 +565,10 @@ class SubmissionFinderTest {
     void mavenGetsANewerJdkIfItAsksForOne() throws Exception {
         write("pom.xml", "");
         write("src/Node.java", "package app;\nclass Node { void main() {} }");
-        write("mvnw", "[ -e .jdk ] || { touch .jdk; echo '[ERROR] invalid target release: 21'; exit 1; }\n"
-                + "echo \"$JAVA_HOME\" >.jdk");
+        write(
+                "mvnw",
+                "[ -e .jdk ] || { touch .jdk; echo '[ERROR] invalid target release: 21'; exit 1; }\n"
+                        + "echo \"$JAVA_HOME\" >.jdk");
         find();
         assertEquals(List.of(System.getProperty("java.home")), Files.readAllLines(folder.resolve(".jdk")));
     }
@@ -523,8 +579,8 @@ class SubmissionFinderTest {
         Python.assumeInstalled();
         write(".bin/compiled", NODE.formatted("add_ok"));
         Shell.program(folder.resolve(".bin/node"), "exec python3 \"$1\"");
-        Shell.program(folder.resolve(".bin/npx"),
-                "[ \"$3\" = tsc ] && mkdir -p $9/src && cp .bin/compiled $9/src/index.js");
+        Shell.program(
+                folder.resolve(".bin/npx"), "[ \"$3\" = tsc ] && mkdir -p $9/src && cp .bin/compiled $9/src/index.js");
         write("tsconfig.json", "{}");
         write("src/index.ts", "// answers init_ok");
         assertEquals("src/index.ts: 4", find());
@@ -586,8 +642,8 @@ class SubmissionFinderTest {
         find();
         assertNotes("build.gradle [^:]*: \\* What went wrong: /users/jdk is too old");
 
-        Files.writeString(Shell.program(folder.resolve(".bin/app"), ""), "#!/usr/bin/env python3\n"
-                + NODE.formatted("add_ok"));
+        Files.writeString(
+                Shell.program(folder.resolve(".bin/app"), ""), "#!/usr/bin/env python3\n" + NODE.formatted("add_ok"));
         write("gradlew", "bin=build/install/app/bin; [ $3 = installDist ] && mkdir -p $bin && cp .bin/app $bin");
         assertEquals("build/install/app/bin/app: 4", find());
 
@@ -645,10 +701,13 @@ class SubmissionFinderTest {
     void aJarWithoutItsDependenciesMakesWayForOneWithThem() throws Exception {
         Python.assumeInstalled();
         write(".bin/node", NODE.formatted("echo_ok"));
-        Shell.program(folder.resolve(".bin/java"), """
+        Shell.program(
+                folder.resolve(".bin/java"),
+                """
                 case $2 in *-all.jar) exec python3 .bin/node; esac
                 echo 'Exception in thread "main" java.lang.NoClassDefFoundError: kotlin/Unit' >&2
-                echo '\tat app.Main.main(Main.java:3)' >&2; exit 1""");
+                echo '\tat app.Main.main(Main.java:3)' >&2; exit 1\
+                """);
         Manifest manifest = new Manifest(new ByteArrayInputStream("Manifest-Version: 1\nMain-Class: A\n".getBytes()));
         for (String name : List.of("echo.jar", "echo-all.jar")) {
             new JarOutputStream(Files.newOutputStream(folder.resolve(name)), manifest).close();
@@ -667,7 +726,8 @@ class SubmissionFinderTest {
     @Test
     void aMissingCrateIsNamed() throws Exception {
         write("Cargo.toml", "");
-        Shell.program(folder.resolve(".bin/cargo"),
+        Shell.program(
+                folder.resolve(".bin/cargo"),
                 "printf 'error: no matching package found\\nsearched package name: ulid\\n' >&2; exit 101");
         find();
         assertNotes("Cargo.toml [^:]*: error: no matching package found: ulid");

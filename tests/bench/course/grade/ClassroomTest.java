@@ -27,8 +27,7 @@ class ClassroomTest {
     private int randomizedRuns = 1;
     private EngineKind engine = EngineKind.SIM;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private static String solution(String script) throws IOException {
         return Files.readString(Shell.home().resolve(script));
@@ -41,23 +40,37 @@ class ClassroomTest {
     }
 
     private ClassroomTable.Person grade(int expectedTests) throws IOException, InterruptedException {
-        Context context = Contexts.of(Shell.in(folder), OutputStream.nullOutputStream(),
-                OutputStream.nullOutputStream(), 1, Context.NodeLimits.DEFAULT);
-        Grader grader = new Grader(context, command -> {
-            tests.incrementAndGet();
-            return launcher.start(command);
-        }, test -> test.withEngine(engine).withRandomizedRuns(randomizedRuns));
-        ClassroomTable.Person ada = Classroom.grade(grader, Map.of("ada", folder.resolve("ada")),
-                timeout, GradeListener.NONE).table().people().getFirst();
+        Context context =
+                Contexts.of(
+                        Shell.in(folder),
+                        OutputStream.nullOutputStream(),
+                        OutputStream.nullOutputStream(),
+                        1,
+                        Context.NodeLimits.DEFAULT);
+        Grader grader =
+                new Grader(
+                        context,
+                        command -> {
+                            tests.incrementAndGet();
+                            return launcher.start(command);
+                        },
+                        test -> test.withEngine(engine).withRandomizedRuns(randomizedRuns));
+        ClassroomTable.Person ada =
+                Classroom.grade(grader, Map.of("ada", folder.resolve("ada")), timeout, GradeListener.NONE)
+                        .table()
+                        .people()
+                        .getFirst();
         assertEquals(expectedTests, tests.getAndSet(0), ada.toString());
         return ada;
     }
 
     @Test
     void everySolutionIsRecognized() throws IOException {
-        List<Path> scripts = Stream.of("", "lib/records", "lib/examples")
-                .flatMap(each -> Releases.files(Shell.home().resolve(each)).stream())
-                .filter(file -> file.getFileName().toString().matches("(?!my_)[a-z_]+\\.java")).toList();
+        List<Path> scripts =
+                Stream.of("", "lib/records", "lib/examples")
+                        .flatMap(each -> Releases.files(Shell.home().resolve(each)).stream())
+                        .filter(file -> file.getFileName().toString().matches("(?!my_)[a-z_]+\\.java"))
+                        .toList();
         assertFalse(scripts.isEmpty());
         for (Path script : scripts) {
             String source = Files.readString(script);
@@ -65,8 +78,12 @@ class ClassroomTest {
                 continue; // it solves nothing, and a participant can make the same mistake
             }
             String disguised = "\uFEFF/* Ada's */" + source.replaceAll("(?m)^//.*", "").replace("\n", "\r\n\t");
-            assertTrue(ShippedSolutions.isCopy(handIn("mine.java", disguised)), "Add to lib/bench/course/shipped.txt: "
-                    + ShippedSolutions.fingerprint(source) + " " + script.getFileName());
+            assertTrue(
+                    ShippedSolutions.isCopy(handIn("mine.java", disguised)),
+                    "Add to lib/bench/course/shipped.txt: "
+                            + ShippedSolutions.fingerprint(source)
+                            + " "
+                            + script.getFileName());
         }
     }
 
@@ -99,8 +116,8 @@ class ClassroomTest {
         handIn("c_3e.java", variant("retry.java"));
         ClassroomTable.Person ada = grade(3);
         assertEquals("3e", ada.failed());
-        JsonNode costs = JsonMapper.shared().readTree(new ClassroomTable(List.of(), List.of(ada)).json())
-                .at("/0/costs");
+        JsonNode costs =
+                JsonMapper.shared().readTree(new ClassroomTable(List.of(), List.of(ada)).json()).at("/0/costs");
         assertEquals(1.7, costs.at("/3d/msgs-per-op").asDouble(), 0.3, costs::toString);
         assertTrue(costs.at("/3d/max-ms").asDouble() > 200, "the hub's two hops take 200 ms: " + costs);
         assertTrue(costs.at("/3e/msgs-per-op").isNull(), costs::toString);
@@ -108,8 +125,7 @@ class ClassroomTest {
     }
 
     private static String variant(String example) throws IOException {
-        return solution("lib/examples/" + example).replace("../Maelstrom", "lib/Maelstrom")
-                .replace("request", "asked");
+        return solution("lib/examples/" + example).replace("../Maelstrom", "lib/Maelstrom").replace("request", "asked");
     }
 
     @Test
@@ -137,7 +153,9 @@ class ClassroomTest {
     void anUnchangedProgramIsNotEvenProbed() throws Exception {
         Python.assumeInstalled();
         Path started = folder.resolve("started");
-        handIn("main.py", """
+        handIn(
+                "main.py",
+                """
                 import json, sys
                 open("%s", "w").close()
                 for line in sys.stdin:
@@ -145,7 +163,8 @@ class ClassroomTest {
                     body = {key: value for key, value in m["body"].items() if not key.startswith("node_")}
                     body.update(type={"init": "init_ok", "echo": "echo_ok"}[body["type"]], in_reply_to=body["msg_id"])
                     print(json.dumps({"src": m["dest"], "dest": m["src"], "body": body}), flush=True)
-                """.formatted(started));
+                """
+                        .formatted(started));
         ClassroomTable.Person first = grade(1);
         Files.delete(started);
         assertEquals(first, grade(0));

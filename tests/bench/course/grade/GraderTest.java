@@ -27,17 +27,22 @@ class GraderTest {
 
     private static final UnaryOperator<TestSpec> QUICK = test -> test.withEngine(EngineKind.SIM).withRandomizedRuns(1);
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private Context context() {
-        return Contexts.of(Shell.in(folder), OutputStream.nullOutputStream(), OutputStream.nullOutputStream(), 1,
+        return Contexts.of(
+                Shell.in(folder),
+                OutputStream.nullOutputStream(),
+                OutputStream.nullOutputStream(),
+                1,
                 Context.NodeLimits.DEFAULT);
     }
 
     private void copy(String solution, String name) throws IOException {
-        Files.writeString(folder.resolve(name), Files.readString(Shell.home().resolve(solution))
-                .replace("lib/Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString()));
+        Files.writeString(
+                folder.resolve(name),
+                Files.readString(Shell.home().resolve(solution))
+                        .replace("lib/Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString()));
     }
 
     @Test
@@ -55,7 +60,7 @@ class GraderTest {
         Scorecard card = new Grader(context(), CommandThread::start, QUICK).gradeRepository(folder, GradeListener.NONE);
         assertEquals(List.of(Grade.Mark.PASSED, Grade.Mark.NOT_RUN), card.grades().stream().map(Grade::mark).toList());
         assertEquals(List.of("1"), card.passed().stream().map(Challenge::level).toList());
-        assertEquals("echo.java", new ProgressFiles(context().folder(), _ -> { }).read().passed().get("1").file());
+        assertEquals("echo.java", new ProgressFiles(context().folder(), _ -> {}).read().passed().get("1").file());
     }
 
     @Tag("slow")
@@ -64,15 +69,22 @@ class GraderTest {
         copy("broadcast.java", "broadcast_bc.java");
         Files.writeString(folder.resolve("broadcast_bc.java"), "int ownWork;", StandardOpenOption.APPEND);
         AtomicInteger started = new AtomicInteger();
-        CommandLauncher firstHangs = command -> {
-            if (started.getAndIncrement() == 0) {
-                return new ProcessBuilder("sleep", "600").start();
-            }
-            return CommandThread.start(command).answeringBeforeTimeouts();
-        };
-        List<TestResult> results = Classroom.grade(new Grader(context(), firstHangs, QUICK), Map.of("ada", folder),
-                Duration.ofSeconds(5), GradeListener.NONE).results();
-        assertEquals(List.of("3b broken", "3c valid"),
+        CommandLauncher firstHangs =
+                command -> {
+                    if (started.getAndIncrement() == 0) {
+                        return new ProcessBuilder("sleep", "600").start();
+                    }
+                    return CommandThread.start(command).answeringBeforeTimeouts();
+                };
+        List<TestResult> results =
+                Classroom.grade(
+                                new Grader(context(), firstHangs, QUICK),
+                                Map.of("ada", folder),
+                                Duration.ofSeconds(5),
+                                GradeListener.NONE)
+                        .results();
+        assertEquals(
+                List.of("3b broken", "3c valid"),
                 results.stream().map(result -> result.test() + " " + result.ending()).toList());
         assertLinesMatch(List.of(".*within 5 s.*"), results.getFirst().story());
     }

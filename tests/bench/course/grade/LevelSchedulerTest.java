@@ -36,55 +36,71 @@ class LevelSchedulerTest {
 
     @Test
     void programsThatAreNotIsolatedTakeTurns() throws Exception {
-        FakeTest first = new FakeTest(false, _ -> {
-            both.arriveAndAwaitAdvance();
-            work("1");
-        });
+        FakeTest first =
+                new FakeTest(
+                        false,
+                        _ -> {
+                            both.arriveAndAwaitAdvance();
+                            work("1");
+                        });
         run(first, new FakeTest(false, _ -> work("2")), new FakeTest(true, _ -> both.arriveAndAwaitAdvance()));
         assertEquals(List.of("1 begins", "1 ends", "2 begins", "2 ends"), events);
     }
 
     @Test
     void aProgramThatIsNotIsolatedDoesNotWaitForOneThatIs() throws Exception {
-        run(new FakeTest(true, _ -> {
-            both.arriveAndAwaitAdvance();
-            events.add("1");
-        }), new FakeTest(false, _ -> {
-            events.add("2");
-            both.arriveAndAwaitAdvance();
-        }));
+        run(
+                new FakeTest(
+                        true,
+                        _ -> {
+                            both.arriveAndAwaitAdvance();
+                            events.add("1");
+                        }),
+                new FakeTest(
+                        false,
+                        _ -> {
+                            events.add("2");
+                            both.arriveAndAwaitAdvance();
+                        }));
         assertEquals(List.of("2", "1"), events);
     }
 
     @Test
     void aTestThatAsksToBeAloneWaitsForTheBuildOfALaterOne() throws Exception {
-        run(new FakeTest(true, becomeAlone -> {
-            both.arriveAndAwaitAdvance();
-            becomeAlone.run();
-            work("live");
-        }), new LevelScheduler.Test() {
-            @Override
-            public boolean isIsolated() {
-                both.arriveAndAwaitAdvance();
-                work("build");
-                return true;
-            }
+        run(
+                new FakeTest(
+                        true,
+                        becomeAlone -> {
+                            both.arriveAndAwaitAdvance();
+                            becomeAlone.run();
+                            work("live");
+                        }),
+                new LevelScheduler.Test() {
+                    @Override
+                    public boolean isIsolated() {
+                        both.arriveAndAwaitAdvance();
+                        work("build");
+                        return true;
+                    }
 
-            @Override
-            public TestResult run(Runnable becomeAlone) {
-                return null;
-            }
-        });
+                    @Override
+                    public TestResult run(Runnable becomeAlone) {
+                        return null;
+                    }
+                });
         assertEquals(List.of("build begins", "build ends", "live begins", "live ends"), events);
     }
 
     @Test
     void twoRunningTestsThatAskToBeAloneTakeTurns() throws Exception {
-        FakeTest live = new FakeTest(true, becomeAlone -> {
-            both.arriveAndAwaitAdvance();
-            becomeAlone.run();
-            work("live");
-        });
+        FakeTest live =
+                new FakeTest(
+                        true,
+                        becomeAlone -> {
+                            both.arriveAndAwaitAdvance();
+                            becomeAlone.run();
+                            work("live");
+                        });
         run(live, live);
         assertEquals(List.of("live begins", "live ends", "live begins", "live ends"), events);
     }

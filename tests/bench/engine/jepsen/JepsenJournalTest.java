@@ -15,15 +15,15 @@ class JepsenJournalTest {
 
     private static final long MILLI = 1_000_000;
 
-    @TempDir
-    private Path store;
+    @TempDir private Path store;
     private final List<String> history = new ArrayList<>();
     private final ByteArrayOutputStream network = new ByteArrayOutputStream();
     private final FressianWriter writer = new FressianWriter(network);
 
     private void op(long millis, String type, Object process, String f, String value) {
-        history.add("{:index %d, :time %d, :type :%s, :process %s, :f :%s, :value %s}"
-                .formatted(history.size(), millis * MILLI, type, process, f, value));
+        history.add(
+                "{:index %d, :time %d, :type :%s, :process %s, :f :%s, :value %s}"
+                        .formatted(history.size(), millis * MILLI, type, process, f, value));
     }
 
     private void nemesis(long millis, String f, String wish, String result) {
@@ -43,24 +43,33 @@ class JepsenJournalTest {
         List<String> options = List.of("-w", workload, "--node-count", "1", "--concurrency", "2");
         List<String> lines = new ArrayList<>();
         Set<String> unstarted = new HashSet<>(Set.of("n0"));
-        JepsenJournal.replay(store, Scripts.parse(options, 1), (nanos, event) -> {
-            switch (event) {
-                case Event.Operation(Op op, _, String client) when op.isInvoke() ->
-                        lines.add(op.process() + " is " + client);
-                case Event.Send send -> lines.add(send.src() + " sends");
-                case Event.Fault fault -> lines.add("%d %s %s".formatted(nanos / MILLI, fault.name(),
-                        fault.begins() ? fault.target().write() : "ends"));
-                case Event.NodeChange change when !unstarted.remove(change.node()) ->
-                        lines.add("%d %s %s".formatted(nanos / MILLI, change.node(), change.state()));
-                default -> { }
-            }
-        });
+        JepsenJournal.replay(
+                store,
+                Scripts.parse(options, 1),
+                (nanos, event) -> {
+                    switch (event) {
+                        case Event.Operation(Op op, _, String client) when op.isInvoke() ->
+                                lines.add(op.process() + " is " + client);
+                        case Event.Send send -> lines.add(send.src() + " sends");
+                        case Event.Fault fault ->
+                                lines.add(
+                                        "%d %s %s"
+                                                .formatted(
+                                                        nanos / MILLI,
+                                                        fault.name(),
+                                                        fault.begins() ? fault.target().write() : "ends"));
+                        case Event.NodeChange change when !unstarted.remove(change.node()) ->
+                                lines.add("%d %s %s".formatted(nanos / MILLI, change.node(), change.state()));
+                        default -> {}
+                    }
+                });
         return lines;
     }
 
     private List<String> faultPeriods() throws IOException {
-        return FaultPeriod.in(JepsenHistory.read(store.resolve("history.edn"))).stream().map(period ->
-                "%s %d-%d".formatted(period.fault(), period.start().time() / MILLI, period.endNanos() / MILLI))
+        return FaultPeriod.in(JepsenHistory.read(store.resolve("history.edn"))).stream()
+                .map(period ->
+                        "%s %d-%d".formatted(period.fault(), period.start().time() / MILLI, period.endNanos() / MILLI))
                 .toList();
     }
 
@@ -78,8 +87,9 @@ class JepsenJournalTest {
         op(35, "ok", 2, "generate", "1");
         op(40, "invoke", 3, "generate", "nil");
         request(41, "c4", generate);
-        assertEquals(List.of("0 is c5", "1 is c4", "c4 sends", "c5 sends", "2 is c5", "c5 sends", "3 is c4",
-                "c4 sends"), journal("unique-ids"));
+        assertEquals(
+                List.of("0 is c5", "1 is c4", "c4 sends", "c5 sends", "2 is c5", "c5 sends", "3 is c4", "c4 sends"),
+                journal("unique-ids"));
     }
 
     @Test
@@ -96,7 +106,8 @@ class JepsenJournalTest {
         op(41, "ok", 3, "assign", "[\"a\"], :seek-to-beginning? true");
         op(42, "invoke", 3, "poll", "[[:poll]]");
         request(47, "c6", Map.of("type", "poll", "offsets", Map.of("a", 0)));
-        assertEquals(List.of("0 is ", "2 is c5", "1 is c4", "c4 sends", "c5 sends", "3 is c6", "3 is c6", "c6 sends"),
+        assertEquals(
+                List.of("0 is ", "2 is c5", "1 is c4", "c4 sends", "c5 sends", "3 is c6", "3 is c6", "c6 sends"),
                 journal("kafka"));
     }
 
@@ -109,8 +120,20 @@ class JepsenJournalTest {
         nemesis(40, "resume", ":all", all);
         nemesis(50, "kill", ":minority-third", "{}");
         nemesis(60, "start", ":all", all);
-        assertEquals(List.of("10 kill n0", "10 kill n2", "15 n0 KILLED", "15 n2 KILLED", "20 pause n1", "25 n1 PAUSED",
-                "30 n0 STARTED", "30 n2 STARTED", "35 kill ends", "40 n1 RESUMED", "45 pause ends"), journal("echo"));
+        assertEquals(
+                List.of(
+                        "10 kill n0",
+                        "10 kill n2",
+                        "15 n0 KILLED",
+                        "15 n2 KILLED",
+                        "20 pause n1",
+                        "25 n1 PAUSED",
+                        "30 n0 STARTED",
+                        "30 n2 STARTED",
+                        "35 kill ends",
+                        "40 n1 RESUMED",
+                        "45 pause ends"),
+                journal("echo"));
         assertEquals(List.of("kill 10-35", "pause 20-45"), faultPeriods());
     }
 

@@ -24,13 +24,13 @@ class ParityCheckTest {
     private static final String SEARCH = "test " + TEST + "--engine sim --search-seed 1 --other-runs 1";
     private static final String PROCESSES = CodeText.of(Code.PROCESSES);
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
     private BiFunction<Shell, String[], Shell.Result> maelstrom = MaelstromCommand::run;
 
     /** How an echo node serves. It gives no reply if its method {@code answer} returns null. */
     enum Form {
-        SCRIPT("""
+        SCRIPT(
+                """
                 //SOURCES HELPER
                 record Echo(Object echo) {}
                 record EchoOk(Object echo) {}
@@ -39,7 +39,8 @@ class ParityCheckTest {
                             request -> answer(request.echo()) instanceof Object echo ? new EchoOk(echo) : null));
                 }
                 """),
-        ORDINARY("""
+        ORDINARY(
+                """
                 void serve() throws Exception {
                     while (IO.readln() instanceof String line) {
                         if (answer(line, Pattern.compile("Please echo [0-9]+").matcher(line)) instanceof String reply) {
@@ -67,7 +68,9 @@ class ParityCheckTest {
 
     /** The name of the folder makes it a program that no earlier test has left in the cache. */
     private void write(Form form, String start, String handler) throws IOException {
-        Files.writeString(folder.resolve("node.java"), """
+        Files.writeString(
+                folder.resolve("node.java"),
+                """
                 //JAVA 25+
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 void main() throws Exception { %s serve(); }
@@ -75,7 +78,9 @@ class ParityCheckTest {
                 final boolean shared = !"app".equals(getClass().getClassLoader().getName());
                 final String folder = "%s";
                 volatile int count;
-                """.formatted(start, handler, folder) + form.source);
+                """
+                                .formatted(start, handler, folder)
+                        + form.source);
     }
 
     /** What a command prints, without its line breaks. */
@@ -100,22 +105,27 @@ class ParityCheckTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            SCRIPT   | if (shared) throw null;       | 0   | not as a process, a node logs: node.java:4
-            SCRIPT   | if (shared) return null;      | 0   | not as a process, a node never succeeds with echo
-            SCRIPT   | if (!shared) return "wrong";  | 1   | not in-process, a node wrongly answers echo
-            ORDINARY | if (shared) return "wrong";   | 0   | not as a process, a node wrongly answers echo
-            ORDINARY | if (!shared) throw null;      | 255 | not in-process, a node logs: Exception in thread
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    SCRIPT   | if (shared) throw null;       | 0   | not as a process, a node logs: node.java:4
+                    SCRIPT   | if (shared) return null;      | 0   | not as a process, a node never succeeds with echo
+                    SCRIPT   | if (!shared) return "wrong";  | 1   | not in-process, a node wrongly answers echo
+                    ORDINARY | if (shared) return "wrong";   | 0   | not as a process, a node wrongly answers echo
+                    ORDINARY | if (!shared) throw null;      | 255 | not in-process, a node logs: Exception in thread
+                    """)
     void theVerdictIsThatOfProcesses(Form form, String handler, int status, String reason) throws IOException {
         write(form, "", handler);
         assertOnProcesses(run(status, ONCE), reason);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "var task = new FutureTask<>(fail); task.run(); if (task.state() == Future.State.FAILED) return null;",
-        "try { fail.call(); } catch (Exception e) { System.err.println(\"dropped: \" + e); return null; }"})
+    @ValueSource(
+            strings = {
+                "var task = new FutureTask<>(fail); task.run(); if (task.state() == Future.State.FAILED) return null;",
+                "try { fail.call(); } catch (Exception e) { System.err.println(\"dropped: \" + e); return null; }"
+            })
     void anExceptionThatOnlyCostsALaterReplyCounts(String handler) throws IOException {
         write(Form.ORDINARY, "", "Callable<?> fail = () -> 1 / (shared && ++count > 3 ? 0 : 1);" + handler);
         assertOnProcesses(run(0, ONCE), "ArithmeticException");
@@ -135,10 +145,12 @@ class ParityCheckTest {
 
     /** An error reply, a timeout on both sides, and a timeout of another request. */
     @ParameterizedTest
-    @ValueSource(strings = {
-        "new Maelstrom.RpcError(20, \"key does not exist\").printStackTrace();",
-        "new TimeoutException().printStackTrace();",
-        "if (!shared && count++ == 0) { new TimeoutException().printStackTrace(); Thread.sleep(200); return echo; }"})
+    @ValueSource(
+            strings = {
+                "new Maelstrom.RpcError(20, \"key does not exist\").printStackTrace();",
+                "new TimeoutException().printStackTrace();",
+                "if (!shared && count++ == 0) { new TimeoutException().printStackTrace(); Thread.sleep(200); return echo; }"
+            })
     void nothingElseInTheLogExcusesAFailureOfTheProcess(String logs) throws IOException {
         write(Form.SCRIPT, "", logs + "if (!shared) List.of().getFirst();");
         assertOnProcesses(run(1, ONCE + " --require liveness"), "NoSuchElementException");
@@ -148,9 +160,14 @@ class ParityCheckTest {
     void aFileOfAnEarlierRunIsNoDifferenceAndIsNamed() throws IOException {
         maelstrom = MaelstromCommand::alone; // a script sees the working folder of its JVM
         String name = folder.getFileName() + ".state";
-        write(Form.SCRIPT, "Path file = Path.of(\"" + name + "\"); count = Files.exists(file) ? 1 : 0;"
-                + "if (shared) Files.move(Files.createTempFile(Path.of(\"\"), null, null), file, "
-                + "StandardCopyOption.ATOMIC_MOVE);", "if (count > 0) return \"stale\";");
+        write(
+                Form.SCRIPT,
+                "Path file = Path.of(\""
+                        + name
+                        + "\"); count = Files.exists(file) ? 1 : 0;"
+                        + "if (shared) Files.move(Files.createTempFile(Path.of(\"\"), null, null), file, "
+                        + "StandardCopyOption.ATOMIC_MOVE);",
+                "if (count > 0) return \"stale\";");
         String printed = run(1, SEARCH);
         assertInJvm(printed);
         assertHas(printed, CodeText.of(Finding.of(Code.LEFTOVER_FILES).with("files", name)));
@@ -169,12 +186,18 @@ class ParityCheckTest {
     @EnumSource
     void eachCommandButAScenarioUsesProcesses(Form form) throws IOException {
         write(form, "", "if (shared) return \"wrong\";");
-        for (String command : List.of(SEARCH + " --rate 10000", "why " + TEST + "--seeds 1..1v5",
-                "soak 1 node.java --runs 1", "why " + TEST + "--seed 1v5")) {
+        for (String command :
+                List.of(
+                        SEARCH + " --rate 10000",
+                        "why " + TEST + "--seeds 1..1v5",
+                        "soak 1 node.java --runs 1",
+                        "why " + TEST + "--seed 1v5")) {
             assertOnProcesses(run(0, command), "wrongly answers");
         }
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures/node.java")));
-        Files.writeString(folder.resolve("one.scenario"), """
+        Files.writeString(
+                folder.resolve("one.scenario"),
+                """
                 test -w echo --nodes n0 --seed 1v5
                 ----
                 2 s  n0 echo "Please echo 1"
@@ -193,13 +216,16 @@ class ParityCheckTest {
 
     /** A busy machine, a timeout, chance, the time between requests, and the order of threads. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            0 | if (!shared && count++ == 0) Thread.sleep(6_000);
-            0 | if (!shared) throw new TimeoutException();
-            0 | if (Math.random() < 0.3) new IllegalStateException().printStackTrace();
-            0 | int now = (int) (System.nanoTime() / 1_000_000); if (shared && now == count) throw null; count = now;
-            1 | new Thread(() -> count = 1).start(); while (!shared && count == 0) { } if (count == 0) return "early";
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    0 | if (!shared && count++ == 0) Thread.sleep(6_000);
+                    0 | if (!shared) throw new TimeoutException();
+                    0 | if (Math.random() < 0.3) new IllegalStateException().printStackTrace();
+                    0 | int now = (int) (System.nanoTime() / 1_000_000); if (shared && now == count) throw null; count = now;
+                    1 | new Thread(() -> count = 1).start(); while (!shared && count == 0) { } if (count == 0) return "early";
+                    """)
     void theseAreNoDifferences(int status, String handler) throws IOException {
         write(Form.ORDINARY, "", handler);
         assertInJvm(run(status, ONCE));
@@ -215,7 +241,10 @@ class ParityCheckTest {
 
     @Test
     void aRaceFailsAProgramThatDiffersInAnotherWay() throws IOException {
-        write(Form.ORDINARY, "if (shared) new IllegalStateException().printStackTrace();", """
+        write(
+                Form.ORDINARY,
+                "if (shared) new IllegalStateException().printStackTrace();",
+                """
                 count = 0;
                 List<Thread> both = Stream.generate(() -> Thread.ofPlatform().start(() -> count++)).limit(2).toList();
                 for (Thread thread : both) thread.join();
@@ -243,10 +272,13 @@ class ParityCheckTest {
 
     /** The sleep stands for a busy machine. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            List.of().getFirst();                                        | NoSuchElementException at node.java:3
-            Maelstrom.serve(node -> { node.sleep(2_000); throw null; }); | ✗ n0 answered init with error 13
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    List.of().getFirst();                                        | NoSuchElementException at node.java:3
+                    Maelstrom.serve(node -> { node.sleep(2_000); throw null; }); | ✗ n0 answered init with error 13
+                    """)
     void aFailureOnBothSidesIsTheProgramsOwn(String start, String headline) throws IOException {
         write(Form.SCRIPT, start, "");
         String printed = run(255, SEARCH);

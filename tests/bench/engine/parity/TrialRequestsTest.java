@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TrialRequestsTest {
 
     /** Copies the stdin of a process to a file. A direct call of setIn would keep the script out of this JVM. */
-    private static final String RECORDER = """
+    private static final String RECORDER =
+            """
             void main() throws Exception {
                 if ("app".equals(getClass().getClassLoader().getName())) {
                     OutputStream copy = new FileOutputStream("%s");
@@ -32,37 +33,52 @@ class TrialRequestsTest {
                 }
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @Test
     void ofALog() throws IOException {
-        ofOtherWorkloads("lib/examples/leader_log.java", "kafka", null,
-                "commit_offsets init list_committed_offsets poll send");
+        ofOtherWorkloads(
+                "lib/examples/leader_log.java", "kafka", null, "commit_offsets init list_committed_offsets poll send");
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            lib/examples/flooding.java, broadcast,       ,    broadcast init read topology
-            txn.java,                   txn-rw-register, ,    init txn
-            lib/examples/leader.java,   lin-kv,          ,    cas init read write
-            lib/examples/leader.java,   lin-kv,          cas, init read write
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    lib/examples/flooding.java, broadcast,       ,    broadcast init read topology
+                    txn.java,                   txn-rw-register, ,    init txn
+                    lib/examples/leader.java,   lin-kv,          ,    cas init read write
+                    lib/examples/leader.java,   lin-kv,          cas, init read write
+                    """)
     void ofOtherWorkloads(String script, String workload, String without, String types) throws IOException {
         Path original = Shell.home().resolve(script);
         Path input = folder.resolve("stdin");
-        String source = Pattern.compile("(?m)^//SOURCES .*").matcher(Files.readString(original))
-                .replaceAll(line -> line.group().replace(" ", " " + original.getParent() + "/"));
+        String source =
+                Pattern.compile("(?m)^//SOURCES .*")
+                        .matcher(Files.readString(original))
+                        .replaceAll(line -> line.group().replace(" ", " " + original.getParent() + "/"));
         Files.writeString(folder.resolve("node.java"), source.replace("void main() {", RECORDER.formatted(input)));
         TestService service = new TestService(Contexts.in(folder));
-        TestSpec spec = TestSpec.of("node.java", TestOptions.minimal(workload, 1).withLatestSimVersion()
-                .with(TestOption.WITHOUT, without == null ? Set.of() : Set.of(without)).validated());
+        TestSpec spec =
+                TestSpec.of(
+                        "node.java",
+                        TestOptions.minimal(workload, 1)
+                                .withLatestSimVersion()
+                                .with(TestOption.WITHOUT, without == null ? Set.of() : Set.of(without))
+                                .validated());
         try (ParityCheck check = new ParityCheck(service.engines().sim(), service.prepare(spec).request())) {
             assertEquals(Optional.empty(), check.ofOneNode());
             assertFalse(check.isIncomplete());
         }
-        assertEquals(types, Pattern.compile("\"type\":\"(\\w+)\"").matcher(Files.readString(input)).results()
-                .map(type -> type.group(1)).distinct().sorted().collect(Collectors.joining(" ")));
+        assertEquals(
+                types,
+                Pattern.compile("\"type\":\"(\\w+)\"")
+                        .matcher(Files.readString(input))
+                        .results()
+                        .map(type -> type.group(1))
+                        .distinct()
+                        .sorted()
+                        .collect(Collectors.joining(" ")));
     }
 }

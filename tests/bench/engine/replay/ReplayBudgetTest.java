@@ -13,7 +13,8 @@ import tools.jackson.databind.JsonNode;
 class ReplayBudgetTest {
 
     /** A statement runs before each reply. The reply to the text "last" is wrong. */
-    private static final String SCRIPT = """
+    private static final String SCRIPT =
+            """
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
             record Echo(Object echo) {} record EchoOk(Object echo) {}
@@ -26,7 +27,8 @@ class ReplayBudgetTest {
             """;
 
     /** It spins for three seconds before it handles a request with a statement. */
-    private static final String SPINNER = """
+    private static final String SPINNER =
+            """
             public class node {
                 static final int[] counts = new int[200];
                 static long now() {
@@ -49,14 +51,13 @@ class ReplayBudgetTest {
             }
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private JsonResult run(String source, int requestsBeforeLast) throws IOException {
         String requests = "1.1 s  n0 echo \"early\"\n".repeat(requestsBeforeLast) + "1.2 s  n0 echo \"last\"\n";
         Files.writeString(folder.resolve("node.java"), source);
-        Files.writeString(folder.resolve("run.scenario"),
-                "test -w echo --nodes n0 --seed 1v5\n----\n" + requests + "----\n");
+        Files.writeString(
+                folder.resolve("run.scenario"), "test -w echo --nodes n0 --seed 1v5\n----\n" + requests + "----\n");
         return JsonResult.run(folder, "test", "--scenario", "run.scenario", "--bin", "node.java");
     }
 

@@ -13,8 +13,7 @@ class SnapshotTest {
     private static final class State {
         private Object value;
 
-        State() {
-        }
+        State() {}
 
         State(Object value) {
             this.value = value;
@@ -45,36 +44,46 @@ class SnapshotTest {
         }
     }
 
-    private record Vote(int term, String node) { }
+    private record Vote(int term, String node) {}
 
     private static Snapshot of(Object value) {
         State state = new State();
         state.value = value;
-        return SnapshotReader.fieldsOf(state, List.of(), () -> { }, _ -> { }).values().parts().get("value");
+        return SnapshotReader.fieldsOf(state, List.of(), () -> {}, _ -> {}).values().parts().get("value");
     }
 
     private static String change(Object before, Object after) {
-        return of(after).changesSince(of(before), "x", (_, _, _) -> true).map(Object::toString)
+        return of(after)
+                .changesSince(of(before), "x", (_, _, _) -> true)
+                .map(Object::toString)
                 .collect(Collectors.joining("; "));
     }
 
     private static List<String> changesOf(Object root, Runnable change) {
-        Fields before = SnapshotReader.fieldsOf(root, List.of(), () -> { }, _ -> { });
+        Fields before = SnapshotReader.fieldsOf(root, List.of(), () -> {}, _ -> {});
         change.run();
-        return SnapshotReader.fieldsOf(root, List.of(), () -> { }, _ -> { }).changesSince(before, "n0")
-                .map(Object::toString).toList();
+        return SnapshotReader.fieldsOf(root, List.of(), () -> {}, _ -> {})
+                .changesSince(before, "n0")
+                .map(Object::toString)
+                .toList();
     }
 
     @Test
     void aChangeToASharedObjectIsListedOnceUnderItsShortestName() {
         Set<Integer> seen = new TreeSet<>();
         State shared = new State(0);
-        Pair root = new Pair(Map.of("read", new Pair(shared, seen), "write", new Pair(seen, shared)),
-                new Pair(shared, seen));
-        assertEquals(List.of("n0.right.left.value: 0 → 1", "n0.right.right: +7"), changesOf(root, () -> {
-            shared.value = 1;
-            seen.add(7);
-        }));
+        Pair root =
+                new Pair(
+                        Map.of("read", new Pair(shared, seen), "write", new Pair(seen, shared)),
+                        new Pair(shared, seen));
+        assertEquals(
+                List.of("n0.right.left.value: 0 → 1", "n0.right.right: +7"),
+                changesOf(
+                        root,
+                        () -> {
+                            shared.value = 1;
+                            seen.add(7);
+                        }));
     }
 
     @Test
@@ -87,10 +96,14 @@ class SnapshotTest {
     @Test
     void twoFieldsThatGetTheSameValueAreTwoChanges() {
         Pair root = new Pair(List.of(), List.of());
-        assertEquals(List.of("n0.left: +7", "n0.right: +7"), changesOf(root, () -> {
-            root.left = List.of(7);
-            root.right = root.left;
-        }));
+        assertEquals(
+                List.of("n0.left: +7", "n0.right: +7"),
+                changesOf(
+                        root,
+                        () -> {
+                            root.left = List.of(7);
+                            root.right = root.left;
+                        }));
     }
 
     @Test
@@ -129,8 +142,14 @@ class SnapshotTest {
         }
         List<Integer> list = new ArrayList<>();
         Runnable lambda = () -> list.add(Counter.ONLY.count);
-        List<Object> unread = List.of(ByteBuffer.allocate(1), "x".repeat(2_000), lambda, Counter.ONLY, new Touchy(),
-                Map.of(1, "int", 1L, "long"));
+        List<Object> unread =
+                List.of(
+                        ByteBuffer.allocate(1),
+                        "x".repeat(2_000),
+                        lambda,
+                        Counter.ONLY,
+                        new Touchy(),
+                        Map.of(1, "int", 1L, "long"));
         assertEquals(Collections.nCopies(unread.size(), false), unread.stream().map(SnapshotTest::isWhole).toList());
         assertTrue(isWhole(List.of(new Object(), "x", new Vote(1, "n0"), TimeUnit.DAYS, new int[1])));
     }
@@ -139,7 +158,7 @@ class SnapshotTest {
         State state = new State();
         state.value = value;
         AtomicBoolean isWhole = new AtomicBoolean(true);
-        SnapshotReader.fieldsOf(state, List.of(), () -> isWhole.set(false), _ -> { });
+        SnapshotReader.fieldsOf(state, List.of(), () -> isWhole.set(false), _ -> {});
         return isWhole.get();
     }
 
@@ -149,8 +168,9 @@ class SnapshotTest {
         State part = new State();
         root.value = part;
         part.value = root;
-        assertEquals("{value:{value:(State)}}",
-                SnapshotReader.fieldsOf(root, List.of(part), () -> { }, _ -> { }).values().text());
+        assertEquals(
+                "{value:{value:(State)}}",
+                SnapshotReader.fieldsOf(root, List.of(part), () -> {}, _ -> {}).values().text());
     }
 
     @Test
@@ -159,7 +179,8 @@ class SnapshotTest {
         Vote vote = new Vote(2, "n0");
         Runnable clear = seen::clear;
         List<Runnable> handlers = List.of(clear::run, () -> seen.add(vote.term()));
-        assertEquals("{value:null,TreeSet:[7],term:2,node:\"n0\"}",
-                SnapshotReader.fieldsOf(new State(), handlers, () -> { }, _ -> { }).values().text());
+        assertEquals(
+                "{value:null,TreeSet:[7],term:2,node:\"n0\"}",
+                SnapshotReader.fieldsOf(new State(), handlers, () -> {}, _ -> {}).values().text());
     }
 }

@@ -44,15 +44,25 @@ class StackReplayTest extends ScriptPromise {
         Steps journal = new Steps();
         scripts.run("raft", test, journal);
         String node = "n" + seed % 3;
-        ReplayPlan plan = new ReplayPlan(journal::replay, List.of(), ReplayPlan.Scope.SELECTION,
-                Optional.of(node), CostModel.IN_JVM);
+        ReplayPlan plan =
+                new ReplayPlan(
+                        journal::replay, List.of(), ReplayPlan.Scope.SELECTION, Optional.of(node), CostModel.IN_JVM);
         Player player = scripts.player(script);
         Set<String> started = new HashSet<>();
 
-        boolean isSame = StackReplay.play(plan, test, new Player(player.nodes().madeBy(around -> {
-            started.add(around.id());
-            return player.nodes().create(around);
-        }), player.patience()), new RecordedStacks(), Optional.empty());
+        boolean isSame =
+                StackReplay.play(
+                        plan,
+                        test,
+                        new Player(
+                                player.nodes()
+                                        .madeBy(around -> {
+                                            started.add(around.id());
+                                            return player.nodes().create(around);
+                                        }),
+                                player.patience()),
+                        new RecordedStacks(),
+                        Optional.empty());
 
         assertFalse(plan.isPartial());
         assertEquals(Set.of(node), started);

@@ -13,7 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
 class StateBudgetTest {
 
     /** Its 900th reply is wrong. */
-    private static final String SCRIPT = """
+    private static final String SCRIPT =
+            """
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
             record Echo(Object echo) {} record EchoOk(Object echo) {}
@@ -28,9 +29,12 @@ class StateBudgetTest {
     void theFailingStepKeepsItsChangeAndItsLine(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("node.java"), SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java")));
 
-        String screen = MaelstromCommand.run(folder,
-                "test -w echo --bin node.java --node-count 1 --rate 200 --time-limit 6 --seed 1v5 --json r.json"
-                        .split(" ")).toString();
+        String screen =
+                MaelstromCommand.run(
+                                folder,
+                                "test -w echo --bin node.java --node-count 1 --rate 200 --time-limit 6 --seed 1v5 --json r.json"
+                                        .split(" "))
+                        .toString();
 
         JsonNode findings = JsonMapper.shared().readTree(folder.resolve("r.json")).path("findings");
         JsonNode failing = findings.at("/0/trace/steps").valueStream().toList().getLast();

@@ -24,8 +24,7 @@ class JavaStandInTest {
     private static final Map<String, String> ENVIRONMENT =
             Map.of("PATH", Shell.path(), "JAVA_HOME", JDK, "OWN_JDK", JDK);
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
 
     private StartScript examine(String script, String... args) throws IOException {
         Path file = Shell.program(folder.resolve("run"), script);
@@ -38,24 +37,51 @@ class JavaStandInTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"exec java Main", "java Main", "set -e; ${JAVA:-java} Main",
-        "exec \"$JAVA_HOME/bin/java\" Main", "test -x \"$JAVA_HOME/bin/javac\" && java Main", "java Main 2>> node.log",
-        "echo starting >&2; java Main; exit 3", "here=$(dirname \"$0\"); exec \"$here/common\" Main",
-        "\"$JAVA_HOME/bin/java\" -version 2>&1 | grep -q version && java Main", "unused=$RANDOM; java Main",
-        "export JAVA_HOME=$(dirname $(dirname $(readlink -f $(which java)))); exec $JAVA_HOME/bin/java Main"})
+    @ValueSource(
+            strings = {
+                "exec java Main",
+                "java Main",
+                "set -e; ${JAVA:-java} Main",
+                "exec \"$JAVA_HOME/bin/java\" Main",
+                "test -x \"$JAVA_HOME/bin/javac\" && java Main",
+                "java Main 2>> node.log",
+                "echo starting >&2; java Main; exit 3",
+                "here=$(dirname \"$0\"); exec \"$here/common\" Main",
+                "\"$JAVA_HOME/bin/java\" -version 2>&1 | grep -q version && java Main",
+                "unused=$RANDOM; java Main",
+                "export JAVA_HOME=$(dirname $(dirname $(readlink -f $(which java)))); exec $JAVA_HOME/bin/java Main"
+            })
     void theseOnlyStartJava(String script) throws IOException {
         Shell.program(folder.resolve("common"), "exec java \"$@\"");
         assertEquals(Optional.of("Main"), commandOf(script).map(JavaCommand::mainClass));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"true java", "java --version; java Main", "while :; do java Main; done",
-        "until java Main; do :; done", "java Main $$", "ID=$$ java Main", "mkdir $$; cd $$; java Main",
-        "java Main | tee out", "cat | java Main", "java Main > out; cat out", "cat > in; java Main < in",
-        "read -r line; java Main", "echo starting; java Main", "java Main; echo done", "java Main 2>&1",
-        "java Main & wait", "java Main \"$MAELSTROM_DISK\"", "MAELSTROM_DISK=. java Main",
-        "touch \"$MAELSTROM_DISK/started\"; java Main", "cd \"$MAELSTROM_DISK\" && rm -f ./*; cd /; java Main",
-        "java -jar missing.jar", "PATH=$OWN_JDK/bin; java Endless.java"})
+    @ValueSource(
+            strings = {
+                "true java",
+                "java --version; java Main",
+                "while :; do java Main; done",
+                "until java Main; do :; done",
+                "java Main $$",
+                "ID=$$ java Main",
+                "mkdir $$; cd $$; java Main",
+                "java Main | tee out",
+                "cat | java Main",
+                "java Main > out; cat out",
+                "cat > in; java Main < in",
+                "read -r line; java Main",
+                "echo starting; java Main",
+                "java Main; echo done",
+                "java Main 2>&1",
+                "java Main & wait",
+                "java Main \"$MAELSTROM_DISK\"",
+                "MAELSTROM_DISK=. java Main",
+                "touch \"$MAELSTROM_DISK/started\"; java Main",
+                "cd \"$MAELSTROM_DISK\" && rm -f ./*; cd /; java Main",
+                "java -jar missing.jar",
+                "PATH=$OWN_JDK/bin; java Endless.java"
+            })
     void theseStayProcesses(String script) throws IOException {
         Files.writeString(folder.resolve("Endless.java"), "void main() { while (true) { } }");
         assertEquals(Optional.empty(), commandOf(script));
@@ -64,25 +90,36 @@ class JavaStandInTest {
     @Test
     void theCommandHasWhatTheScriptGaveAndNothingOfTheStandIn() throws IOException {
         Path classes = Files.createDirectories(folder.resolve("my app/classes")).toRealPath();
-        JavaCommand command = commandOf("cd 'my app'; export A='1\n=2'; java -ea -cp classes Main \"$@\"", "a b", "")
-                .orElseThrow();
-        assertEquals(new JavaCommand(List.of(classes), "Main", List.of("a b", ""), List.of("-ea"),
-                command.environment(), Optional.empty(), Optional.of(classes.getParent())), command);
+        JavaCommand command =
+                commandOf("cd 'my app'; export A='1\n=2'; java -ea -cp classes Main \"$@\"", "a b", "").orElseThrow();
+        assertEquals(
+                new JavaCommand(
+                        List.of(classes),
+                        "Main",
+                        List.of("a b", ""),
+                        List.of("-ea"),
+                        command.environment(),
+                        Optional.empty(),
+                        Optional.of(classes.getParent())),
+                command);
         assertEquals("1\n=2", command.environment().get("A"));
         assertTrue(command.environment().entrySet().containsAll(ENVIRONMENT.entrySet()));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            java -Dpid=$$ Main               | -Dpid differs between two starts
-            ID=$$ java Main                  | ID differs between two starts
-            set -a; AT=$SECONDS; java Main   | AT depends on the time
-            ID=$((RANDOM % 1)) java Main     | ID depends on the time or on a random number
-            true && echo starting; java Main | printed to stdout
-            false && java Main               | does not reach that line
-            $OWN_JDK/bin/java Main           | a JDK of its own
-            java -jar missing.jar            | neither a main class nor a jar
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    java -Dpid=$$ Main               | -Dpid differs between two starts
+                    ID=$$ java Main                  | ID differs between two starts
+                    set -a; AT=$SECONDS; java Main   | AT depends on the time
+                    ID=$((RANDOM % 1)) java Main     | ID depends on the time or on a random number
+                    true && echo starting; java Main | printed to stdout
+                    false && java Main               | does not reach that line
+                    $OWN_JDK/bin/java Main           | a JDK of its own
+                    java -jar missing.jar            | neither a main class nor a jar
+                    """)
     void theReasonIsTheTrueOne(String script, String expected) throws IOException {
         String reason = ((StartScript.RunsForEachNode) examine(script)).reason();
         assertTrue(reason.startsWith("run:2 ") && reason.contains(expected), reason);
@@ -90,7 +127,8 @@ class JavaStandInTest {
 
     @Test
     void gradlesScriptIsRunBehindAWrapperOrALinkUnlessItDoesMore() throws IOException {
-        String generated = """
+        String generated =
+                """
                 #   node start up script for POSIX generated by Gradle.
                 CLASSPATH=$APP_HOME/%s
                 JAVACMD=java
@@ -98,8 +136,8 @@ class JavaStandInTest {
                 eval set -- $JAVA_OPTS Main
                 exec "$JAVACMD" "$@"
                 """;
-        Files.createSymbolicLink(folder.resolve("link"),
-                Shell.program(folder.resolve("node"), generated.formatted("lib/node.jar", "")));
+        Files.createSymbolicLink(
+                folder.resolve("link"), Shell.program(folder.resolve("node"), generated.formatted("lib/node.jar", "")));
         assertEquals(List.of("-ea"), commandOf("JAVA_OPTS=-ea exec ./link").orElseThrow().options());
         Shell.program(folder.resolve("gradlew"), generated.formatted("gradle/wrapper/gradle-wrapper.jar", ""));
         assertEquals(Optional.empty(), commandOf("exec ./gradlew run"));
@@ -117,7 +155,8 @@ class JavaStandInTest {
 
     @Test
     void aRedirectedLogStaysEmptyAndGetsANote() throws IOException {
-        assertEquals(List.of(Finding.of(Code.LOG_NOT_REDIRECTED)),
+        assertEquals(
+                List.of(Finding.of(Code.LOG_NOT_REDIRECTED)),
                 ((OnlyJava) examine("\"$JAVA_HOME/bin/java\" Main 2>> node.log")).findings());
         assertEquals("", Files.readString(folder.resolve("node.log")));
     }

@@ -30,32 +30,36 @@ class JvmProbeTest {
 
     private static final String JAVA = Build.Jdk.current().java().toString();
     private static final String PROCESSES = CodeText.of(Code.PROCESSES);
+
     /** It is never connected. */
     private static final String SOCKET = "new java.net.Socket().close();";
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
 
     /** Builds an echo node that executes a statement for each message, as a script, as classes, and as jars. */
     private void build(String statement) throws IOException {
-        Path source = Files.writeString(folder.resolve("Echo.java"), """
-                public class Echo {
-                    static int count;
-                    public static void main(String[] args) throws Exception {
-                        var pool = java.util.concurrent.Executors.newSingleThreadExecutor();
-                        while (IO.readln() instanceof String line) {
-                            count++;
-                            %s
-                            pool.execute(() -> IO.println(line.replace("src", "@").replace("dest", "src")
-                                    .replace("@", "dest").replace("msg_id", "in_reply_to")
-                                    .replaceFirst("(type.:.[a-z]+)", "$1_ok")
-                                    .replaceAll(",.node_id.:.n[0-9]+.|,.node_ids.:[^]]*]", "")));
+        Path source =
+                Files.writeString(
+                        folder.resolve("Echo.java"),
+                        """
+                        public class Echo {
+                            static int count;
+                            public static void main(String[] args) throws Exception {
+                                var pool = java.util.concurrent.Executors.newSingleThreadExecutor();
+                                while (IO.readln() instanceof String line) {
+                                    count++;
+                                    %s
+                                    pool.execute(() -> IO.println(line.replace("src", "@").replace("dest", "src")
+                                            .replace("@", "dest").replace("msg_id", "in_reply_to")
+                                            .replaceFirst("(type.:.[a-z]+)", "$1_ok")
+                                            .replaceAll(",.node_id.:.n[0-9]+.|,.node_ids.:[^]]*]", "")));
+                                }
+                            }
                         }
-                    }
-                }
-                """.formatted(statement));
+                        """
+                                .formatted(statement));
         Scripts.compile(List.of(source), Files.createDirectories(folder.resolve("classes")));
         jar("app/lib/echo.jar", "", "Echo.class");
         jar("thin.jar", "Class-Path: app/lib/echo.jar missing.jar\n");
@@ -67,10 +71,12 @@ class JvmProbeTest {
 
     private void jar(String name, String main, String attributes, List<String> classes) throws IOException {
         Files.createDirectories(folder.resolve(name).getParent());
-        byte[] manifest = ("Manifest-Version: 1.0\nMain-Class: " + main + "\n" + attributes)
-                .getBytes(StandardCharsets.UTF_8);
-        try (var jar = new JarOutputStream(Files.newOutputStream(folder.resolve(name)),
-                new Manifest(new ByteArrayInputStream(manifest)))) {
+        byte[] manifest =
+                ("Manifest-Version: 1.0\nMain-Class: " + main + "\n" + attributes).getBytes(StandardCharsets.UTF_8);
+        try (var jar =
+                new JarOutputStream(
+                        Files.newOutputStream(folder.resolve(name)),
+                        new Manifest(new ByteArrayInputStream(manifest)))) {
             for (String file : classes) {
                 jar.putNextEntry(new JarEntry(file));
                 Files.copy(folder.resolve("classes").resolve(file), jar);
@@ -79,16 +85,27 @@ class JvmProbeTest {
     }
 
     private Shell shell() {
-        return Shell.in(folder).with("PATH", String.join(File.pathSeparator, folder.resolve("path").toString(),
-                Path.of(JAVA).getParent().toString(), Shell.path()));
+        return Shell.in(folder)
+                .with(
+                        "PATH",
+                        String.join(
+                                File.pathSeparator,
+                                folder.resolve("path").toString(),
+                                Path.of(JAVA).getParent().toString(),
+                                Shell.path()));
     }
 
     /** What a test prints, without its line breaks. */
     private String test(int status, String bin, String options) {
-        Shell.Result run = MaelstromCommand.run(shell(), Stream.concat(
-                Stream.of("test", "--bin", bin.replace("JAVA", JAVA)),
-                Stream.of(("-w echo --node-count 1 --time-limit 2 --engine sim " + options).split(" ")))
-                .toArray(String[]::new));
+        Shell.Result run =
+                MaelstromCommand.run(
+                        shell(),
+                        Stream.concat(
+                                        Stream.of("test", "--bin", bin.replace("JAVA", JAVA)),
+                                        Stream.of(
+                                                ("-w echo --node-count 1 --time-limit 2 --engine sim " + options)
+                                                        .split(" ")))
+                                .toArray(String[]::new));
         assertEquals(status, run.status(), run.out() + run.err());
         return (run.out() + run.err()).replaceAll("\\s+", " ");
     }
@@ -107,8 +124,13 @@ class JvmProbeTest {
     @Test
     void eachFormOfProgramRunsInOneJvmDespiteCodeThatItNeverExecutes() throws IOException {
         build("if (count < 0) " + SOCKET);
-        Stream.of("Echo.java", "app/lib/echo.jar", "JAVA -jar thin.jar", "JAVA -cp classes Echo",
-                "JAVA --class-path 'app/lib/*' Echo").forEach(this::assertInOneJvm);
+        Stream.of(
+                        "Echo.java",
+                        "app/lib/echo.jar",
+                        "JAVA -jar thin.jar",
+                        "JAVA -cp classes Echo",
+                        "JAVA --class-path 'app/lib/*' Echo")
+                .forEach(this::assertInOneJvm);
     }
 
     @Test
@@ -131,7 +153,9 @@ class JvmProbeTest {
     void aStartScriptOfGradleIsRead() throws IOException {
         build("if (!Boolean.getBoolean(\"given\")) System.exit(1);");
         jar("build/install/echo/lib/echo.jar", "", "Echo.class");
-        Shell.program(Files.createDirectories(folder.resolve("build/install/echo/bin")).resolve("echo"), """
+        Shell.program(
+                Files.createDirectories(folder.resolve("build/install/echo/bin")).resolve("echo"),
+                """
                 CLASSPATH=$APP_HOME/lib/echo.jar
                 DEFAULT_JVM_OPTS='"-Dgiven=true"'
                 set -- \\
@@ -151,17 +175,21 @@ class JvmProbeTest {
         TestService service = new TestService(Contexts.in(folder));
         TestOptions latest = TestOptions.minimal("echo", 1).withLatestSimVersion().validated();
         var request = service.prepare(TestSpec.of("./run.sh", latest)).request();
-        assertEquals(new JvmProbe.NoJavaCommand(),
+        assertEquals(
+                new JvmProbe.NoJavaCommand(),
                 service.engines().sim().jvms().probe(request.withOptions(latest.with(TestOption.SIM_VERSION, 2))));
     }
 
     /** Puts a launcher first on the PATH, which claims this version, and executes a command before Java. */
     private void installJava(int version, String command) throws IOException {
-        Shell.program(Files.createDirectories(folder.resolve("path")).resolve("java"), """
+        Shell.program(
+                Files.createDirectories(folder.resolve("path")).resolve("java"),
+                """
                 [ "$1" != -version ] || exec echo 'openjdk version "%d.0.1"' >&2
                 %s
                 '%s' "$@"
-                """.formatted(version, command, JAVA));
+                """
+                        .formatted(version, command, JAVA));
     }
 
     @Test
@@ -199,7 +227,9 @@ class JvmProbeTest {
     void aScriptThatCleansUpRunsForEachNode() throws IOException {
         Shell.assumeThereIs("cc");
         build("new java.io.FileReader(args[0]).close();");
-        Shell.program(folder.resolve("run.sh"), """
+        Shell.program(
+                folder.resolve("run.sh"),
+                """
                 cd "$(dirname "$0")"
                 touch settings
                 trap 'rm settings' EXIT
@@ -233,9 +263,13 @@ class JvmProbeTest {
     void aSlowScriptIsNamedAndItsNodeIsNotBlamed() throws IOException {
         Shell.assumeThereIs("cc");
         Shell.program(folder.resolve("run.sh"), "touch built; while :; do :; done; java -jar thin.jar");
-        String printed = MaelstromCommand.runImpatiently(Shell.in(folder), "test", "-w", "echo", "--bin", "./run.sh",
-                "--engine", "sim").err().replaceAll("\\s+", " ");
-        assertTrue(printed.contains("the start script run.sh is still computing") && !printed.contains("does it loop"),
+        String printed =
+                MaelstromCommand.runImpatiently(
+                                Shell.in(folder), "test", "-w", "echo", "--bin", "./run.sh", "--engine", "sim")
+                        .err()
+                        .replaceAll("\\s+", " ");
+        assertTrue(
+                printed.contains("the start script run.sh is still computing") && !printed.contains("does it loop"),
                 printed);
     }
 
@@ -250,47 +284,67 @@ class JvmProbeTest {
     void aNewBuildIsNoticed(String command, String watched) throws Exception {
         var context = Contexts.in(folder);
         TestService service = new TestService(context);
-        TestSpec spec = TestSpec.of(command.replace("JAVA", JAVA),
-                TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).seed(1).build().withLatestSimVersion())
-                .withEngine(EngineKind.SIM).with(TestSpec.Policy.ONCE);
+        TestSpec spec =
+                TestSpec.of(
+                                command.replace("JAVA", JAVA),
+                                TestOptions.builder("echo")
+                                        .nodeCount(1)
+                                        .timeLimitSeconds(2)
+                                        .seed(1)
+                                        .build()
+                                        .withLatestSimVersion())
+                        .withEngine(EngineKind.SIM)
+                        .with(TestSpec.Policy.ONCE);
         build("");
         assertTrue(service.run(spec, TestListener.NONE).isValid());
         build("if (count > 3) System.exit(1);");
         assertFalse(service.run(spec, TestListener.NONE).isValid());
-        assertTrue(WatchedFiles.of(BinParser.parse(spec.bin(), context), context).stream()
-                .anyMatch(file -> file.endsWith(watched)));
+        assertTrue(
+                WatchedFiles.of(BinParser.parse(spec.bin(), context), context).stream()
+                        .anyMatch(file -> file.endsWith(watched)));
     }
 
     @Test
     void theInvariantsOfAClusterReadItsFields() throws IOException {
         build("");
         Set<Integer> counts = new HashSet<>();
-        Invariant reader = Invariant.always("counts", step -> {
-            counts.add(step.node().get("count").asInt());
-            return true;
-        });
-        Cluster.of(folder.resolve("thin.jar").toString()).nodes(2).simVersion(SimVersion.LATEST).invariants(reader)
-                .start().close();
+        Invariant reader =
+                Invariant.always(
+                        "counts",
+                        step -> {
+                            counts.add(step.node().get("count").asInt());
+                            return true;
+                        });
+        Cluster.of(folder.resolve("thin.jar").toString())
+                .nodes(2)
+                .simVersion(SimVersion.LATEST)
+                .invariants(reader)
+                .start()
+                .close();
         assertEquals(Set.of(1), counts);
     }
 
     /** In the rows with a bare seed, the older version is the reason. */
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            thin.jar                                  | --seed 1 | use --sim-version
-            JAVA --add-modules java.sql -jar thin.jar | --once   | the options --add-modules java.sql
-            JAVA --add-modules java.sql -jar thin.jar | --debug  | the options --add-modules java.sql
-            other/bin/java -jar thin.jar              | --once   | JDK in
-            ./run.sh                                  | --once   | let the script only start java
-            ./run.sh                                  | --seed 1 | With --sim-version
-            thin.jar socket                           | --once   | Socket at Echo.java:7
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    thin.jar                                  | --seed 1 | use --sim-version
+                    JAVA --add-modules java.sql -jar thin.jar | --once   | the options --add-modules java.sql
+                    JAVA --add-modules java.sql -jar thin.jar | --debug  | the options --add-modules java.sql
+                    other/bin/java -jar thin.jar              | --once   | JDK in
+                    ./run.sh                                  | --once   | let the script only start java
+                    ./run.sh                                  | --seed 1 | With --sim-version
+                    thin.jar socket                           | --once   | Socket at Echo.java:7
+                    """)
     void aProgramThatNeedsProcessesIsToldWhy(String bin, String options, String reason) throws IOException {
         Shell.assumeThereIs("cc");
         build("if (args.length > 0) " + SOCKET);
         Shell.program(folder.resolve("run.sh"), "exec '%s' -jar '%s'".formatted(JAVA, folder.resolve("thin.jar")));
-        Shell.program(Files.createDirectories(folder.resolve("other/bin")).resolve("java"),
+        Shell.program(
+                Files.createDirectories(folder.resolve("other/bin")).resolve("java"),
                 "exec '%s' \"$@\"".formatted(JAVA));
         assertOnce(test(0, bin, options), PROCESSES, reason);
     }
@@ -306,7 +360,9 @@ class JvmProbeTest {
         String pushAndPop = "qrW";
         String bytes = Files.readString(odd, StandardCharsets.ISO_8859_1);
         Files.writeString(odd, bytes.replace(pushAndStore, pushAndPop), StandardCharsets.ISO_8859_1);
-        assertOnce(test(0, "JAVA -cp classes Echo", "--once"), PROCESSES,
+        assertOnce(
+                test(0, "JAVA -cp classes Echo", "--once"),
+                PROCESSES,
                 "needs the class Echo$1Odd, which the simulator cannot rewrite");
     }
 
@@ -316,15 +372,19 @@ class JvmProbeTest {
     void clojureGetsNoAdviceToRunInProcess(String bin, String options) throws IOException {
         Shell.assumeThereIs("cc");
         build("");
-        Scripts.compile("main", """
+        Scripts.compile(
+                "main",
+                """
                 package clojure;
                 public class main {
                     public static void main(String[] args) throws Exception {
                         Class.forName("Echo").getMethod("main", String[].class).invoke(null, (Object) args);
                     }
                 }
-                """, folder.resolve("classes"));
-        Shell.program(folder.resolve("run.sh"),
+                """,
+                folder.resolve("classes"));
+        Shell.program(
+                folder.resolve("run.sh"),
                 "touch '%s/started'; exec java -cp '%<s/classes' clojure.main".formatted(folder));
         String printed = test(0, bin, options);
         assertOnce(printed, PROCESSES, "Clojure's launcher");
@@ -347,33 +407,43 @@ class JvmProbeTest {
     void aSearchDoesNotCountSuchARunAsValid() throws IOException {
         Shell.assumeThereIs("cc");
         build("if (count == 30) " + SOCKET);
-        assertOnce(test(0, "thin.jar", "--other-runs 1 --search-seed 1"), "Search --search-seed",
-                " 0 randomized runs", CodeText.of(Finding.of(Code.RUNS_GIVEN_UP).with("runs", "1 randomized run")));
+        assertOnce(
+                test(0, "thin.jar", "--other-runs 1 --search-seed 1"),
+                "Search --search-seed",
+                " 0 randomized runs",
+                CodeText.of(Finding.of(Code.RUNS_GIVEN_UP).with("runs", "1 randomized run")));
     }
 
     @Tag("slow")
     @Test
     void aMonitorThatOnlyTheJdkAsksForStillExcludes() throws IOException {
         Shell.assumeThereIs("cc");
-        build("var text = new StringBuffer(); synchronized (text) { "
-                + "pool.execute(() -> { if (String.valueOf(text).isEmpty()) System.exit(1); }); "
-                + "Thread.sleep(1); text.append(1); }");
+        build(
+                "var text = new StringBuffer(); synchronized (text) { "
+                        + "pool.execute(() -> { if (String.valueOf(text).isEmpty()) System.exit(1); }); "
+                        + "Thread.sleep(1); text.append(1); }");
         assertOnce(test(0, "thin.jar", "--once"), PROCESSES, "monitor inside java.lang.StringBuffer");
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            pool.execute(() -> { }); count /= 0;                             | ArithmeticException   | 1,2
-            pool.submit(() -> { throw new IllegalStateException(); });       | IllegalStateException | 1
-            pool.submit(() -> { throw new NoSuchMethodError("A.b()"); });    | NoSuchMethodError     | 1,2
-            try { count /= 0; } catch (Exception e) { e.printStackTrace(); } | ArithmeticException   | 1,2
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    pool.execute(() -> { }); count /= 0;                             | ArithmeticException   | 1,2
+                    pool.submit(() -> { throw new IllegalStateException(); });       | IllegalStateException | 1
+                    pool.submit(() -> { throw new NoSuchMethodError("A.b()"); });    | NoSuchMethodError     | 1,2
+                    try { count /= 0; } catch (Exception e) { e.printStackTrace(); } | ArithmeticException   | 1,2
+                    """)
     void anExceptionInInitLeadsWithItsLine(String statement, String type, String steps) throws IOException {
         build(statement + " if (count > 0) continue;");
         String printed = test(255, "thin.jar", "--seed 1v5");
-        assertTrue(printed.contains(" init: java.lang." + type)
-                && printed.contains("points to Echo.java:7") && printed.contains("> " + steps + " 7 |"), printed);
+        assertTrue(
+                printed.contains(" init: java.lang." + type)
+                        && printed.contains("points to Echo.java:7")
+                        && printed.contains("> " + steps + " 7 |"),
+                printed);
         assertFalse(printed.contains("flushed"), printed);
     }
 
@@ -383,21 +453,42 @@ class JvmProbeTest {
     @CsvSource({"2.23.1", "2.24.3"})
     void log4jRunsInOneJvm(String version) throws IOException, InterruptedException {
         build("");
-        List<Path> jars = new TestProject(Shell.home()).libraries("echo.java",
-                "--deps=org.apache.logging.log4j:log4j-core:" + version);
-        String classpath = Stream.concat(Stream.of(folder), jars.stream()).map(Path::toString)
-                .collect(Collectors.joining(File.pathSeparator));
+        List<Path> jars =
+                new TestProject(Shell.home())
+                        .libraries("echo.java", "--deps=org.apache.logging.log4j:log4j-core:" + version);
+        String classpath =
+                Stream.concat(Stream.of(folder), jars.stream())
+                        .map(Path::toString)
+                        .collect(Collectors.joining(File.pathSeparator));
         Path source = folder.resolve("Echo.java");
-        Files.writeString(source, Files.readString(source).replace("count++;",
-                "org.apache.logging.log4j.LogManager.getLogger().info(line);"));
-        assertEquals(0, ToolProvider.findFirst("javac").orElseThrow()
-                .run(System.out, System.err, "-proc:none", "-cp", classpath, source.toString()));
-        Shell shell = Shell.in(folder)
-                .with("JAVA_TOOL_OPTIONS", "-Djdk.net.hosts.file=" + Files.createFile(folder.resolve("hosts")));
+        Files.writeString(
+                source,
+                Files.readString(source)
+                        .replace("count++;", "org.apache.logging.log4j.LogManager.getLogger().info(line);"));
+        assertEquals(
+                0,
+                ToolProvider.findFirst("javac")
+                        .orElseThrow()
+                        .run(System.out, System.err, "-proc:none", "-cp", classpath, source.toString()));
+        Shell shell =
+                Shell.in(folder)
+                        .with("JAVA_TOOL_OPTIONS", "-Djdk.net.hosts.file=" + Files.createFile(folder.resolve("hosts")));
         // Log4j takes longer to start than MaelstromCommand lets a node compute.
-        Shell.Result run = shell.run("", Shell.home().resolve("lib/bin/maelstrom"),
-                "test", "-w", "echo", "--node-count", "2", "--time-limit", "2", "--seed", "1v5",
-                "--bin", "%s -cp %s Echo".formatted(JAVA, classpath));
+        Shell.Result run =
+                shell.run(
+                        "",
+                        Shell.home().resolve("lib/bin/maelstrom"),
+                        "test",
+                        "-w",
+                        "echo",
+                        "--node-count",
+                        "2",
+                        "--time-limit",
+                        "2",
+                        "--seed",
+                        "1v5",
+                        "--bin",
+                        "%s -cp %s Echo".formatted(JAVA, classpath));
         assertEquals(0, run.status(), run::toString);
         assertTrue(run.out().contains("in this JVM") && !run.out().contains("Note"), run::toString);
     }
@@ -415,8 +506,9 @@ class JvmProbeTest {
     @Test
     void aLoopIsReportedWithItsLine() throws IOException {
         build("if (count == 30) java.util.stream.LongStream.range(0, Long.MAX_VALUE).boxed().max(Long::compare);");
-        Shell.Result run = MaelstromCommand.alone(Shell.in(folder),
-                "test -w echo --bin thin.jar --node-count 1 --rate 50 --seed 1v5".split(" "));
+        Shell.Result run =
+                MaelstromCommand.alone(
+                        Shell.in(folder), "test -w echo --bin thin.jar --node-count 1 --rate 50 --seed 1v5".split(" "));
         assertEquals(255, run.status(), run::toString);
         assertTrue(Pattern.compile("\\.java:\\d+: does it loop").matcher(run.out()).find(), run::toString);
     }
@@ -427,21 +519,30 @@ class JvmProbeTest {
         Shell.assumeThereIs("unzip");
         build("");
         Path classes = folder.resolve("classes");
-        Files.move(classes.resolve("Echo.class"),
+        Files.move(
+                classes.resolve("Echo.class"),
                 Files.createDirectories(classes.resolve("BOOT-INF/classes")).resolve("Echo.class"));
-        Scripts.compile(List.of(Files.writeString(folder.resolve("JarLauncher.java"), """
-                package org.springframework.boot.loader;
-                public class JarLauncher {
-                    public static void main(String[] args) throws Exception {
-                        Class.forName("Echo").getMethod("main", String[].class).invoke(null, (Object) args);
-                    }
-                }
-                """)), classes);
-        jar("boot.jar", "org.springframework.boot.loader.JarLauncher", "Start-Class: Echo\nClass-Path: thin.jar\n",
+        Scripts.compile(
+                List.of(
+                        Files.writeString(
+                                folder.resolve("JarLauncher.java"),
+                                """
+                                package org.springframework.boot.loader;
+                                public class JarLauncher {
+                                    public static void main(String[] args) throws Exception {
+                                        Class.forName("Echo").getMethod("main", String[].class).invoke(null, (Object) args);
+                                    }
+                                }
+                                """)),
+                classes);
+        jar(
+                "boot.jar",
+                "org.springframework.boot.loader.JarLauncher",
+                "Start-Class: Echo\nClass-Path: thin.jar\n",
                 List.of("org/springframework/boot/loader/JarLauncher.class", "BOOT-INF/classes/Echo.class"));
         String output = test(0, "boot.jar", "--seed 1v5");
-        Matcher cure = Pattern.compile("Spring Boot's launcher.*?: (unzip .*?) Then test: --bin \"(.*?)\"")
-                .matcher(output);
+        Matcher cure =
+                Pattern.compile("Spring Boot's launcher.*?: (unzip .*?) Then test: --bin \"(.*?)\"").matcher(output);
         assertTrue(output.contains(PROCESSES) && cure.find(), output);
         assertEquals(0, shell().run("", "sh", "-c", cure.group(1)).status());
         assertFalse(test(0, cure.group(2), "--seed 1v5").contains(PROCESSES));

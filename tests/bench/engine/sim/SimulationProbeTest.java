@@ -28,16 +28,37 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class SimulationProbeTest {
 
-    private static final List<String> IN_A_CUT = List.of("-w", "broadcast", "--node-count", "5", "--time-limit", "5",
-            "--rate", "10", "--nemesis", "partition");
+    private static final List<String> IN_A_CUT =
+            List.of(
+                    "-w",
+                    "broadcast",
+                    "--node-count",
+                    "5",
+                    "--time-limit",
+                    "5",
+                    "--rate",
+                    "10",
+                    "--nemesis",
+                    "partition");
     private static final List<String> ECHO = List.of("-w", "echo", "--node-count", "1", "--time-limit", "1");
+
     /** So short because each step of shrinking starts all nodes again. */
-    private static final List<String> IN_A_SHORT_CUT = List.of("-w", "broadcast", "--node-count", "3",
-            "--time-limit", "2", "--rate", "10", "--nemesis", "partition");
+    private static final List<String> IN_A_SHORT_CUT =
+            List.of(
+                    "-w",
+                    "broadcast",
+                    "--node-count",
+                    "3",
+                    "--time-limit",
+                    "2",
+                    "--rate",
+                    "10",
+                    "--nemesis",
+                    "partition");
+
     private static final Pattern SHRUNK = Pattern.compile("operations \\d+ to (\\d+), nodes 3 to (\\d+)");
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private static final Map<String, Boolean> WORKING = new ConcurrentHashMap<>();
     private static Path built;
@@ -84,8 +105,8 @@ class SimulationProbeTest {
     /** Whether it says its version. A rustc without a toolchain does not. */
     private static boolean works(String compiler) {
         String option = compiler.equals("go") ? " version" : " --version";
-        return WORKING.computeIfAbsent(compiler,
-                _ -> Shell.in(built).run("", "sh", "-c", compiler + option).status() == 0);
+        return WORKING.computeIfAbsent(
+                compiler, _ -> Shell.in(built).run("", "sh", "-c", compiler + option).status() == 0);
     }
 
     private static void compile(List<String> command) {
@@ -152,8 +173,13 @@ class SimulationProbeTest {
     @EnumSource
     void aSeedRepeatsARunAndAnotherSeedIsAnotherRun(Language language) throws IOException {
         // Before 1.22, Go takes random numbers from the processor.
-        MissingTool.skipUnless(language != Language.GO || !Shell.in(folder).run("", "sh", "-c", "go version").out()
-                .matches("(?s).* go1\\.(1\\d|2[01])\\D.*"), "go (1.22 or newer)");
+        MissingTool.skipUnless(
+                language != Language.GO
+                        || !Shell.in(folder)
+                                .run("", "sh", "-c", "go version")
+                                .out()
+                                .matches("(?s).* go1\\.(1\\d|2[01])\\D.*"),
+                "go (1.22 or newer)");
         Shell.Result first = valid(language.bin(), IN_A_CUT, "--seed", "7v5");
         assertTrue(first.out().matches("(?s)Engine: sim \\(virtual time; --seed 7v5 .*"), first::out);
         String journal = journal();
@@ -175,8 +201,22 @@ class SimulationProbeTest {
 
     @Test
     void programsAreKilledPausedAndMisledAboutTheTime() throws IOException {
-        List<String> options = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "5", "--rate", "10",
-                "--nemesis", "kill,pause,clock", "--nemesis-interval", "1", "--seed", "1v5");
+        List<String> options =
+                List.of(
+                        "-w",
+                        "broadcast",
+                        "--node-count",
+                        "3",
+                        "--time-limit",
+                        "5",
+                        "--rate",
+                        "10",
+                        "--nemesis",
+                        "kill,pause,clock",
+                        "--nemesis-interval",
+                        "1",
+                        "--seed",
+                        "1v5");
         Shell.Result first = test(Language.C.bin(), options);
         for (String fault : List.of("kill", "pause", "clock")) {
             assertTrue(journal().contains("\"fault\":\"" + fault + "\""), fault);
@@ -188,24 +228,30 @@ class SimulationProbeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "python3 -m pkg",
-        "sh start.sh",
-        "sh starts_and_waits.sh",
-        "python3 starter.py",
-        "python3 builder.py",
-        "LEVEL=1 python3 pkg/__main__.py"})
+    @ValueSource(
+            strings = {
+                "python3 -m pkg",
+                "sh start.sh",
+                "sh starts_and_waits.sh",
+                "python3 starter.py",
+                "python3 builder.py",
+                "LEVEL=1 python3 pkg/__main__.py"
+            })
     void theNodeIsTheProgramThatReadsTheMessages(String bin) throws IOException {
         Python.assumeInstalled();
         Files.createDirectory(folder.resolve("pkg"));
         Files.writeString(folder.resolve("pkg/__main__.py"), Python.ECHO);
         Files.writeString(folder.resolve("start.sh"), "state=$(mktemp -d)\nrmdir $state\nexec python3 -m pkg\n");
         Files.writeString(folder.resolve("starts_and_waits.sh"), "python3 -m pkg\necho done >&2\n");
-        Files.writeString(folder.resolve("starter.py"), """
+        Files.writeString(
+                folder.resolve("starter.py"),
+                """
                 import subprocess, sys
                 subprocess.run([sys.executable, "-m", "pkg"])
                 """);
-        Files.writeString(folder.resolve("builder.py"), """
+        Files.writeString(
+                folder.resolve("builder.py"),
+                """
                 import subprocess, sys
                 work = "import time\\nwhile time.process_time() < 3: pass" # more than a node may compute here
                 subprocess.run([sys.executable, "-c", work])
@@ -229,7 +275,9 @@ class SimulationProbeTest {
     void aLauncherOfTheUsersThatCallsExecPreparesEachNode(String bin) throws IOException {
         Python.assumeInstalled();
         Files.writeString(folder.resolve("node.py"), Python.ECHO);
-        Files.writeString(folder.resolve("start.py"), """
+        Files.writeString(
+                folder.resolve("start.py"),
+                """
                 import os, sys
                 print("prepared", file=sys.stderr, flush=True)
                 os.execl(sys.executable, sys.executable, os.path.join(os.path.dirname(__file__), "node.py"))
@@ -243,7 +291,9 @@ class SimulationProbeTest {
     void aProgramThatWaitsInAPipelineOfTheStartScriptIsNotTheNode() throws IOException {
         Python.assumeInstalled();
         Files.writeString(folder.resolve("node.py"), Python.ECHO);
-        Files.writeString(folder.resolve("run.sh"), """
+        Files.writeString(
+                folder.resolve("run.sh"),
+                """
                 name() { i=0; while [ $i -lt 20000 ]; do i=$((i + 1)); done; echo NODE.py; }
                 exec python3 "$(name | sed s/NODE/node/ | sort)"
                 """);
@@ -290,13 +340,15 @@ class SimulationProbeTest {
         Path main = goModule("node", Files.readString(Path.of(source("gossip.go"))));
         Path source = main.getParent();
         Path used = Files.createDirectory(source.resolve("a_package"));
-        Files.writeString(source.resolve("use.go"), "package main\n\nimport \"node/a_package\"\n\n"
-                + "var used = a_package.Name()\n");
-        Files.writeString(used.resolve("name.go"), "package a_package\n\n//go:noinline\n"
-                + "func Name() string { return \"a\" }\n");
+        Files.writeString(
+                source.resolve("use.go"),
+                "package main\n\nimport \"node/a_package\"\n\n" + "var used = a_package.Name()\n");
+        Files.writeString(
+                used.resolve("name.go"),
+                "package a_package\n\n//go:noinline\n" + "func Name() string { return \"a\" }\n");
         Files.writeString(used.resolve("tool.go"), "//go:build ignore\n\npackage main\n\nfunc main() {}\n");
-        Shell.Result build = Shell.in(source).with("CGO_ENABLED", "0")
-                .run("", "go", "build", "-o", "../installed", ".");
+        Shell.Result build =
+                Shell.in(source).with("CGO_ENABLED", "0").run("", "go", "build", "-o", "../installed", ".");
         assertEquals(0, build.status(), build::err);
         List<String> broadcast = brief(1);
         assertTrue(valid("./installed", broadcast).out().startsWith("Engine: sim "));
@@ -308,8 +360,9 @@ class SimulationProbeTest {
         assertTrue(valid("./node/main.go", broadcast).out().startsWith("Engine: sim "));
         assertTrue(valid("go run node/main.go", broadcast).out().startsWith("Engine: sim "));
 
-        String advice = new GoBuildInfo("cmd/go", null, List.of(), false, false, List.of())
-                .whyNotCurrent(Contexts.in(folder)); // a start script has called go run
+        String advice =
+                new GoBuildInfo("cmd/go", null, List.of(), false, false, List.of())
+                        .whyNotCurrent(Contexts.in(folder)); // a start script has called go run
         assertFinds("--bin .*go run", advice);
     }
 
@@ -320,8 +373,10 @@ class SimulationProbeTest {
         Shell.assumeThereIs("go");
         Shell.assumeThereIs("gcc");
         String loop = "func main() {\n\tgo func() {\n\t\tfor isNew() {\n\t\t}\n\t}()\n";
-        goModule("node", Files.readString(Path.of(source("gossip.go"))).replace("func main() {\n", loop)
-                + "\nfunc isNew() bool {\n\tlock.Lock()\n\tdefer lock.Unlock()\n\treturn self == \"\"\n}\n");
+        goModule(
+                "node",
+                Files.readString(Path.of(source("gossip.go"))).replace("func main() {\n", loop)
+                        + "\nfunc isNew() bool {\n\tlock.Lock()\n\tdefer lock.Unlock()\n\treturn self == \"\"\n}\n");
         assertFinds("(?s)^Note: node runs with the preloaded library.*\nEngine: sim ", valid("./node", brief(2)).out());
     }
 
@@ -332,7 +387,9 @@ class SimulationProbeTest {
         Shell.assumeThereIs("go");
         Shell.assumeThereIs("gcc");
         Path starts = folder.resolve("starts");
-        goModule("node", """
+        goModule(
+                "node",
+                """
                 package main
 
                 import ("encoding/json"; "os"; "sync/atomic")
@@ -350,7 +407,8 @@ class SimulationProbeTest {
                         json.NewEncoder(os.Stdout).Encode(map[string]any{"src": m.Dest, "dest": m.Src, "body": body})
                     }
                 }
-                """.formatted(starts));
+                """
+                        .formatted(starts));
         assertValidInRealTime("./node", ECHO, "node .* 2 s .*main.go:9, .*first message");
         assertEquals(3, Files.readAllLines(starts).size(), "two trials, and the run in real time");
     }
@@ -369,12 +427,28 @@ class SimulationProbeTest {
     @Test
     void aProgramThatGoHasBuiltIsBuiltAgainWithItsFlagsAndWithoutItsNeighbours() throws IOException {
         Shell.assumeThereIs("go");
-        Path source = goModule("node", Files.readString(Path.of(source("gossip.go")))
-                .replace("func main() {", "var level, mode string\n\nfunc main() {\n"
-                        + "\tif level != \"3 a\" || mode != \"b\\\"\" {\n\t\tpanic(level + mode)\n\t}")).getParent();
+        Path source =
+                goModule(
+                                "node",
+                                Files.readString(Path.of(source("gossip.go")))
+                                        .replace(
+                                                "func main() {",
+                                                "var level, mode string\n\nfunc main() {\n"
+                                                        + "\tif level != \"3 a\" || mode != \"b\\\"\" {\n\t\tpanic(level + mode)\n\t}"))
+                        .getParent();
         Files.writeString(source.resolve("other.go"), "package main\n\nfunc main() {}\n");
-        Shell.Result build = Shell.in(source).with("CGO_ENABLED", "0").run("", "go", "build", "-ldflags",
-                "-s -w -X 'main.level=3 a' -X main.mode=b\"", "-o", "../installed", "main.go");
+        Shell.Result build =
+                Shell.in(source)
+                        .with("CGO_ENABLED", "0")
+                        .run(
+                                "",
+                                "go",
+                                "build",
+                                "-ldflags",
+                                "-s -w -X 'main.level=3 a' -X main.mode=b\"",
+                                "-o",
+                                "../installed",
+                                "main.go");
         assertEquals(0, build.status(), build::err);
         assertTrue(valid("./installed", brief(1)).out().startsWith("Engine: sim "));
     }
@@ -383,12 +457,17 @@ class SimulationProbeTest {
     @Test
     void aRunThatDoesNotRepeatItselfIsNotShrunk() throws IOException {
         Python.assumeInstalled();
-        Files.writeString(folder.resolve("moody.py"), """
+        Files.writeString(
+                folder.resolve("moody.py"),
+                """
                 import pathlib
                 echoed = pathlib.Path("%s")
                 is_first = not echoed.exists()
-                """.formatted(folder.resolve("echoed")) + Python.ECHO.replace("    print(",
-                "    if is_first and 'echo' in body: echoed.touch(); body['echo'] = 'wrong'\n    print("));
+                """
+                                .formatted(folder.resolve("echoed"))
+                        + Python.ECHO.replace(
+                                "    print(",
+                                "    if is_first and 'echo' in body: echoed.touch(); body['echo'] = 'wrong'\n    print("));
         String said = test("python3 moody.py", ECHO, "--rate", "20", "--shrink").out();
         assertFinds("not reproducible.* invalid.* valid", said);
     }
@@ -396,7 +475,9 @@ class SimulationProbeTest {
     @Test
     void aTimersSignalInterruptsTheReading() throws IOException {
         Python.assumeInstalled();
-        Files.writeString(folder.resolve("signals.py"), """
+        Files.writeString(
+                folder.resolve("signals.py"),
+                """
                 import json, signal, sys
                 waiting = []
                 def answer(signal, frame):
@@ -418,7 +499,9 @@ class SimulationProbeTest {
     @Test
     void aMissingHandlerForTopologyIsNotBlamedOnVirtualTime() throws IOException {
         Python.assumeInstalled();
-        Files.writeString(folder.resolve("bare.py"), """
+        Files.writeString(
+                folder.resolve("bare.py"),
+                """
                 import json, sys
                 for message in map(json.loads, sys.stdin):
                     body = {"type": "init_ok"} if "node_id" in message["body"] else {"type": "error", "code": 10}
@@ -433,7 +516,9 @@ class SimulationProbeTest {
     @Test
     void aBurstThatEarlierRequestsAccountForIsSimulated() throws IOException {
         Python.assumeInstalled();
-        Files.writeString(folder.resolve("burst.py"), """
+        Files.writeString(
+                folder.resolve("burst.py"),
+                """
                 import json, sys
                 def send(dest, body):
                     print(json.dumps({"src": message["dest"], "dest": dest, "body": body}), flush=True)
@@ -444,8 +529,22 @@ class SimulationProbeTest {
                     for _ in range(5000 if count == 150 and message["dest"] == "n0" else 0):
                         send("n1", {"type": "retry"})
                 """);
-        Shell.Result result = test("python3 burst.py", List.of("-w", "echo", "--node-count", "2", "--rate", "20",
-                "--time-limit", "20", "--engine", "sim", "--seed", "1v5"));
+        Shell.Result result =
+                test(
+                        "python3 burst.py",
+                        List.of(
+                                "-w",
+                                "echo",
+                                "--node-count",
+                                "2",
+                                "--rate",
+                                "20",
+                                "--time-limit",
+                                "20",
+                                "--engine",
+                                "sim",
+                                "--seed",
+                                "1v5"));
         assertEquals(0, result.status(), result::out);
         assertTrue(Pattern.compile("Messages +1\\d\\b").matcher(result.out()).find(), result::out);
     }
@@ -453,7 +552,9 @@ class SimulationProbeTest {
     @Test
     void nodesThatAnswerEachOtherWithoutEndAreLeftToRealTime() throws IOException {
         Python.assumeInstalled();
-        Files.writeString(folder.resolve("chatty.py"), """
+        Files.writeString(
+                folder.resolve("chatty.py"),
+                """
                 import json, sys
                 def send(src, dest, body):
                     print(json.dumps({"src": src, "dest": dest, "body": body}), flush=True)
@@ -479,7 +580,9 @@ class SimulationProbeTest {
     @Test
     void aFloodThatHasUsedUpTheMessagesOfALevelFailsItWithoutRealTime() throws IOException {
         Python.assumeInstalled();
-        Files.writeString(folder.resolve("flood.py"), """
+        Files.writeString(
+                folder.resolve("flood.py"),
+                """
                 import json, sys
                 def line(dest, **body): return json.dumps({"src": me, "dest": dest, "body": body}) + "\\n"
                 for text in sys.stdin:
@@ -502,13 +605,26 @@ class SimulationProbeTest {
     /** A JVM warns on stdout if another one has locked its file there. */
     @Test
     void aJvmUsesNoFileInTheFolderOfPerformanceCounters() throws IOException {
-        Files.writeString(folder.resolve("Maps.java"), """
+        Files.writeString(
+                folder.resolve("Maps.java"),
+                """
                 void main() throws IOException {
                     System.err.println("shared: " + Files.readString(Path.of("/proc/self/maps")).contains("hsperf"));
-                }""");
-        Shell.Result result = MaelstromCommand.run(Shell.in(folder), "test", "-w", "echo", "--node-count", "1",
-                "--engine", "sim", "--once", "--bin", "'%s/bin/java' Maps.java".formatted(
-                        System.getProperty("java.home")));
+                }\
+                """);
+        Shell.Result result =
+                MaelstromCommand.run(
+                        Shell.in(folder),
+                        "test",
+                        "-w",
+                        "echo",
+                        "--node-count",
+                        "1",
+                        "--engine",
+                        "sim",
+                        "--once",
+                        "--bin",
+                        "'%s/bin/java' Maps.java".formatted(System.getProperty("java.home")));
         assertTrue(result.out().contains("shared: false"), () -> result.out() + result.err());
     }
 
@@ -516,7 +632,9 @@ class SimulationProbeTest {
     @Test
     void randomNumbersFromTheClockDifferOnEachNodeAndAfterEachStart() throws IOException {
         Python.assumeInstalled();
-        Files.writeString(folder.resolve("dice.py"), """
+        Files.writeString(
+                folder.resolve("dice.py"),
+                """
                 import json, random, sys, time
                 dice = random.Random(time.time_ns())
                 for line in sys.stdin:
@@ -525,8 +643,25 @@ class SimulationProbeTest {
                             "id": dice.getrandbits(50)}
                     print(json.dumps({"src": request["dest"], "dest": request["src"], "body": body}), flush=True)
                 """);
-        String ids = valid("python3 dice.py", List.of("-w", "unique-ids", "--node-count", "3", "--time-limit", "5",
-                "--rate", "20", "--nemesis", "kill", "--nemesis-interval", "1", "--seed", "5v5")).out();
+        String ids =
+                valid(
+                                "python3 dice.py",
+                                List.of(
+                                        "-w",
+                                        "unique-ids",
+                                        "--node-count",
+                                        "3",
+                                        "--time-limit",
+                                        "5",
+                                        "--rate",
+                                        "20",
+                                        "--nemesis",
+                                        "kill",
+                                        "--nemesis-interval",
+                                        "1",
+                                        "--seed",
+                                        "5v5"))
+                        .out();
         assertTrue(ids.startsWith("Engine: sim ") && ids.contains("killed: n"), ids);
     }
 
@@ -534,8 +669,11 @@ class SimulationProbeTest {
     @Test
     void aNodeThatNeedsNeighboursIsSimulated() throws IOException {
         Python.assumeInstalled();
-        Files.writeString(folder.resolve("social.py"), Python.ECHO.replace("    body[\"in_reply_to\"]",
-                "    if body[\"type\"] == \"init\": friend = body[\"node_ids\"][1]\n    body[\"in_reply_to\"]"));
+        Files.writeString(
+                folder.resolve("social.py"),
+                Python.ECHO.replace(
+                        "    body[\"in_reply_to\"]",
+                        "    if body[\"type\"] == \"init\": friend = body[\"node_ids\"][1]\n    body[\"in_reply_to\"]"));
         String echo = valid("python3 social.py", List.of("-w", "echo", "--node-count", "2", "--time-limit", "1")).out();
         assertTrue(echo.startsWith("Engine: sim "), echo);
     }
@@ -544,15 +682,18 @@ class SimulationProbeTest {
     @Test
     void theSimulatorStopsWhenItHasGivenUpOnANode() throws InterruptedException {
         Python.assumeInstalled();
-        Path library = new ShimBuild(Contexts.in(folder), Contexts.cache(Contexts.installation().cache())).library()
-                .file();
+        Path library =
+                new ShimBuild(Contexts.in(folder), Contexts.cache(Contexts.installation().cache())).library().file();
         LaunchSpec launch = new LaunchSpec(List.of("python3", "-c", "while True: pass"), folder, System.getenv());
         NodeFactory nodes = ExternalSimNode.preloaded(launch, library);
         CompletableFuture<Thread> simulator = new CompletableFuture<>();
-        Player player = new Player(nodes.madeBy(around -> {
-            simulator.complete(Thread.currentThread());
-            return nodes.create(around);
-        }), Duration.ofMillis(300));
+        Player player =
+                new Player(
+                        nodes.madeBy(around -> {
+                            simulator.complete(Thread.currentThread());
+                            return nodes.create(around);
+                        }),
+                        Duration.ofMillis(300));
         assertTrue(player.play(Scripts.parse(ECHO, 1), Journal.NOBODY).gaveUp());
         assertTrue(simulator.join().join(Duration.ofMinutes(1)));
     }
@@ -561,14 +702,18 @@ class SimulationProbeTest {
     @Test
     void aThreadThatComputesWithoutEndIsLeftToRealTime() throws IOException {
         Python.assumeInstalled();
-        Files.writeString(folder.resolve("busy.py"), Python.ECHO.replace("import json, sys\n", """
-                import json, sys, threading, time
-                def compute():
-                    while True:
-                        sum(range(2_000_000)) # far more than a millisecond on any machine, and far less than a second
-                        time.sleep(0.001)
-                threading.Thread(target=compute, daemon=True).start()
-                """));
+        Files.writeString(
+                folder.resolve("busy.py"),
+                Python.ECHO.replace(
+                        "import json, sys\n",
+                        """
+                        import json, sys, threading, time
+                        def compute():
+                            while True:
+                                sum(range(2_000_000)) # far more than a millisecond on any machine, and far less than a second
+                                time.sleep(0.001)
+                        threading.Thread(target=compute, daemon=True).start()
+                        """));
         assertValidInRealTime("python3 busy.py", ECHO, "one second");
     }
 
@@ -576,13 +721,16 @@ class SimulationProbeTest {
     void aNodeWhoseChildAnswersIsLeftToRealTime() throws IOException {
         Python.assumeInstalled();
         Files.writeString(folder.resolve("child.py"), Python.ECHO);
-        Files.writeString(folder.resolve("parent.py"), """
+        Files.writeString(
+                folder.resolve("parent.py"),
+                """
                 import subprocess, sys
                 child = subprocess.Popen([sys.executable, "child.py"], stdin=subprocess.PIPE, text=True, cwd="%s")
                 for line in sys.stdin:
                     child.stdin.write(line)
                     child.stdin.flush()
-                """.formatted(folder));
+                """
+                        .formatted(folder));
         assertValidInRealTime("python3 parent.py", ECHO, "started .*answers");
     }
 
@@ -598,11 +746,14 @@ class SimulationProbeTest {
     @Test
     void aNodeThatSpeaksWithAnotherProgramIsLeftToRealTime() throws IOException {
         Python.assumeInstalled();
-        Files.writeString(folder.resolve("connected.py"), """
+        Files.writeString(
+                folder.resolve("connected.py"),
+                """
                 import socket, sys
                 server = socket.create_server(("127.0.0.1", 0))
                 client = socket.create_connection(server.getsockname())
-                """ + Python.ECHO);
+                """
+                        + Python.ECHO);
         assertValidInRealTime("python3 connected.py", ECHO, "connected to");
     }
 
@@ -611,8 +762,8 @@ class SimulationProbeTest {
     void aProgramThatLooksForDataRacesIsNotSimulated() throws IOException {
         Shell.assumeThereIs("go");
         Files.writeString(folder.resolve("main.go"), "package main\n\nfunc main() {}\n"); // imports take long to build
-        Shell.Result build = Shell.in(folder).with("CGO_ENABLED", "1")
-                .run("", "go", "build", "-race", "-o", "racing", "main.go");
+        Shell.Result build =
+                Shell.in(folder).with("CGO_ENABLED", "1").run("", "go", "build", "-race", "-o", "racing", "main.go");
         assertEquals(0, build.status(), build::err);
         Shell.Result refused = test("./racing", ECHO, "--engine", "sim");
         assertEquals(254, refused.status(), refused::out);
@@ -622,30 +773,33 @@ class SimulationProbeTest {
     /** It counts on another thread to change a variable, and calls nothing while it waits for that. */
     @Test
     void aLoopThatNeverWaitsIsLeftToRealTime() throws IOException {
-        Path spinner = Files.writeString(folder.resolve("spinner.c"), """
-                #include <pthread.h>
-                #include <stdio.h>
-                #include <string.h>
-                #include <unistd.h>
-                static volatile int ready;
-                static void *prepare(void *unused) { usleep(1000); ready = 1; return unused; }
-                int main(void) {
-                    char line[10000];
-                    pthread_t thread;
-                    pthread_create(&thread, 0, prepare, 0);
-                    while (!ready) { }
-                    while (fgets(line, sizeof line, stdin)) {
-                        int id = 1, msg = strstr(line, "\\"init\\"") != 0;
-                        char text[10000] = "\\"\\"", from[10] = "c0";
-                        sscanf(strstr(line, "\\"src\\":\\"") + 7, "%9[^\\"]", from);
-                        sscanf(strstr(line, "\\"msg_id\\":") + 9, "%d", &id);
-                        if (!msg) sscanf(strstr(line, "\\"echo\\":") + 7, "%9999[^,}]", text);
-                        printf("{\\"src\\":\\"n0\\",\\"dest\\":\\"%s\\",\\"body\\":{\\"type\\":\\"%s_ok\\","
-                                "\\"in_reply_to\\":%d,\\"echo\\":%s}}\\n", from, msg ? "init" : "echo", id, text);
-                        fflush(stdout);
-                    }
-                }
-                """);
+        Path spinner =
+                Files.writeString(
+                        folder.resolve("spinner.c"),
+                        """
+                        #include <pthread.h>
+                        #include <stdio.h>
+                        #include <string.h>
+                        #include <unistd.h>
+                        static volatile int ready;
+                        static void *prepare(void *unused) { usleep(1000); ready = 1; return unused; }
+                        int main(void) {
+                            char line[10000];
+                            pthread_t thread;
+                            pthread_create(&thread, 0, prepare, 0);
+                            while (!ready) { }
+                            while (fgets(line, sizeof line, stdin)) {
+                                int id = 1, msg = strstr(line, "\\"init\\"") != 0;
+                                char text[10000] = "\\"\\"", from[10] = "c0";
+                                sscanf(strstr(line, "\\"src\\":\\"") + 7, "%9[^\\"]", from);
+                                sscanf(strstr(line, "\\"msg_id\\":") + 9, "%d", &id);
+                                if (!msg) sscanf(strstr(line, "\\"echo\\":") + 7, "%9999[^,}]", text);
+                                printf("{\\"src\\":\\"n0\\",\\"dest\\":\\"%s\\",\\"body\\":{\\"type\\":\\"%s_ok\\","
+                                        "\\"in_reply_to\\":%d,\\"echo\\":%s}}\\n", from, msg ? "init" : "echo", id, text);
+                                fflush(stdout);
+                            }
+                        }
+                        """);
         compile(List.of("cc", "-o", "spinner", spinner.toString(), "-lpthread"));
         assertValidInRealTime(built.resolve("spinner").toString(), ECHO, " 2 s .*break");
     }

@@ -12,9 +12,11 @@ import tools.jackson.databind.node.ObjectNode;
 /** Jackson is the oracle: whatever line the reader takes, Jackson takes too, and reads and writes in the same way. */
 class PlainJsonReaderTest {
 
-    private static final String LINE = """
+    private static final String LINE =
+            """
             {"src":"n0","body":{"a":[0,-1,2147483648,[],{}],"b":{"a":null,"body":{}},"c":[true,false,""]},"id":10,\
-            "long":-9223372036854775807}""";
+            "long":-9223372036854775807}\
+            """;
     private static final String EDITS = "{}[]\":,-+.e0019 \t\\/abcnu\u007fé";
 
     @ParameterizedTest
@@ -30,8 +32,19 @@ class PlainJsonReaderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"a\":1,\"a\":2}", "{\"a\":-0}", "{\"a\":1.0}", "{\"a\":9223372036854775808}", "{}{}",
-        "{\"body\":{},\"body\":{}}", "{\"body\":{},\"body\":1}", "{\"body\":1,\"body\":{}}", "{}\u0000", "{}é"})
+    @ValueSource(
+            strings = {
+                "{\"a\":1,\"a\":2}",
+                "{\"a\":-0}",
+                "{\"a\":1.0}",
+                "{\"a\":9223372036854775808}",
+                "{}{}",
+                "{\"body\":{},\"body\":{}}",
+                "{\"body\":{},\"body\":1}",
+                "{\"body\":1,\"body\":{}}",
+                "{}\u0000",
+                "{}é"
+            })
     void otherLinesAreLeftToJackson(String line) {
         assertEquals(Optional.empty(), PlainJsonReader.read(line));
         assertEquals(Optional.empty(), PlainJsonReader.readEnvelope(line));

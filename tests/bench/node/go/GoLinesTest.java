@@ -17,14 +17,23 @@ class GoLinesTest {
 
     private static final Path MODULE = Shell.home().resolve("tests/programs/lines");
     private static final Pattern ROW = Pattern.compile("(?m)^ +([\\d,]*) +\\d+ \\| .* // (.*)$");
-    /** Step 1 is init, and steps 2 and 3 are the requests. */
-    private static final Map<String, String> EXECUTED = Map.ofEntries(entry("start", "1"),
-            entry("before the wait", "2,3"), entry("wait", "2,3"), entry("after the wait", ""),
-            entry("far from the send", "2,3"), entry("otherwise", "2,3"), entry("send", "2,3"), entry("constant", ""),
-            entry("element", ""), entry("skipped", ""), entry("bug", "2,3"));
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    /** Step 1 is init, and steps 2 and 3 are the requests. */
+    private static final Map<String, String> EXECUTED =
+            Map.ofEntries(
+                    entry("start", "1"),
+                    entry("before the wait", "2,3"),
+                    entry("wait", "2,3"),
+                    entry("after the wait", ""),
+                    entry("far from the send", "2,3"),
+                    entry("otherwise", "2,3"),
+                    entry("send", "2,3"),
+                    entry("constant", ""),
+                    entry("element", ""),
+                    entry("skipped", ""),
+                    entry("bug", "2,3"));
+
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
 
@@ -45,15 +54,22 @@ class GoLinesTest {
     }
 
     private String failure(Path program, String options, String... more) throws IOException {
-        Files.writeString(folder.resolve("twice.scenario"), """
+        Files.writeString(
+                folder.resolve("twice.scenario"),
+                """
                 test -w unique-ids --nodes n0 %s
                 ----
                 2.000 s  n0 generate nil
                 3.000 s  n0 generate nil
-                """.formatted(options));
-        Shell.Result result = MaelstromCommand.run(Shell.in(folder), Stream.concat(
-                Stream.of("test", "--scenario", "twice.scenario", "--bin", program.toString()), Stream.of(more))
-                .toArray(String[]::new));
+                """
+                        .formatted(options));
+        Shell.Result result =
+                MaelstromCommand.run(
+                        Shell.in(folder),
+                        Stream.concat(
+                                        Stream.of("test", "--scenario", "twice.scenario", "--bin", program.toString()),
+                                        Stream.of(more))
+                                .toArray(String[]::new));
         assertNotEquals(0, result.status(), result::toString);
         return result.out();
     }
@@ -82,32 +98,37 @@ class GoLinesTest {
 
     @Test
     void theLayoutOfTheSourceDoesNotMatter() throws IOException {
-        Map<String, String> listing = listing(moduleWith("layout", """
-                package ids
-                func first[T any](all ...T) T { return all[0] } // generic
-                var zero = func() int { return 0 } // literal
-                func Next() int {
-                    tries := len(`
-                    `)
-                again: tries++ // label
-                    if tries < 9 { goto again } else if tries > 99 { goto end }
-                    switch {
-                    case
-                        tries < 0:
-                        return 1 // other case
-                    case // case
-                        tries > 0, // condition
-                        false:
-                        select { default: } // select
-                    }
-                    { goto last; last: }
-                end:
-                    return first(zero(), // call
-                        1,
-                        2,
-                        3) // argument
-                }
-                """), "--seed 1v5");
+        Map<String, String> listing =
+                listing(
+                        moduleWith(
+                                "layout",
+                                """
+                                package ids
+                                func first[T any](all ...T) T { return all[0] } // generic
+                                var zero = func() int { return 0 } // literal
+                                func Next() int {
+                                    tries := len(`
+                                    `)
+                                again: tries++ // label
+                                    if tries < 9 { goto again } else if tries > 99 { goto end }
+                                    switch {
+                                    case
+                                        tries < 0:
+                                        return 1 // other case
+                                    case // case
+                                        tries > 0, // condition
+                                        false:
+                                        select { default: } // select
+                                    }
+                                    { goto last; last: }
+                                end:
+                                    return first(zero(), // call
+                                        1,
+                                        2,
+                                        3) // argument
+                                }
+                                """),
+                        "--seed 1v5");
         for (String executed : List.of("generic", "literal", "label", "case", "select", "call")) {
             assertEquals("2,3", listing.get(executed), executed + " in " + listing);
         }
@@ -118,23 +139,31 @@ class GoLinesTest {
 
     @Test
     void aTimerOnOneLineHasItsOwnStep() throws IOException {
-        Map<String, String> listing = listing(moduleWith("timer", """
-                package ids
-                import "time"
-                var last int
-                func init() { time.AfterFunc(1500*time.Millisecond, func() { last = 0 }) } // timer
-                func Next() int { last++; return last } // next
-                """), "--seed 1v5");
+        Map<String, String> listing =
+                listing(
+                        moduleWith(
+                                "timer",
+                                """
+                                package ids
+                                import "time"
+                                var last int
+                                func init() { time.AfterFunc(1500*time.Millisecond, func() { last = 0 }) } // timer
+                                func Next() int { last++; return last } // next
+                                """),
+                        "--seed 1v5");
         assertEquals(List.of("1,3", "2,4"), Arrays.asList(listing.get("timer"), listing.get("next")));
     }
 
     @Test
     void allModulesOfAWorkspaceAreListed() throws IOException {
-        Path node = moduleWith("workspace/node", """
-                package ids
-                import "counter"
-                func Next() int { return counter.Next() }
-                """);
+        Path node =
+                moduleWith(
+                        "workspace/node",
+                        """
+                        package ids
+                        import "counter"
+                        func Next() int { return counter.Next() }
+                        """);
         Path other = Files.createDirectory(node.resolveSibling("counter"));
         Files.writeString(other.resolve("go.mod"), "module counter\ngo 1.21\n");
         Files.writeString(other.resolve("counter.go"), "package counter\nfunc Next() int { return 1 } // bug\n");
@@ -144,18 +173,23 @@ class GoLinesTest {
 
     @Test
     void aCrashDeepInTheLibraryShowsTheProgramsFrame() throws IOException {
-        String out = failure(moduleWith("deep", """
-                package ids
-                import "io"
-                func Next() int {
-                    var reader io.Reader
-                    for i := 0; i < 40; i++ {
-                        reader = io.LimitReader(reader, 1)
-                    }
-                    count, _ := reader.Read(make([]byte, 1))
-                    return count
-                }
-                """), "--seed 1v5");
+        String out =
+                failure(
+                        moduleWith(
+                                "deep",
+                                """
+                                package ids
+                                import "io"
+                                func Next() int {
+                                    var reader io.Reader
+                                    for i := 0; i < 40; i++ {
+                                        reader = io.LimitReader(reader, 1)
+                                    }
+                                    count, _ := reader.Read(make([]byte, 1))
+                                    return count
+                                }
+                                """),
+                        "--seed 1v5");
         assertTrue(out.contains("points to deep/ids/ids.go:8") && out.contains("lines/ids.Next("), out);
     }
 

@@ -13,7 +13,8 @@ class GoOverlayTest {
 
     private static final Path LIBRARY = Path.of("/go/src");
     private static final Path FILE = LIBRARY.resolve("sync/any.go");
-    private static final String SOURCE = """
+    private static final String SOURCE =
+            """
             package sync
 
             func Lock(a, b int) { wait(a) }
@@ -43,7 +44,9 @@ class GoOverlayTest {
 
     @Test
     void aReplacedFunctionKeepsItsSignatureAndTheOriginalIsRenamed() {
-        assertReplaces("{ wait(a) }", "{\nstall(b)\n}\n\nfunc virtualOriginalLock(a, b int) { wait(a) }",
+        assertReplaces(
+                "{ wait(a) }",
+                "{\nstall(b)\n}\n\nfunc virtualOriginalLock(a, b int) { wait(a) }",
                 "replace sync.Lock\n+ stall($2)");
     }
 
@@ -54,13 +57,17 @@ class GoOverlayTest {
 
     @Test
     void aStarEditsTheFirstOccurrenceInEachFunction() {
-        assertEquals(SOURCE.replace("wait(a)", "stall(a)").replace("wait(spins)", "stall(spins)"),
+        assertEquals(
+                SOURCE.replace("wait(a)", "stall(a)").replace("wait(spins)", "stall(spins)"),
                 patched("edit sync.*\n- wait(\n+ stall(").get(FILE));
     }
 
     @Test
     void aVariantThatAppliesOnlyInPartLeavesNoTrace() {
-        assertReplaces("wait(0)", "stall(0)", """
+        assertReplaces(
+                "wait(0)",
+                "stall(0)",
+                """
                 declare sync
                 + func first()
                 require sync.Lock
@@ -68,21 +75,26 @@ class GoOverlayTest {
                 or
                 edit sync
                 - wait(0)
-                + stall(0)""");
+                + stall(0)\
+                """);
         assertEquals(Map.of(), patched("prepend sync.Unlock\n+ stall()\nor nothing"));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            prepend sync.Unlock;+ stall()             | there is no function sync.Unlock
-            prepend sync.wait;+ stall()               | there is no function sync.wait
-            prepend sync.Lock;+ stall($3)             | Lock has no parameter 3
-            edit sync.Mutex.Lock;- wait(;+ stall(     | sync.Mutex.Lock has `wait(` 2 times, not once
-            edit sync.Un*;- wait(;+ stall(            | no function sync.Un* has `wait(`
-            edit time;- wait(;+ stall(                | package time has `wait(` 0 times, not once
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    prepend sync.Unlock;+ stall()             | there is no function sync.Unlock
+                    prepend sync.wait;+ stall()               | there is no function sync.wait
+                    prepend sync.Lock;+ stall($3)             | Lock has no parameter 3
+                    edit sync.Mutex.Lock;- wait(;+ stall(     | sync.Mutex.Lock has `wait(` 2 times, not once
+                    edit sync.Un*;- wait(;+ stall(            | no function sync.Un* has `wait(`
+                    edit time;- wait(;+ stall(                | package time has `wait(` 0 times, not once
+                    """)
     void aChangeThatDoesNotApplySaysWhatIsMissing(String change, String reason) {
-        assertEquals(reason + " (locking)",
+        assertEquals(
+                reason + " (locking)",
                 assertThrows(GoPatchException.class, () -> patched(change.replace(';', '\n'))).getMessage());
     }
 }

@@ -13,11 +13,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("go")
 class GoProgramsTest {
 
-    private static final List<String> ECHO = List.of("-w", "echo", "--node-count", "1", "--time-limit", "10", "--rate",
-            "4", "--engine", "sim");
+    private static final List<String> ECHO =
+            List.of("-w", "echo", "--node-count", "1", "--time-limit", "10", "--rate", "4", "--engine", "sim");
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
     private Shell shell = Shell.in(folder);
@@ -33,8 +32,9 @@ class GoProgramsTest {
         for (String tool : List.of("go", "sh")) {
             Path link = tools.resolve(tool);
             if (Files.notExists(link)) {
-                Files.createSymbolicLink(link, Path.of(Shell.in(folder).run("", "sh", "-c", "command -v " + tool)
-                        .out().strip()).toRealPath());
+                Files.createSymbolicLink(
+                        link,
+                        Path.of(Shell.in(folder).run("", "sh", "-c", "command -v " + tool).out().strip()).toRealPath());
             }
         }
         List<String> words = new ArrayList<>(List.of("test", "--bin", bin));
@@ -65,7 +65,9 @@ class GoProgramsTest {
     @Test
     void aChildProcessGetsItsInputFromAnotherGoroutine() throws IOException {
         Files.copy(Shell.home().resolve("tests/programs/garbage.go"), folder.resolve("main.go"));
-        Files.writeString(folder.resolve("child.go"), """
+        Files.writeString(
+                folder.resolve("child.go"),
+                """
                 package main
 
                 import ("os/exec"; "strings")
@@ -88,8 +90,11 @@ class GoProgramsTest {
         String journal = journal();
         assertTrue(journal.contains("collections: 3,"), "garbage is not collected");
 
-        shell = shell.with("GOGC", "off").with("GOMEMLIMIT", "12MiB").with("GODEBUG", "gcstoptheworld=1")
-                .with("TZ", "Asia/Tokyo");
+        shell =
+                shell.with("GOGC", "off")
+                        .with("GOMEMLIMIT", "12MiB")
+                        .with("GODEBUG", "gcstoptheworld=1")
+                        .with("TZ", "Asia/Tokyo");
         for (int i = 0; i < 500; i++) {
             shell = shell.with("PADDING_" + i, "x".repeat(i));
         }

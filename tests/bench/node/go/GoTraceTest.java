@@ -31,11 +31,11 @@ class GoTraceTest implements StackListener {
 
     private static final Path SOURCE = Shell.home().resolve("tests/programs/stacks.go");
     private static final long END_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     /** In processor time. The program takes about 3 ms to start. */
     private static final Duration SURELY_LOOPING = Duration.ofMillis(100);
 
-    @TempDir
-    static Path folder;
+    @TempDir static Path folder;
 
     private static LaunchSpec launch;
     private static List<String> lines;
@@ -49,8 +49,9 @@ class GoTraceTest implements StackListener {
         Shell.assumeThereIs("go");
         lines = Files.readAllLines(Files.copy(SOURCE, folder.resolve("stacks.go")));
         Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("stacks.go"), List.of());
-        Path program = PatchedGoBuild.onPath(Contexts.in(folder), Contexts.cache(folder.resolve("cache")))
-                .build(source, folder.resolve("node"));
+        Path program =
+                PatchedGoBuild.onPath(Contexts.in(folder), Contexts.cache(folder.resolve("cache")))
+                        .build(source, folder.resolve("node"));
         launch = new LaunchSpec(List.of(program.toString()), folder, Map.of());
     }
 
@@ -71,9 +72,12 @@ class GoTraceTest implements StackListener {
 
     /** The comments at the ends of the program's lines in a stack. */
     private static List<String> labels(List<Frame> stack) {
-        return stack.stream().filter(frame -> frame.file().endsWith("/stacks.go"))
-                .map(frame -> lines.get(frame.line() - 1).split(" // ")).filter(parts -> parts.length > 1)
-                .map(parts -> parts[1]).toList();
+        return stack.stream()
+                .filter(frame -> frame.file().endsWith("/stacks.go"))
+                .map(frame -> lines.get(frame.line() - 1).split(" // "))
+                .filter(parts -> parts.length > 1)
+                .map(parts -> parts[1])
+                .toList();
     }
 
     @Override
@@ -83,13 +87,27 @@ class GoTraceTest implements StackListener {
 
     @Override
     public void threadsAtEnd(List<ThreadState> all) {
-        all.forEach(thread -> threads.add(thread.kind() + " " + labels(thread.stack())
-                + thread.holder().map(holder -> " " + holder.status() + " " + labels(holder.lockedAt())).orElse("")));
+        all.forEach(thread ->
+                threads.add(
+                        thread.kind()
+                                + " "
+                                + labels(thread.stack())
+                                + thread.holder()
+                                        .map(holder -> " " + holder.status() + " " + labels(holder.lockedAt()))
+                                        .orElse("")));
     }
 
     private static NodeContext context(boolean stalls) {
-        return new NodeContext(new EventLoop(new Clock.Virtual()), "n0", null, null, Dice.of(1, "n0"), () -> folder,
-                () -> 0, stalls, null);
+        return new NodeContext(
+                new EventLoop(new Clock.Virtual()),
+                "n0",
+                null,
+                null,
+                Dice.of(1, "n0"),
+                () -> folder,
+                () -> 0,
+                stalls,
+                null);
     }
 
     private static GoRuntimeProcess start(String task, NodeContext context) throws Exception {
@@ -118,23 +136,32 @@ class GoTraceTest implements StackListener {
     @Test
     void aWriteNamesWhoQueuedItAndWhoStartedTheWriter() throws Exception {
         run("queues", context(false).with(this));
-        assertEquals(Map.of("first [write] [first, start]", 16L, "second [write] [second, start]", 16L,
-                        "third [write] [third, start]", 16L),
+        assertEquals(
+                Map.of(
+                        "first [write] [first, start]",
+                        16L,
+                        "second [write] [second, start]",
+                        16L,
+                        "third [write] [third, start]",
+                        16L),
                 writes.stream().collect(Collectors.groupingBy(write -> write, Collectors.counting())));
     }
 
     @Test
     void goroutinesAreListedWithTheHoldersOfTheirLocks() throws Exception {
         run("locks", context(false).with(this));
-        assertEquals(List.of("INPUT [input]",
-                "LOCK [finds abandoned] ENDED [abandons]",
-                "LOCK [finds overtaken] ALIVE [overtaken]",
-                "LOCK [finds reader] ENDED [leaves reading]",
-                "LOCK [finds writer] ENDED [leaves writing]",
-                "LOCK [twice] SAME_THREAD [once]",
-                "PUT [sends]",
-                "SLEEP [sleeps]",
-                "TAKE [receives]"), threads.stream().sorted().toList());
+        assertEquals(
+                List.of(
+                        "INPUT [input]",
+                        "LOCK [finds abandoned] ENDED [abandons]",
+                        "LOCK [finds overtaken] ALIVE [overtaken]",
+                        "LOCK [finds reader] ENDED [leaves reading]",
+                        "LOCK [finds writer] ENDED [leaves writing]",
+                        "LOCK [twice] SAME_THREAD [once]",
+                        "PUT [sends]",
+                        "SLEEP [sleeps]",
+                        "TAKE [receives]"),
+                threads.stream().sorted().toList());
     }
 
     @Test

@@ -22,10 +22,10 @@ class PatchedGoBuildTest {
 
     /** More of them, separated as in PATH: folders with bin/go. */
     private static final String MORE = "GO_VERSIONS";
+
     private static final byte[] PROGRAM_FOR_MACOS = {(byte) 0xCF, (byte) 0xFA, (byte) 0xED, (byte) 0xFE};
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
 
     /** The folders of all installations: the one on the PATH, those of Debian, and those of {@code go install}. */
     private static List<Path> installations() throws IOException {
@@ -38,8 +38,10 @@ class PatchedGoBuildTest {
                 // there is none of this kind
             }
         }
-        Stream.of(System.getenv().getOrDefault(MORE, "").split(File.pathSeparator)).filter(path -> !path.isBlank())
-                .map(Path::of).forEach(found::add);
+        Stream.of(System.getenv().getOrDefault(MORE, "").split(File.pathSeparator))
+                .filter(path -> !path.isBlank())
+                .map(Path::of)
+                .forEach(found::add);
         Shell.Result onPath = Shell.in(Shell.home()).run("", "sh", "-c", "go env GOROOT");
         if (onPath.status() == 0) {
             found.add(Path.of(onPath.out().strip()));
@@ -56,12 +58,14 @@ class PatchedGoBuildTest {
     private PatchedGoBuild clock(Path go, Map<String, String> variables) {
         Map<String, String> environment = new HashMap<>(variables);
         environment.putAll(Map.of("GOROOT", go.toString(), "GOTOOLCHAIN", "local"));
-        return new PatchedGoBuild(Contexts.in(folder), Contexts.cache(folder.resolve("cache")), go.resolve("bin/go"),
-                environment);
+        return new PatchedGoBuild(
+                Contexts.in(folder), Contexts.cache(folder.resolve("cache")), go.resolve("bin/go"), environment);
     }
 
     private byte[] build(PatchedGoBuild clock) throws IOException {
-        Files.writeString(folder.resolve("main.go"), """
+        Files.writeString(
+                folder.resolve("main.go"),
+                """
                 package main
 
                 import "os"
@@ -74,19 +78,25 @@ class PatchedGoBuildTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            os.Stderr.WriteString(time.Now().String())               | false
-            os.WriteFile("state", nil, 0600)                         | true
-            os.Mkdir("lock", 0700)                                   | true
-            os.StartProcess("helper", nil, &os.ProcAttr{})           | true
-            syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)  | true
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    os.Stderr.WriteString(time.Now().String())               | false
+                    os.WriteFile("state", nil, 0600)                         | true
+                    os.Mkdir("lock", 0700)                                   | true
+                    os.StartProcess("helper", nil, &os.ProcAttr{})           | true
+                    syscall.Socket(syscall.AF_INET, syscall.SOCK_STREAM, 0)  | true
+                    """)
     void aBuildShowsWhetherItCanReachFilesPortsOrPrograms(String statement, boolean can) throws IOException {
-        Files.writeString(folder.resolve("main.go"), """
+        Files.writeString(
+                folder.resolve("main.go"),
+                """
                 package main
                 import ("os"; "syscall"; "time")
                 func main() { time.Sleep(1); %s; os.Exit(syscall.Stdin) }
-                """.formatted(statement));
+                """
+                        .formatted(statement));
         Program.GoPackage source = new Program.GoPackage(folder, List.of(), folder, List.of("main.go"), List.of());
         for (Path go : installations()) {
             assertEquals(can, GoSideEffects.arePossible(clock(go, Map.of()).build(source)), go::toString);
@@ -98,15 +108,22 @@ class PatchedGoBuildTest {
     void preparingCompilesTheLibrary() throws IOException {
         Path installation = installations().getLast();
         Path plan = folder.resolve("plan");
-        Path go = Files.writeString(folder.resolve("go"), """
-                #!/bin/sh
-                [ "$1" = build ] || exec "$GOROOT/bin/go" "$@"
-                shift
-                exec "$GOROOT/bin/go" build -n -a "$@" 2>"$PLAN"
-                """);
+        Path go =
+                Files.writeString(
+                        folder.resolve("go"),
+                        """
+                        #!/bin/sh
+                        [ "$1" = build ] || exec "$GOROOT/bin/go" "$@"
+                        shift
+                        exec "$GOROOT/bin/go" build -n -a "$@" 2>"$PLAN"
+                        """);
         assertTrue(go.toFile().setExecutable(true));
-        new PatchedGoBuild(Contexts.in(folder), Contexts.cache(folder.resolve("cache")), go, Map.of("GOROOT",
-                installation.toString(), "GOTOOLCHAIN", "local", "PLAN", plan.toString())).prepare(folder);
+        new PatchedGoBuild(
+                        Contexts.in(folder),
+                        Contexts.cache(folder.resolve("cache")),
+                        go,
+                        Map.of("GOROOT", installation.toString(), "GOTOOLCHAIN", "local", "PLAN", plan.toString()))
+                .prepare(folder);
         assertTrue(Files.readString(plan).contains("-p encoding/json"));
     }
 
@@ -140,8 +157,10 @@ class PatchedGoBuildTest {
         Path toolchains = Files.createDirectories(modules.resolve("golang.org"));
         for (Path go : installations()) {
             Path downloaded = Files.createSymbolicLink(toolchains.resolve("toolchain@" + go.hashCode()), go);
-            String program = new String(build(clock(downloaded, Map.of("GOMODCACHE", modules.toString()))),
-                    StandardCharsets.ISO_8859_1);
+            String program =
+                    new String(
+                            build(clock(downloaded, Map.of("GOMODCACHE", modules.toString()))),
+                            StandardCharsets.ISO_8859_1);
             Files.delete(downloaded); // JUnit warns about links that leave its folder
             assertTrue(program.contains("runtime.virtualAsk"), go::toString);
             assertFalse(program.contains(downloaded + "/src"), go::toString);

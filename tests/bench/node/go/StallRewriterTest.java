@@ -10,19 +10,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StallRewriterTest {
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            s.n++                      | { v := s.n + (1); STALL; s.n = v }
-            *p -= a - b // why         | { v := *p - (a - b); STALL; *p = v }
-            m["k"] = f(m["k"], "//;(") | { v := f(m["k"], "//;("); STALL; m["k"] = v }
-            s.last = nil               | STALL; s.last = nil
-            id := s.next               | STALL; id := s.next
-            a, b = b, a                | STALL; a, b = b, a
-            counts[next()]++           | STALL; counts[next()]++
-            n += 1; m++                | STALL; n += 1; m++
-            all = append(all, item{    | STALL; all = append(all, item{
-            n = n +                    | STALL; n = n +
-            if n == 0 {                | STALL; if n == 0 {
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    s.n++                      | { v := s.n + (1); STALL; s.n = v }
+                    *p -= a - b // why         | { v := *p - (a - b); STALL; *p = v }
+                    m["k"] = f(m["k"], "//;(") | { v := f(m["k"], "//;("); STALL; m["k"] = v }
+                    s.last = nil               | STALL; s.last = nil
+                    id := s.next               | STALL; id := s.next
+                    a, b = b, a                | STALL; a, b = b, a
+                    counts[next()]++           | STALL; counts[next()]++
+                    n += 1; m++                | STALL; n += 1; m++
+                    all = append(all, item{    | STALL; all = append(all, item{
+                    n = n +                    | STALL; n = n +
+                    if n == 0 {                | STALL; if n == 0 {
+                    """)
     void anUpdateStallsBetweenItsReadAndItsWrite(String line, String expected) {
         for (String end : List.of("\n", "\r\n")) {
             String source = String.join(end, "\uFEFF/* a", "package b */", "package main", "func f() {", line, "}");
@@ -30,14 +33,18 @@ class StallRewriterTest {
             List<String> lines = new StallRewriter(source).withStalls(Set.of(5)).lines().toList();
 
             assertEquals("package main; import maelstromRuntime \"runtime\"", lines.get(2));
-            assertEquals(expected, lines.get(4).replace("maelstromRuntime.VirtualStallAtLine()", "STALL")
-                    .replace("maelstromValue", "v"));
+            assertEquals(
+                    expected,
+                    lines.get(4)
+                            .replace("maelstromRuntime.VirtualStallAtLine()", "STALL")
+                            .replace("maelstromValue", "v"));
         }
     }
 
     @Test
     void onlyTheFirstLineOfAStatementCanStall() {
-        String source = """
+        String source =
+                """
                 package main
                 func f() {
                     reply(map[string]any{ // yes

@@ -14,8 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Scripts with threads, clocks, options and libraries of their own get the same verdict on sim as elsewhere. */
 class InJvmEligibilityTest {
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
 
@@ -23,7 +22,9 @@ class InJvmEligibilityTest {
     @Test
     void whatOnlyAProcessCanDoWorksOnSim() throws IOException {
         Shell.assumeThereIs("cc");
-        Files.writeString(folder.resolve("own.java"), """
+        Files.writeString(
+                folder.resolve("own.java"),
+                """
                 //JAVA 25+
                 //PREVIEW
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
@@ -46,7 +47,8 @@ class InJvmEligibilityTest {
                         return new GenerateOk(last.incrementAndGet());
                     }));
                 }
-                """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
+                """
+                        .formatted(Shell.home().resolve("lib/Maelstrom.java")));
         assertTrue(valid("--once").contains(CodeText.of(Code.PROCESSES)));
         assertTrue(valid("--seeds", "1..2v5").contains("2 valid"));
     }
@@ -54,35 +56,63 @@ class InJvmEligibilityTest {
     @Test
     void aClassThatIsNamedLikeOneOfAnEarlierHelperIsNotShared() throws IOException {
         Path classes = Files.createDirectory(folder.resolve("classes"));
-        Scripts.compile(List.of(Files.writeString(folder.resolve("Ids.java"),
-                "class MaelstromProtocol { static int n; } class Ids { int id = MaelstromProtocol.n++; }")), classes);
+        Scripts.compile(
+                List.of(
+                        Files.writeString(
+                                folder.resolve("Ids.java"),
+                                "class MaelstromProtocol { static int n; } class Ids { int id = MaelstromProtocol.n++; }")),
+                classes);
         assertEquals(1, InJvmEligibility.reasons(List.of(classes), new JavaOptions(List.of())).size());
     }
 
     private String valid(String... options) {
-        Shell.Result run = MaelstromCommand.run(folder, Stream.concat(Stream.of("test", "-w", "unique-ids",
-                "--node-count", "2", "--time-limit", "2", "--engine", "sim", "--bin", "own.java"), Stream.of(options))
-                        .toArray(String[]::new));
+        Shell.Result run =
+                MaelstromCommand.run(
+                        folder,
+                        Stream.concat(
+                                        Stream.of(
+                                                "test",
+                                                "-w",
+                                                "unique-ids",
+                                                "--node-count",
+                                                "2",
+                                                "--time-limit",
+                                                "2",
+                                                "--engine",
+                                                "sim",
+                                                "--bin",
+                                                "own.java"),
+                                        Stream.of(options))
+                                .toArray(String[]::new));
         assertEquals(0, run.status(), run.out() + run.err());
         return run.out();
     }
 
     /** Nodes in one JVM are faster, so a library or an option that changes nothing there must not cost that. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            return text.length();                |                            | true
-            return text.length();                | -Xmx1g -Dcolour=red -ea    | true
-            return text.length();                | --add-modules java.sql     | false
-            return System.nanoTime();            |                            | true
-            new Thread().start(); return 1;      |                            | false
-            """)
-    void nodesShareAJvmIfTheirLibrariesAndOptionsAllowIt(String code, String options, boolean share)
-            throws Exception {
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    return text.length();                |                            | true
+                    return text.length();                | -Xmx1g -Dcolour=red -ea    | true
+                    return text.length();                | --add-modules java.sql     | false
+                    return System.nanoTime();            |                            | true
+                    new Thread().start(); return 1;      |                            | false
+                    """)
+    void nodesShareAJvmIfTheirLibrariesAndOptionsAllowIt(String code, String options, boolean share) throws Exception {
         Path library = Files.createDirectory(folder.resolve("library"));
         Path script = Files.createDirectory(folder.resolve("script" + code.hashCode() + options));
         Path source = Files.createDirectories(folder.resolve("sources/other")).resolve("Tool.java");
-        Scripts.compile(List.of(Files.writeString(source, "package other; public class Tool { "
-                + "public static long of(String text) { " + code + " } }")), library);
+        Scripts.compile(
+                List.of(
+                        Files.writeString(
+                                source,
+                                "package other; public class Tool { "
+                                        + "public static long of(String text) { "
+                                        + code
+                                        + " } }")),
+                library);
         JavaOptions given = new JavaOptions(options == null ? List.of() : List.of(options.split(" ")));
         assertEquals(share, InJvmEligibility.reasons(List.of(script, library), given).isEmpty());
     }

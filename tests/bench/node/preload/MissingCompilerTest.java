@@ -15,8 +15,10 @@ class MissingCompilerTest {
 
     @Test
     void theReasonNamesTheCompiler(@TempDir Path folder) {
-        ShimBuild build = new ShimBuild(Contexts.withEnvironment(Map.of("PATH", folder.toString())),
-                Contexts.cache(folder.resolve("cache")));
+        ShimBuild build =
+                new ShimBuild(
+                        Contexts.withEnvironment(Map.of("PATH", folder.toString())),
+                        Contexts.cache(folder.resolve("cache")));
         String reason = assertThrows(NotSimulatableException.class, build::library).getMessage();
         assertTrue(reason.matches(".*C compiler.* gcc"), reason);
     }

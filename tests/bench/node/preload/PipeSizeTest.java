@@ -19,8 +19,7 @@ class PipeSizeTest {
 
     private static final int PAGE_BYTES = 4096;
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
 
@@ -28,7 +27,9 @@ class PipeSizeTest {
     void buildResizer() throws IOException {
         Python.assumeInstalled();
         Shell.assumeThereIs("cc");
-        Files.writeString(folder.resolve("resize.c"), """
+        Files.writeString(
+                folder.resolve("resize.c"),
+                """
                 #define _GNU_SOURCE
                 #include <fcntl.h>
                 #include <stdlib.h>
@@ -44,10 +45,29 @@ class PipeSizeTest {
 
     /** Runs two nodes whose pipes hold at most this many pages, and returns the journal, which has their logs. */
     private String journal(int pages, Path node) throws IOException {
-        Shell.program(folder.resolve("start.sh"), "LD_PRELOAD= '%s' %d && exec python3 '%s'"
-                .formatted(folder.resolve("resize"), pages * PAGE_BYTES, node));
-        Shell.Result result = MaelstromCommand.run(folder, "test", "--once", "-w", "echo", "--bin", "./start.sh",
-                "--engine", "sim", "--node-count", "2", "--time-limit", "1", "--rate", "10", "--seed", "1v5");
+        Shell.program(
+                folder.resolve("start.sh"),
+                "LD_PRELOAD= '%s' %d && exec python3 '%s'"
+                        .formatted(folder.resolve("resize"), pages * PAGE_BYTES, node));
+        Shell.Result result =
+                MaelstromCommand.run(
+                        folder,
+                        "test",
+                        "--once",
+                        "-w",
+                        "echo",
+                        "--bin",
+                        "./start.sh",
+                        "--engine",
+                        "sim",
+                        "--node-count",
+                        "2",
+                        "--time-limit",
+                        "1",
+                        "--rate",
+                        "10",
+                        "--seed",
+                        "1v5");
         assertEquals(0, result.status(), () -> result.out() + result.err());
         return Files.readString(folder.resolve("store/latest/journal.jsonl"));
     }
@@ -64,10 +84,14 @@ class PipeSizeTest {
 
     @Test
     void aChildProcessMayLogMoreThanThePipeHolds() throws IOException {
-        Path node = Files.writeString(folder.resolve("node.py"), """
-                import os
-                os.system("yes 'from the child' | head -n 2000 >&2; echo 'last line' >&2")
-                """ + Python.ECHO);
+        Path node =
+                Files.writeString(
+                        folder.resolve("node.py"),
+                        """
+                        import os
+                        os.system("yes 'from the child' | head -n 2000 >&2; echo 'last line' >&2")
+                        """
+                                + Python.ECHO);
         assertTrue(journal(1, node).contains("last line"));
     }
 }

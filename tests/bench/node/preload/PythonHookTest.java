@@ -15,7 +15,8 @@ class PythonHookTest {
     private static final String STEP_2_RAN_LINE_7 = "2  7 |";
 
     /** An echo node. Line 7 is its bug, and line 9 sends. */
-    private static final String NODE = """
+    private static final String NODE =
+            """
             import json, os, sys, threading
             lock = threading.Lock()
             for request in map(json.loads, sys.stdin):
@@ -27,15 +28,29 @@ class PythonHookTest {
                 %s
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private String run(String subfolder, String bug, String send) throws IOException {
         Python.assumeSimulated();
         Path home = Files.createDirectories(folder.resolve(subfolder));
         Files.writeString(home.resolve("node.py"), NODE.formatted(bug, send));
-        return MaelstromCommand.run(home, "test", "--once", "-w", "echo", "--node-count", "1", "--time-limit", "1",
-                "--rate", "3", "--seed", "1v5", "--bin", "python3 node.py").out();
+        return MaelstromCommand.run(
+                        home,
+                        "test",
+                        "--once",
+                        "-w",
+                        "echo",
+                        "--node-count",
+                        "1",
+                        "--time-limit",
+                        "1",
+                        "--rate",
+                        "3",
+                        "--seed",
+                        "1v5",
+                        "--bin",
+                        "python3 node.py")
+                .out();
     }
 
     /** @param sendToNobody sends `reply`, which is addressed to a node that does not exist */
@@ -60,12 +75,14 @@ class PythonHookTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "json.dump(reply, fp=sys.stdout)",
-        "json.dump(fp=sys.stdout, obj=reply, sort_keys=True)",
-        "reply['body']['once'] = iter([1]); json.dump(reply, sys.stdout, default=next)",
-        "sys.stdout.write(json.dumps(obj=reply))",
-        "sys.stdout.write(json.JSONEncoder().encode(o=reply))"})
+    @ValueSource(
+            strings = {
+                "json.dump(reply, fp=sys.stdout)",
+                "json.dump(fp=sys.stdout, obj=reply, sort_keys=True)",
+                "reply['body']['once'] = iter([1]); json.dump(reply, sys.stdout, default=next)",
+                "sys.stdout.write(json.dumps(obj=reply))",
+                "sys.stdout.write(json.JSONEncoder().encode(o=reply))"
+            })
     void linesAreShownForAnyCallOfJson(String call) throws IOException {
         assertShowsSender(call + "; print(flush=True)", PRINT);
     }

@@ -15,8 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ShimBuildTest {
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
 
@@ -27,14 +26,18 @@ class ShimBuildTest {
     }
 
     private void compile(Object... options) {
-        Shell.Result result = Shell.in(folder).run("", Stream.concat(Stream.of("cc", "-w"), Stream.of(options))
-                .toArray());
+        Shell.Result result =
+                Shell.in(folder).run("", Stream.concat(Stream.of("cc", "-w"), Stream.of(options)).toArray());
         assertEquals(0, result.status(), result::err);
     }
 
     private Shell.Result echo(String bin, String... more) {
-        return MaelstromCommand.run(folder, Stream.concat(Stream.of("test", "-w", "echo", "--node-count", "1",
-                "--time-limit", "1", "--bin", bin), Stream.of(more)).toArray(String[]::new));
+        return MaelstromCommand.run(
+                folder,
+                Stream.concat(
+                                Stream.of("test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--bin", bin),
+                                Stream.of(more))
+                        .toArray(String[]::new));
     }
 
     @ParameterizedTest
@@ -68,64 +71,75 @@ class ShimBuildTest {
 
     @Test
     void pythonHandlesASignalWhileItWaitsForALock() throws IOException {
-        assertValidInVirtualTime("""
+        assertValidInVirtualTime(
+                """
                 import signal, threading
                 rung = threading.Event()
                 signal.signal(signal.SIGALRM, lambda *_: rung.set())
                 signal.alarm(1)
                 rung.wait()
-                """ + Python.ECHO);
+                """
+                        + Python.ECHO);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"os.environ", "{}"})
     void aLauncherMayReplaceItselfByTheNode(String environment) throws IOException {
-        assertValidInVirtualTime("""
+        assertValidInVirtualTime(
+                """
                 import os, sys
                 if len(sys.argv) == 1:
                     os.execve(sys.executable, [sys.executable, __file__, "launched"], %s)
-                """.formatted(environment) + Python.ECHO);
+                """
+                                .formatted(environment)
+                        + Python.ECHO);
     }
 
     @Test
     void aNodeMayReplaceItselfAfterEachMessage() throws IOException {
-        assertValidInVirtualTime("""
+        assertValidInVirtualTime(
+                """
                 import os, sys, time
                 assert len(sys.argv) == 1 or time.monotonic_ns() > int(sys.argv[1])
-                """ + Python.ECHO + """
-                    os.execl(sys.executable, sys.executable, __file__, str(time.monotonic_ns()))
-                """);
+                """
+                        + Python.ECHO
+                        + """
+                            os.execl(sys.executable, sys.executable, __file__, str(time.monotonic_ns()))
+                        """);
     }
 
     /** Some libraries take libc's own function for that, which is not the one that the program would call. */
     @Test
     void aThreadInRealTimeIsNoticedBeforeAnybodyWaitsForIt() throws IOException {
-        Path node = Files.writeString(folder.resolve("node.c"), """
-                #include <dlfcn.h>
-                #include <pthread.h>
-                #include <stdio.h>
-                #include <string.h>
-                #include <unistd.h>
-                static int ends[2];
-                static void *prepare(void *unused) { usleep(100000); write(ends[1], "!", 1); return unused; }
-                int main(void) {
-                    char line[10000], byte;
-                    int (*create)() = dlsym(dlopen("libc.so.6", RTLD_LAZY), "pthread_create");
-                    pipe(ends);
-                    while (fgets(line, sizeof line, stdin)) {
-                        int id = 1, isInit = strstr(line, "\\"init\\"") != 0;
-                        char text[10000] = "\\"\\"", from[10] = "c0";
-                        pthread_t thread;
-                        if (!isInit) create(&thread, 0, prepare, 0), read(ends[0], &byte, 1);
-                        sscanf(strstr(line, "\\"src\\":\\"") + 7, "%9[^\\"]", from);
-                        sscanf(strstr(line, "\\"msg_id\\":") + 9, "%d", &id);
-                        if (!isInit) sscanf(strstr(line, "\\"echo\\":") + 7, "%9999[^,}]", text);
-                        printf("{\\"src\\":\\"n0\\",\\"dest\\":\\"%s\\",\\"body\\":{\\"type\\":\\"%s_ok\\","
-                                "\\"in_reply_to\\":%d,\\"echo\\":%s}}\\n", from, isInit ? "init" : "echo", id, text);
-                        fflush(stdout);
-                    }
-                }
-                """);
+        Path node =
+                Files.writeString(
+                        folder.resolve("node.c"),
+                        """
+                        #include <dlfcn.h>
+                        #include <pthread.h>
+                        #include <stdio.h>
+                        #include <string.h>
+                        #include <unistd.h>
+                        static int ends[2];
+                        static void *prepare(void *unused) { usleep(100000); write(ends[1], "!", 1); return unused; }
+                        int main(void) {
+                            char line[10000], byte;
+                            int (*create)() = dlsym(dlopen("libc.so.6", RTLD_LAZY), "pthread_create");
+                            pipe(ends);
+                            while (fgets(line, sizeof line, stdin)) {
+                                int id = 1, isInit = strstr(line, "\\"init\\"") != 0;
+                                char text[10000] = "\\"\\"", from[10] = "c0";
+                                pthread_t thread;
+                                if (!isInit) create(&thread, 0, prepare, 0), read(ends[0], &byte, 1);
+                                sscanf(strstr(line, "\\"src\\":\\"") + 7, "%9[^\\"]", from);
+                                sscanf(strstr(line, "\\"msg_id\\":") + 9, "%d", &id);
+                                if (!isInit) sscanf(strstr(line, "\\"echo\\":") + 7, "%9999[^,}]", text);
+                                printf("{\\"src\\":\\"n0\\",\\"dest\\":\\"%s\\",\\"body\\":{\\"type\\":\\"%s_ok\\","
+                                        "\\"in_reply_to\\":%d,\\"echo\\":%s}}\\n", from, isInit ? "init" : "echo", id, text);
+                                fflush(stdout);
+                            }
+                        }
+                        """);
         compile("-o", "node", node, "-lpthread", "-ldl");
         Shell.Result result = echo("./node");
         assertEquals(0, result.status(), () -> result.out() + result.err());

@@ -17,14 +17,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class ShimCompilersTest {
 
-    private static final List<String> COMPILERS = List.of("cc", "gcc", "clang", "x86_64-linux-gnu-gcc",
-            "aarch64-linux-gnu-gcc");
+    private static final List<String> COMPILERS =
+            List.of("cc", "gcc", "clang", "x86_64-linux-gnu-gcc", "aarch64-linux-gnu-gcc");
 
-    private static final List<String> SIMULATION = List.of("test", "--once", "-w", "echo", "--bin", "python3 node.py",
-            "--engine", "sim", "--node-count", "1", "--time-limit", "1");
+    private static final List<String> SIMULATION =
+            List.of(
+                    "test",
+                    "--once",
+                    "-w",
+                    "echo",
+                    "--bin",
+                    "python3 node.py",
+                    "--engine",
+                    "sim",
+                    "--node-count",
+                    "1",
+                    "--time-limit",
+                    "1");
 
     /** Runs a command as Docker's default filter does: without the right to turn off address randomization. */
-    private static final String CONTAINER = """
+    private static final String CONTAINER =
+            """
             #include <errno.h>
             #include <linux/filter.h>
             #include <linux/seccomp.h>
@@ -47,8 +60,7 @@ class ShimCompilersTest {
             }
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @BeforeEach
     void writeNode() throws IOException {
@@ -69,14 +81,16 @@ class ShimCompilersTest {
     }
 
     private void cc(String source, String... options) {
-        Shell.Result result = Shell.in(folder).run(source, Stream.concat(Stream.of("cc", "-x", "c", "-"),
-                Stream.of(options)).toArray());
+        Shell.Result result =
+                Shell.in(folder)
+                        .run(source, Stream.concat(Stream.of("cc", "-x", "c", "-"), Stream.of(options)).toArray());
         assertEquals(0, result.status(), result::err);
     }
 
     /** Has this test's compilers, and a cache folder of its own. */
     private Shell shell() {
-        return Shell.in(folder).with("PATH", folder.resolve("bin") + ":" + Shell.path())
+        return Shell.in(folder)
+                .with("PATH", folder.resolve("bin") + ":" + Shell.path())
                 .with("XDG_CACHE_HOME", folder.resolve("cache"));
     }
 
@@ -132,10 +146,10 @@ class ShimCompilersTest {
         cc(CONTAINER, "-o", "container");
         replaceCompilers("exec cc \"$@\" -O0");
         MaelstromCommand.install(folder.resolve("maelstrom"));
-        Shell.Result result = shell().run("", Stream.concat(Stream.of("./container", "./maelstrom"),
-                SIMULATION.stream()).toArray());
+        Shell.Result result =
+                shell().run("", Stream.concat(Stream.of("./container", "./maelstrom"), SIMULATION.stream()).toArray());
         assertValid(result);
-        assertEquals(1, result.err().lines().filter(line -> line.contains("address randomization")).count(),
-                result::err);
+        assertEquals(
+                1, result.err().lines().filter(line -> line.contains("address randomization")).count(), result::err);
     }
 }

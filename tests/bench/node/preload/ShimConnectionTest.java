@@ -14,8 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("slow")
 class ShimConnectionTest {
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
 
@@ -29,8 +28,25 @@ class ShimConnectionTest {
     private String journal(String command, String code) throws IOException {
         Path node = Files.writeString(folder.resolve("node.py"), code + Python.ECHO);
         Shell.program(folder.resolve("start.sh"), "%s && exec python3 '%s'".formatted(command, node));
-        Shell.Result result = MaelstromCommand.run(folder, "test", "--once", "-w", "echo", "--bin", "./start.sh",
-                "--engine", "sim", "--node-count", "1", "--time-limit", "1", "--rate", "10", "--seed", "1v5");
+        Shell.Result result =
+                MaelstromCommand.run(
+                        folder,
+                        "test",
+                        "--once",
+                        "-w",
+                        "echo",
+                        "--bin",
+                        "./start.sh",
+                        "--engine",
+                        "sim",
+                        "--node-count",
+                        "1",
+                        "--time-limit",
+                        "1",
+                        "--rate",
+                        "10",
+                        "--seed",
+                        "1v5");
         assertEquals(0, result.status(), () -> result.out() + result.err());
         return Files.readString(folder.resolve("store/latest/journal.jsonl"));
     }
@@ -38,7 +54,8 @@ class ShimConnectionTest {
     /** Seven files are enough for the standard streams, the socket and one pipe, but not for the second pipe. */
     @Test
     void turnsStayOnTheSocketIfThereAreNoPipes() throws IOException {
-        String code = """
+        String code =
+                """
                 import os, sys
                 files = ["/proc/self/fd/" + name for name in os.listdir("/proc/self/fd")]
                 hasSocket = any(os.readlink(file).startswith("socket:") for file in files if os.path.exists(file))
@@ -52,7 +69,8 @@ class ShimConnectionTest {
     /** The library does not replace pwritev2, as it does not see the writes of a sanitizer. */
     @Test
     void aLogLineThatBypassesTheLibraryBelongsToItsTurn() throws IOException {
-        String code = """
+        String code =
+                """
                 import os, threading
                 threading.Timer(0.5, lambda: %s).start()
                 """;

@@ -20,7 +20,8 @@ record SampleProgram(String mainClass, List<Path> classpath) {
     }
 
     static SampleProgram withLibraries(List<Path> jars) {
-        return new SampleProgram("LibrarySamples",
+        return new SampleProgram(
+                "LibrarySamples",
                 Stream.concat(Stream.of(compile(SOURCES.resolve("libraries"), jars)), jars.stream()).toList());
     }
 
@@ -28,10 +29,28 @@ record SampleProgram(String mainClass, List<Path> classpath) {
         try (Stream<Path> files = Files.list(folder)) {
             Path classes = Files.createTempDirectory("samples");
             Runtime.getRuntime().addShutdownHook(new Thread(() -> FileTree.delete(classes)));
-            Stream<Object> options = Stream.of("-g", "-proc:none", "-d", classes, "-sourcepath", SOURCES,
-                    "-cp", joined(jars), "--add-exports", "java.base/jdk.internal.misc=ALL-UNNAMED");
-            assertEquals(0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, Stream
-                    .concat(options, files.filter(Files::isRegularFile)).map(Object::toString).toArray(String[]::new)));
+            Stream<Object> options =
+                    Stream.of(
+                            "-g",
+                            "-proc:none",
+                            "-d",
+                            classes,
+                            "-sourcepath",
+                            SOURCES,
+                            "-cp",
+                            joined(jars),
+                            "--add-exports",
+                            "java.base/jdk.internal.misc=ALL-UNNAMED");
+            assertEquals(
+                    0,
+                    ToolProvider.findFirst("javac")
+                            .orElseThrow()
+                            .run(
+                                    System.out,
+                                    System.err,
+                                    Stream.concat(options, files.filter(Files::isRegularFile))
+                                            .map(Object::toString)
+                                            .toArray(String[]::new)));
             return classes;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -43,7 +62,8 @@ record SampleProgram(String mainClass, List<Path> classpath) {
     }
 
     SampleProgram without(String jarPrefix) {
-        return new SampleProgram(mainClass,
+        return new SampleProgram(
+                mainClass,
                 classpath.stream().filter(jar -> !jar.getFileName().toString().startsWith(jarPrefix)).toList());
     }
 
@@ -52,33 +72,51 @@ record SampleProgram(String mainClass, List<Path> classpath) {
     }
 
     ThreadedProgram load(int simVersion) {
-        return new ThreadedProgram(new ThreadedProgram.Command(classpath, mainClass, List.of(),
-                new JavaOptions(List.of()), Map.of(), classpath.getFirst()), SimVersion.rulesOf(simVersion),
+        return new ThreadedProgram(
+                new ThreadedProgram.Command(
+                        classpath, mainClass, List.of(), new JavaOptions(List.of()), Map.of(), classpath.getFirst()),
+                SimVersion.rulesOf(simVersion),
                 StallPlaces.DRAWN);
     }
 
     List<String> samples() throws IOException {
         return ClassFile.of().parse(classpath.getFirst().resolve(mainClass + ".class")).methods().stream()
                 .filter(method -> method.flags().has(AccessFlag.PUBLIC))
-                .map(method -> method.methodName().stringValue()).toList();
+                .map(method -> method.methodName().stringValue())
+                .toList();
     }
 
     /** A test for each sample: it prints what it prints on a real JVM, with and without stalls and probes. */
     Stream<DynamicTest> comparisons(List<String> samples, int seeds) {
-        Shell.Result real = Shell.in(classpath.getFirst()).run(
-                samples.stream().map(name -> SampleRun.message(name).line() + "\n").collect(Collectors.joining()),
-                Stream.concat(Shell.SHORT_LIVED_JAVA.stream(), Stream.of("-cp", joined(classpath), mainClass))
-                        .toArray());
+        Shell.Result real =
+                Shell.in(classpath.getFirst())
+                        .run(
+                                samples.stream()
+                                        .map(name -> SampleRun.message(name).line() + "\n")
+                                        .collect(Collectors.joining()),
+                                Stream.concat(
+                                                Shell.SHORT_LIVED_JAVA.stream(),
+                                                Stream.of("-cp", joined(classpath), mainClass))
+                                        .toArray());
         assertEquals(0, real.status(), real.err());
         List<String> expected = real.out().lines().skip(1).toList();
         NodeFactory plain = load();
         NodeFactory probed = plain.reportingLines();
-        return samples.stream().map(sample -> DynamicTest.dynamicTest(sample, () -> {
-            for (int seed = 0; seed < seeds; seed++) {
-                SampleRun run = new SampleRun(seed).finish(plain, sample);
-                assertEquals(List.of(expected.get(samples.indexOf(sample))), run.lines(), run::toString);
-                assertEquals(run.history(), new SampleRun(seed).asReplay().finish(probed, sample).history());
-            }
-        }));
+        return samples.stream()
+                .map(sample ->
+                        DynamicTest.dynamicTest(
+                                sample,
+                                () -> {
+                                    for (int seed = 0; seed < seeds; seed++) {
+                                        SampleRun run = new SampleRun(seed).finish(plain, sample);
+                                        assertEquals(
+                                                List.of(expected.get(samples.indexOf(sample))),
+                                                run.lines(),
+                                                run::toString);
+                                        assertEquals(
+                                                run.history(),
+                                                new SampleRun(seed).asReplay().finish(probed, sample).history());
+                                    }
+                                }));
     }
 }

@@ -17,6 +17,7 @@ import bench.node.stack.ThreadState;
 final class SampleRun {
     /** About twenty million iterations, so that an endless loop is stopped soon. */
     private static final Duration PATIENCE = Duration.ofMillis(200);
+
     /** Every sample ends within this virtual time. */
     private static final long SAMPLE_MILLIS = 2_000;
 
@@ -27,21 +28,17 @@ final class SampleRun {
     private Optional<StackListener> replay = Optional.empty();
     private Optional<Path> disk = Optional.empty();
 
-    record Line(long nanos, String text) {
-    }
+    record Line(long nanos, String text) {}
 
     private record Replay(LineListener lines, Cause cause) implements StackListener {
         @Override
-        public void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin) {
-        }
+        public void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin) {}
 
         @Override
-        public void threadsAtEnd(List<ThreadState> threads) {
-        }
+        public void threadsAtEnd(List<ThreadState> threads) {}
 
         @Override
-        public void stalled(Stall stall) {
-        }
+        public void stalled(Stall stall) {}
     }
 
     SampleRun(long seed) {
@@ -64,9 +61,20 @@ final class SampleRun {
 
     /** Starts a node, which begins with this sample. */
     SimulatedNode start(NodeFactory program, String sample) {
-        SimulatedNode node = program.create(new NodeContext(loop, "n0",
-                line -> printed.add(new Line(loop.now(), line.text())), log::add, Dice.of(seed, "n0"),
-                disk::orElseThrow, () -> 0, seed % 4 != 0, PATIENCE, replay, Optional.empty()));
+        SimulatedNode node =
+                program.create(
+                        new NodeContext(
+                                loop,
+                                "n0",
+                                line -> printed.add(new Line(loop.now(), line.text())),
+                                log::add,
+                                Dice.of(seed, "n0"),
+                                disk::orElseThrow,
+                                () -> 0,
+                                seed % 4 != 0,
+                                PATIENCE,
+                                replay,
+                                Optional.empty()));
         node.start();
         node.receive(message(sample));
         return node;
@@ -86,8 +94,8 @@ final class SampleRun {
         samples.stream().skip(1).map(SampleRun::message).forEach(node::receive);
         pass(SAMPLE_MILLIS);
         node.kill();
-        return List.of(new WeakReference<>(node),
-                new WeakReference<>(node.state().orElseThrow().getClass().getClassLoader()));
+        return List.of(
+                new WeakReference<>(node), new WeakReference<>(node.state().orElseThrow().getClass().getClassLoader()));
     }
 
     /** How many of these objects survive garbage collections. Cleaners and caches let go on other threads. */

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Stalls are few, and a run can be repeated from the list of its stalls. */
 class StallsTest {
     private static final SampleProgram SAMPLES = SampleProgram.named("ProcessSamples");
+
     /** With these, a {@link SampleRun} has stalls. */
     private static final List<Integer> SEEDS = List.of(1, 2, 3, 5, 6, 7);
 
@@ -29,7 +30,8 @@ class StallsTest {
         for (int seed : SEEDS) {
             List<String> stalls = stallsOf(program, seed, "race");
             assertFalse(stalls.isEmpty());
-            assertEquals(new SampleRun(seed).finish(program, "race").history(),
+            assertEquals(
+                    new SampleRun(seed).finish(program, "race").history(),
                     new SampleRun(seed).finish(program.stallingAt(StallPlaces.of(stalls)), "race").history());
         }
     }
@@ -38,10 +40,16 @@ class StallsTest {
     void theTimerOfAnIdleNodeSoonStopsStalling() {
         ThreadedProgram program = SAMPLES.load();
         for (int seed : SEEDS) {
-            List<Long> ticks = new SampleRun(seed).finish(program, "ticks").history().stream()
-                    .filter(line -> line.text().equals("tick")).map(SampleRun.Line::nanos).toList();
-            long late = IntStream.range(1, ticks.size())
-                    .filter(i -> ticks.get(i) - ticks.get(i - 1) > TimeUnit.MILLISECONDS.toNanos(100)).count();
+            List<Long> ticks =
+                    new SampleRun(seed)
+                            .finish(program, "ticks").history().stream()
+                                    .filter(line -> line.text().equals("tick"))
+                                    .map(SampleRun.Line::nanos)
+                                    .toList();
+            long late =
+                    IntStream.range(1, ticks.size())
+                            .filter(i -> ticks.get(i) - ticks.get(i - 1) > TimeUnit.MILLISECONDS.toNanos(100))
+                            .count();
             assertTrue(ticks.size() > 15 && late <= 1, ticks::toString);
         }
     }

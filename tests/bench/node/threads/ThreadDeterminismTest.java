@@ -17,8 +17,15 @@ class ThreadDeterminismTest {
         NodeFactory program = samples.load();
         List<String> histories = IntStream.range(0, SEEDS).mapToObj(seed -> history(program, seed)).toList();
         assertEquals(SEEDS, Set.copyOf(histories).size());
-        Shell.Result other = Shell.in(Shell.home()).run("", Shell.java(getClass().getName(),
-                "-Dsamples=" + samples.classpath().getFirst(), "-Djdk.virtualThreadScheduler.parallelism=4").toArray());
+        Shell.Result other =
+                Shell.in(Shell.home())
+                        .run(
+                                "",
+                                Shell.java(
+                                                getClass().getName(),
+                                                "-Dsamples=" + samples.classpath().getFirst(),
+                                                "-Djdk.virtualThreadScheduler.parallelism=4")
+                                        .toArray());
         assertEquals(0, other.status(), other.err());
         assertIterableEquals(histories, other.out().lines().toList());
     }
@@ -30,16 +37,20 @@ class ThreadDeterminismTest {
     /** The other JVM. */
     static void main() {
         for (int i = 0; i < 2; i++) {
-            Thread.ofPlatform().daemon().start(() -> {
-                while (true) {
-                    Thread.onSpinWait();
-                }
-            });
+            Thread.ofPlatform()
+                    .daemon()
+                    .start(() -> {
+                        while (true) {
+                            Thread.onSpinWait();
+                        }
+                    });
         }
         NodeFactory program =
                 new SampleProgram("ProcessSamples", List.of(Path.of(System.getProperty("samples")))).load();
         IntStream.range(0, SEEDS).boxed().toList().reversed().stream()
                 .gather(Gatherers.mapConcurrent(2, seed -> history(program, seed)))
-                .toList().reversed().forEach(System.out::println);
+                .toList()
+                .reversed()
+                .forEach(System.out::println);
     }
 }

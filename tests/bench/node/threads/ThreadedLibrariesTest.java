@@ -26,17 +26,24 @@ class ThreadedLibrariesTest {
 
     @BeforeAll
     static void compile() throws IOException, InterruptedException {
-        SampleProgram program = SampleProgram.withLibraries(new TestProject(Shell.home()).libraries("echo.java",
-                "--deps=com.fasterxml.jackson.core:jackson-databind:2.22.3", "--deps=com.google.code.gson:gson:2.13.2",
-                "--deps=com.google.guava:guava:33.4.0-jre", "--deps=org.slf4j:slf4j-simple:2.0.17",
-                "--deps=ch.qos.logback:logback-classic:1.5.18"));
+        SampleProgram program =
+                SampleProgram.withLibraries(
+                        new TestProject(Shell.home())
+                                .libraries(
+                                        "echo.java",
+                                        "--deps=com.fasterxml.jackson.core:jackson-databind:2.22.3",
+                                        "--deps=com.google.code.gson:gson:2.13.2",
+                                        "--deps=com.google.guava:guava:33.4.0-jre",
+                                        "--deps=org.slf4j:slf4j-simple:2.0.17",
+                                        "--deps=ch.qos.logback:logback-classic:1.5.18"));
         withSimpleLogger = program.without("logback");
         withLogback = program.without("slf4j-simple");
     }
 
     @TestFactory
     Stream<DynamicTest> theyGiveTheResultsOfARealJvm() throws IOException {
-        return Stream.concat(withSimpleLogger.comparisons(withSimpleLogger.samples(), SEEDS),
+        return Stream.concat(
+                withSimpleLogger.comparisons(withSimpleLogger.samples(), SEEDS),
                 withLogback.comparisons(List.of("slf4j"), SEEDS));
     }
 
@@ -44,11 +51,11 @@ class ThreadedLibrariesTest {
     @Test
     @DisabledIfSystemProperty(named = Coverage.AGENT_PROPERTY, matches = ".+", disabledReason = "JaCoCo keeps classes")
     void aRunLeavesNoThreadOrClassLoader() throws Exception {
-        for (SampleProgram samples : List.of(SampleProgram.named("ThreadSamples"),
-                SampleProgram.named("ConcurrentSamples"), withLogback)) {
+        for (SampleProgram samples :
+                List.of(SampleProgram.named("ThreadSamples"), SampleProgram.named("ConcurrentSamples"), withLogback)) {
             NodeFactory program = samples.load();
-            assertEquals(0, SampleRun.survivors(new SampleRun(1).remains(program, samples.samples())),
-                    samples.mainClass());
+            assertEquals(
+                    0, SampleRun.survivors(new SampleRun(1).remains(program, samples.samples())), samples.mainClass());
             Reference.reachabilityFence(program);
         }
     }
@@ -56,8 +63,13 @@ class ThreadedLibrariesTest {
     @Test
     @DisabledIfSystemProperty(named = Coverage.AGENT_PROPERTY, matches = ".+", disabledReason = "JaCoCo keeps classes")
     void nothingStaysOfAHundredVersions() throws InterruptedException {
-        assertEquals(0, SampleRun.survivors(IntStream.range(0, 100).boxed()
-                .flatMap(seed -> new SampleRun(seed).remains(withLogback.load(), JSON_SAMPLES).stream()).toList()));
+        assertEquals(
+                0,
+                SampleRun.survivors(
+                        IntStream.range(0, 100)
+                                .boxed()
+                                .flatMap(seed -> new SampleRun(seed).remains(withLogback.load(), JSON_SAMPLES).stream())
+                                .toList()));
     }
 
     /** The other half of a gigabyte is for the bench. */

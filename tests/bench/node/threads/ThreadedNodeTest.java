@@ -51,7 +51,8 @@ class ThreadedNodeTest {
         run.pass(120);
         node.kill();
         run.pass(1_000);
-        assertEquals(List.of(0L, 100L, 500L, 550L, 600L),
+        assertEquals(
+                List.of(0L, 100L, 500L, 550L, 600L),
                 run.history().stream().map(line -> TimeUnit.NANOSECONDS.toMillis(line.nanos())).toList());
     }
 

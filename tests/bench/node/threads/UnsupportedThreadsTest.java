@@ -14,37 +14,40 @@ class UnsupportedThreadsTest {
     private static final NodeFactory PROGRAM = SampleProgram.named("UnsupportedSamples").load();
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            socket,                 uses Socket at UnsupportedSamples.java:
-            connection,             uses a connection by http
-            nativeCode,             uses System.loadLibrary
-            internal,               uses VM.isBooted
-            copiedClassInSignature, uses ProcessHandle.onExit
-            unlinkableCopy,         IllegalAccessError
-            packagePrivateMember,   IllegalAccessError
-            brokenInitializer,      Error (
-            deserialization,        ClassNotFoundException
-            reflectedThread,        uses Thread by reflection
-            reflectedInterface,     uses Thread by reflection
-            throughInterface,       uses ThreadGroup.activeCount at UnsupportedSamples.java:
-            reflectedPool,          uses Executors by reflection
-            threadByHandle,         uses Thread by reflection
-            deviceFile,             uses /dev/stdout
-            descriptor,             uses FileDescriptor.out
-            waitInInitializer,      waits in a static initializer
-            waitInParallelStream,   waits in a parallel stream
-            waitInEarlierStream,    waits in a parallel stream
-            calledReference,        uses Thread.activeCount at UnsupportedSamples.java:
-            waitWithProperties,     the monitor of a Properties
-            endlessLoop,            UnsupportedSamples.java:
-            busyWait,               does it loop?
-            busyLoops,              keeps a processor busy
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    socket,                 uses Socket at UnsupportedSamples.java:
+                    connection,             uses a connection by http
+                    nativeCode,             uses System.loadLibrary
+                    internal,               uses VM.isBooted
+                    copiedClassInSignature, uses ProcessHandle.onExit
+                    unlinkableCopy,         IllegalAccessError
+                    packagePrivateMember,   IllegalAccessError
+                    brokenInitializer,      Error (
+                    deserialization,        ClassNotFoundException
+                    reflectedThread,        uses Thread by reflection
+                    reflectedInterface,     uses Thread by reflection
+                    throughInterface,       uses ThreadGroup.activeCount at UnsupportedSamples.java:
+                    reflectedPool,          uses Executors by reflection
+                    threadByHandle,         uses Thread by reflection
+                    deviceFile,             uses /dev/stdout
+                    descriptor,             uses FileDescriptor.out
+                    waitInInitializer,      waits in a static initializer
+                    waitInParallelStream,   waits in a parallel stream
+                    waitInEarlierStream,    waits in a parallel stream
+                    calledReference,        uses Thread.activeCount at UnsupportedSamples.java:
+                    waitWithProperties,     the monitor of a Properties
+                    endlessLoop,            UnsupportedSamples.java:
+                    busyWait,               does it loop?
+                    busyLoops,              keeps a processor busy
+                    """)
     void itIsRefusedEachTimeAndSpoilsNoLaterRun(String sample, String reason) {
         for (int seed = 0; seed < 2; seed++) {
             SampleRun run = new SampleRun(seed);
-            NodeFailure failure = assertThrows(SimulationAbortedException.class, () -> run.finish(PROGRAM, sample),
-                    run::toString).failure();
+            NodeFailure failure =
+                    assertThrows(SimulationAbortedException.class, () -> run.finish(PROGRAM, sample), run::toString)
+                            .failure();
             assertTrue(failure.isUnproven() && failure.reason().contains(reason), failure::reason);
             assertEquals(List.of(), run.lines());
         }
@@ -53,15 +56,18 @@ class UnsupportedThreadsTest {
 
     /** The seeds of this older version keep the histories of processes. */
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            waitWithVector, the monitor of a Vector
-            waitInLine,     the monitor of a PrintStream
-            addHandler,     from --sim-version
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    waitWithVector, the monitor of a Vector
+                    waitInLine,     the monitor of a PrintStream
+                    addHandler,     from --sim-version
+                    """)
     void onlyVersion2RefusesIt(String sample, String reason) {
         NodeFactory earlier = SampleProgram.named("UnsupportedSamples").load(2);
-        String refusal = assertThrows(SimulationAbortedException.class, () -> new SampleRun(0).finish(earlier, sample))
-                .getMessage();
+        String refusal =
+                assertThrows(SimulationAbortedException.class, () -> new SampleRun(0).finish(earlier, sample))
+                        .getMessage();
         assertTrue(refusal.contains(reason), refusal);
         assertEquals(1, new SampleRun(0).finish(PROGRAM, sample).lines().size());
     }

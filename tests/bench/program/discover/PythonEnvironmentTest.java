@@ -12,8 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A Python program that the scorecard finds is started in its project's virtual environment. */
 class PythonEnvironmentTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
     private Path top;
     private Context context;
 
@@ -21,8 +20,13 @@ class PythonEnvironmentTest {
     void makeRepository() throws IOException {
         top = Files.createDirectory(folder.resolve("repository")).toRealPath();
         Shell.program(folder.resolve("bin/python3"), "");
-        context = Contexts.of(Shell.in(top).with("PATH", folder.resolve("bin")), OutputStream.nullOutputStream(),
-                OutputStream.nullOutputStream(), 1, Context.NodeLimits.DEFAULT);
+        context =
+                Contexts.of(
+                        Shell.in(top).with("PATH", folder.resolve("bin")),
+                        OutputStream.nullOutputStream(),
+                        OutputStream.nullOutputStream(),
+                        1,
+                        Context.NodeLimits.DEFAULT);
     }
 
     private Path write(String name, String text) throws IOException {
@@ -44,8 +48,8 @@ class PythonEnvironmentTest {
         Shell.program(top.resolve("kafka/venv/bin/python"), "");
         write("echo/main.py", "");
         write("kafka/main.py", "");
-        assertEquals(List.of("./.venv/bin/python ./echo/main.py", "./kafka/venv/bin/python ./kafka/main.py"),
-                commands());
+        assertEquals(
+                List.of("./.venv/bin/python ./echo/main.py", "./kafka/venv/bin/python ./kafka/main.py"), commands());
     }
 
     @Test
@@ -62,7 +66,8 @@ class PythonEnvironmentTest {
         Shell.program(top.resolve(".venv/bin/python"), "");
         write("pyproject.toml", "[project.scripts]\necho = 'app.echo:main'");
         assertTrue(commands().getFirst().startsWith("./.venv/bin/python -c "), commands()::toString);
-        assertEquals("PYTHONPATH=. ./.venv/bin/python -m app.echo",
+        assertEquals(
+                "PYTHONPATH=. ./.venv/bin/python -m app.echo",
                 shown(PythonPath.asModule(write("app/echo.py", "from . import node"), context).orElseThrow()));
     }
 

@@ -9,8 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a program is made of, whether or not its command names a file. */
 class WatchedFilesTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private void write(String... names) throws IOException {
         for (String name : names) {
@@ -23,20 +22,29 @@ class WatchedFilesTest {
     private List<String> files(String bin) {
         return WatchedFiles.of(BinParser.parse(bin, Contexts.in(folder)), Contexts.in(folder)).stream()
                 .filter(file -> file.startsWith(folder))
-                .map(file -> folder.relativize(file).toString()).sorted().toList();
+                .map(file -> folder.relativize(file).toString())
+                .sorted()
+                .toList();
     }
 
     @Test
     void aFileThatIsNamedIsEnough() throws IOException {
         write("node.sh", "other.sh");
-        assertEquals(List.of(folder.resolve("node.sh")), WatchedFiles.of(BinParser.parse("sh ./node.sh",
-                Contexts.in(folder)), Contexts.in(folder)),
+        assertEquals(
+                List.of(folder.resolve("node.sh")),
+                WatchedFiles.of(BinParser.parse("sh ./node.sh", Contexts.in(folder)), Contexts.in(folder)),
                 "nobody edits the shell");
     }
 
     @Test
     void aCommandWithoutAFileHasTheSourcesWhereItIsStarted() throws IOException {
-        write("node/__main__.py", "lib.py", "state.json", "store/echo/old.py", ".venv/lib/a.py", "target/b.py",
+        write(
+                "node/__main__.py",
+                "lib.py",
+                "state.json",
+                "store/echo/old.py",
+                ".venv/lib/a.py",
+                "target/b.py",
                 "._lib.py");
         assertEquals(List.of("lib.py", "node/__main__.py"), files("sh -m node"));
         assertEquals(List.of("lib.py", "node/__main__.py"), files("DEBUG=1 sh -m node"));

@@ -13,17 +13,21 @@ import org.junit.jupiter.api.io.TempDir;
 /** The bench's compiled helper stands in for a script's helper only where that makes no difference. */
 class CompiledHelperTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private Build build(String addedToHelper, String addedToScript) throws IOException {
-        Files.writeString(folder.resolve("Maelstrom.java"),
+        Files.writeString(
+                folder.resolve("Maelstrom.java"),
                 Files.readString(Shell.home().resolve("lib/Maelstrom.java")) + addedToHelper);
-        Path script = Files.writeString(folder.resolve("node.java"), """
-                //DEPS tools.jackson.core:jackson-databind:3.2.4
-                //SOURCES Maelstrom.java
-                class Main { void main() { Maelstrom.serve(_ -> { }); } }
-                """ + addedToScript);
+        Path script =
+                Files.writeString(
+                        folder.resolve("node.java"),
+                        """
+                        //DEPS tools.jackson.core:jackson-databind:3.2.4
+                        //SOURCES Maelstrom.java
+                        class Main { void main() { Maelstrom.serve(_ -> { }); } }
+                        """
+                                + addedToScript);
         Context context = Contexts.of(Shell.in(folder), System.out, System.err, 1, Context.NodeLimits.DEFAULT);
         return new Builder(context, Contexts.cache(folder.resolve("cache")), BareMachine.BIN.resolve("jbang"))
                 .build(script);

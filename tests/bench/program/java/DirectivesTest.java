@@ -16,8 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A script's lines for JBang, its aliases and its project mean here what they mean there. */
 class DirectivesTest {
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
     private Builder builder;
@@ -40,32 +39,40 @@ class DirectivesTest {
         for (String name : List.of("A", "B", "C", "D", "lib/E")) {
             write(name + ".java", "class " + name.replace("lib/", "") + " { }");
         }
-        Path script = write("node.java", """
-                //JAVA 25+ // for records
-                //SOURCES A.java // was F.java
-                //SOURCES B.java //\tand more
-                //SOURCES 'C.java'
-                //SOURCES D.java,  "lib/E.java"; // both
-                void main() { List.of(new A(), new B(), new C(), new D(), new E()); }
-                """);
+        Path script =
+                write(
+                        "node.java",
+                        """
+                        //JAVA 25+ // for records
+                        //SOURCES A.java // was F.java
+                        //SOURCES B.java //\tand more
+                        //SOURCES 'C.java'
+                        //SOURCES D.java,  "lib/E.java"; // both
+                        void main() { List.of(new A(), new B(), new C(), new D(), new E()); }
+                        """);
         assertEquals("node", builder.build(script).mainClass());
     }
 
     @Tag("slow")
     @Test
     void theLinePreviewAllowsPreviewFeatures() throws IOException {
-        Build build = builder.build(write("node.java", """
-                //JAVA 25+
-                //PREVIEW
-                void main(String... args) { IO.println(args.length instanceof byte); }
-                """));
+        Build build =
+                builder.build(
+                        write(
+                                "node.java",
+                                """
+                                //JAVA 25+
+                                //PREVIEW
+                                void main(String... args) { IO.println(args.length instanceof byte); }
+                                """));
         assertEquals("true\n", Shell.in(folder).run("", builder.launcher(build)).out());
     }
 
     @Tag("slow")
     @Test
     void theLineMainNamesTheMainClass() throws IOException {
-        String classes = """
+        String classes =
+                """
                 class First { public static void main(String... args) { } }
                 class Second { public static void main(String... args) { } }
                 """;
@@ -82,33 +89,42 @@ class DirectivesTest {
     @ValueSource(strings = {"pom.xml mvn package", "build.gradle.kts gradle installDist"})
     void aFileOfAProjectIsBuiltByThatProject(String tool) throws IOException {
         write(tool.split(" ")[0], "");
-        Path script = write("src/main/java/org/example/Node.java", """
-                package org.example;
-                class Node {
-                    public static void main(String... args) { Maelstrom.serve(_ -> { }); }
-                }
-                """);
+        Path script =
+                write(
+                        "src/main/java/org/example/Node.java",
+                        """
+                        package org.example;
+                        class Node {
+                            public static void main(String... args) { Maelstrom.serve(_ -> { }); }
+                        }
+                        """);
         BuildException e = assertThrows(BuildException.class, () -> builder.build(script));
-        assertTrue(Stream.of(folder + ": ", tool.split(" ", 2)[1], "--bin").allMatch(e.getMessage()::contains),
+        assertTrue(
+                Stream.of(folder + ": ", tool.split(" ", 2)[1], "--bin").allMatch(e.getMessage()::contains),
                 e.getMessage());
     }
 
     private Shell.Result judge(String bin) {
-        return MaelstromCommand.run(folder, "test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--bin",
-                bin);
+        return MaelstromCommand.run(
+                folder, "test", "-w", "echo", "--node-count", "1", "--time-limit", "1", "--bin", bin);
     }
 
     @Tag("slow")
     @Test
     void anAliasOfJBangIsItsScriptWithItsArguments() throws IOException {
-        write(".jbang/jbang-catalog.json", """
+        write(
+                ".jbang/jbang-catalog.json",
+                """
                 {"aliases": {
                   "my-node": {"script-ref": "../nodes/my_node.java", "arguments": ["loud"]},
                   "tuned": {"script-ref": "../nodes/my_node.java", "java-options": ["-Xmx1g"]},
-                  "far": {"script-ref": "https://example.org/node.java"}}}""");
-        write("nodes/my_node.java", Files.readString(Shell.home().resolve("echo.java"))
-                .replace("lib/Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString())
-                .replace("void main() {", "void main(String... args) {\n    if (args.length == 0) return;"));
+                  "far": {"script-ref": "https://example.org/node.java"}}}\
+                """);
+        write(
+                "nodes/my_node.java",
+                Files.readString(Shell.home().resolve("echo.java"))
+                        .replace("lib/Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString())
+                        .replace("void main() {", "void main(String... args) {\n    if (args.length == 0) return;"));
         Shell.Result run = judge("jbang my-node");
         assertEquals(0, run.status(), run.out() + run.err());
         assertComplaint("has options", "tuned");

@@ -13,7 +13,8 @@ import tools.jackson.databind.ObjectMapper;
 class HelperInternalsTest {
 
     /** Three timers wait, each in another way. A task of the last one asks what the bench would, after a timeout. */
-    private static final String PROBE = """
+    private static final String PROBE =
+            """
             import bench.program.java.HelperInternals;
 
             record Ping() {}
@@ -71,11 +72,11 @@ class HelperInternalsTest {
             }
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private static List<String> found(boolean hasErrorOfRpc, boolean hasAlarms) {
-        return List.of("node.sleep: waits true, sleeps true, has main false",
+        return List.of(
+                "node.sleep: waits true, sleeps true, has main false",
                 "node.rpc: waits true, sleeps false, has main false",
                 "node.together: waits true, sleeps false, has main false",
                 "running: waits false",
@@ -103,10 +104,14 @@ class HelperInternalsTest {
     @Test
     void aWaitForAConditionIsNamedAsTheScriptHasWrittenIt() {
         List<Thread> waiters = new ArrayList<>();
-        HandHeldNode.started(node -> node.after(0, () -> {
-            waiters.add(Thread.currentThread());
-            node.waitUntil(() -> false, 1_000);
-        })).pass(1);
+        HandHeldNode.started(node ->
+                        node.after(
+                                0,
+                                () -> {
+                                    waiters.add(Thread.currentThread());
+                                    node.waitUntil(() -> false, 1_000);
+                                }))
+                .pass(1);
         assertEquals(Optional.of("node.waitUntil"), HelperInternals.waitingCall(waiters.getFirst().getStackTrace()));
     }
 
@@ -116,13 +121,16 @@ class HelperInternalsTest {
         Path script = Files.writeString(folder.resolve("probe.java"), PROBE);
         Scripts.compile(Stream.concat(Stream.of(script), helper.stream()).toList(), classes);
         String classpath = classes + File.pathSeparator + System.getProperty("java.class.path"); // its own helper first
-        List<String> command = Stream.concat(Shell.SHORT_LIVED_JAVA.stream(), Stream.of("-cp", classpath, "probe"))
-                .toList();
+        List<String> command =
+                Stream.concat(Shell.SHORT_LIVED_JAVA.stream(), Stream.of("-cp", classpath, "probe")).toList();
         Process node = new ProcessBuilder(command).redirectErrorStream(true).start();
         CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES).execute(node::destroyForcibly); // if it never reports
-        try (Writer input = node.outputWriter(); BufferedReader output = node.inputReader()) {
-            input.write("{'src': 'c0', 'dest': 'n0', 'body': {'type': 'init', 'msg_id': 1, 'node_id': 'n0', "
-                    .concat("'node_ids': ['n0', 'n1']}}\n").replace('\'', '"'));
+        try (Writer input = node.outputWriter();
+                BufferedReader output = node.inputReader()) {
+            input.write(
+                    "{'src': 'c0', 'dest': 'n0', 'body': {'type': 'init', 'msg_id': 1, 'node_id': 'n0', "
+                            .concat("'node_ids': ['n0', 'n1']}}\n")
+                            .replace('\'', '"'));
             input.flush();
             return output.lines().filter(line -> !line.startsWith("{")).toList();
         } finally {

@@ -10,19 +10,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** How the errors of Gradle are read. A script stands in for it. */
 class BuildToolTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     /** Builds a project in which every task but {@code assemble} fails for this reason. */
     private Optional<String> build(String reason) throws Exception {
-        Files.writeString(folder.resolve("gradlew"), """
+        Files.writeString(
+                folder.resolve("gradlew"),
+                """
                 echo $3 >>tasks.txt
                 echo "* What went wrong:
                 %s
 
                 * Try:"
                 [ $3 = assemble ]
-                """.formatted(reason));
+                """
+                        .formatted(reason));
         return BuildTool.GRADLE.build(folder.resolve("build.gradle"), Contexts.in(folder));
     }
 
@@ -35,7 +37,8 @@ class BuildToolTest {
 
     @Test
     void anotherErrorIsQuotedWithItsCause() throws Exception {
-        assertEquals(Optional.of("* What went wrong: Execution failed. > Could not find json:$version."),
+        assertEquals(
+                Optional.of("* What went wrong: Execution failed. > Could not find json:$version."),
                 build("Execution failed.\n  > Could not find json:\\$version."));
     }
 }

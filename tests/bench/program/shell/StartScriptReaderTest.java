@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StartScriptReaderTest {
 
     /** One script a line, with ¶ for its line breaks. */
-    private static final String ADMITTED = """
+    private static final String ADMITTED =
+            """
             exec java -jar "$(dirname "$0")/node.jar" "$@"
             set -euo pipefail¶cd "${0%/*}" || exit 1¶java -cp classes \\¶  Main # the node¶exit $?
             if [[ $BASH_SOURCE = */* ]]; then¶at=${BASH_SOURCE%/*}/¶else¶at=./¶fi¶exec java -jar "$at/node.jar"
@@ -59,7 +60,8 @@ class StartScriptReaderTest {
             """;
 
     /** The second line of each is the reason. */
-    private static final String REFUSED = """
+    private static final String REFUSED =
+            """
             ¶trap 'kill 0' EXIT¶java Main
             ¶[ -d classes ] || mvn -q compile¶java Main
             ¶[ -d classes ] || java Build.java¶java Main
@@ -123,8 +125,7 @@ class StartScriptReaderTest {
             for each in tools; do PATH=$each:$PATH; done¶source setup.sh¶java Main
             """;
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
 
     private final Map<String, String> environment =
             new HashMap<>(Map.of("PATH", Shell.path(), "JAVA_HOME", System.getProperty("java.home")));
@@ -159,7 +160,8 @@ class StartScriptReaderTest {
     @MethodSource("admitted")
     void theseOnlyStartJava(String script) throws IOException {
         StartScriptReader.Result result = read(script);
-        assertEquals(script.contains("2>>"),
+        assertEquals(
+                script.contains("2>>"),
                 assertInstanceOf(OnlyStartsJava.class, result, result::toString).mayRedirectStderr());
     }
 
@@ -196,8 +198,10 @@ class StartScriptReaderTest {
         for (String script : admitted().toList()) {
             for (int i = 0; i < 20; i++) {
                 int at = random.nextInt(script.length());
-                String damaged = script.substring(0, at) + symbols.charAt(random.nextInt(symbols.length()))
-                        + (random.nextBoolean() ? script.substring(at + 1) : "");
+                String damaged =
+                        script.substring(0, at)
+                                + symbols.charAt(random.nextInt(symbols.length()))
+                                + (random.nextBoolean() ? script.substring(at + 1) : "");
                 assertTrue(read(damaged) instanceof Refused || damaged.matches("(?s).*(java|\\.sh).*"), damaged);
             }
         }

@@ -11,7 +11,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The hops of a slow value name the line that it has waited for. Each node here gossips every 700 ms. */
 @Tag("slow")
 class HopWaitsTest {
-    private static final String SCRIPT = """
+    private static final String SCRIPT =
+            """
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
             record Topology() {}
@@ -37,7 +38,8 @@ class HopWaitsTest {
                 %s
             }); }
             """;
-    private static final String PYTHON = """
+    private static final String PYTHON =
+            """
             #!/usr/bin/env python3
             import json, sys, threading, time
             seen = set()
@@ -63,7 +65,8 @@ class HopWaitsTest {
                     fields = {"messages": sorted(seen)} if body["type"] == "read" else {}
                     send(message["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **fields)
             """;
-    private static final String JAVASCRIPT = """
+    private static final String JAVASCRIPT =
+            """
             #!/usr/bin/env node
             const seen = new Set();
             let me;
@@ -83,7 +86,8 @@ class HopWaitsTest {
               send(src, { type: body.type + "_ok", in_reply_to: body.msg_id, messages });
             });
             """;
-    private static final String GO = """
+    private static final String GO =
+            """
             package main
             import ("encoding/json"; "os"; "sync"; "time")
             type object = map[string]any
@@ -116,32 +120,47 @@ class HopWaitsTest {
             }
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     /** Asserts that each hop names this waker, and the line with this code, which is listed. */
     private void assertWaitsFor(String waker, String code, String file, String source) throws IOException {
         Files.writeString(folder.resolve(file), source).toFile().setExecutable(true);
-        Shell.Result result = MaelstromCommand.run(folder, ("test -w broadcast --engine sim --node-count 2 --seed 1v5 "
-                + "--time-limit 3 --rate 30 --latency 10 --max-latency 200 --bin " + file).split(" "));
+        Shell.Result result =
+                MaelstromCommand.run(
+                        folder,
+                        ("test -w broadcast --engine sim --node-count 2 --seed 1v5 "
+                                        + "--time-limit 3 --rate 30 --latency 10 --max-latency 200 --bin "
+                                        + file)
+                                .split(" "));
         String screen = result.out() + result.err();
         long line = 1 + source.lines().takeWhile(text -> !text.contains(code)).count();
-        List<String> hops = screen.replaceAll(",\n +", ", ").lines() // a long cell takes two rows
-                .filter(row -> row.matches(".* n\\d → n\\d +gossip .*")).toList();
+        List<String> hops =
+                screen.replaceAll(",\n +", ", ")
+                        .lines() // a long cell takes two rows
+                        .filter(row -> row.matches(".* n\\d → n\\d +gossip .*"))
+                        .toList();
         assertFalse(hops.isEmpty(), screen);
         hops.forEach(hop -> assertTrue(hop.endsWith("  " + waker + ", line " + line), screen));
         assertTrue(screen.lines().anyMatch(row -> row.contains(line + " | ") && row.contains(code)), screen);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            a timer                 | node.every(700, () -> gossip(node)); node.sleep(60_000);
-            node.sleep              | node.sleep(700);
-            the timeout of node.rpc | try { node.rpc(peer, new Ping(), Ping.class, 700); } catch (Exception e) { }
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    a timer                 | node.every(700, () -> gossip(node)); node.sleep(60_000);
+                    node.sleep              | node.sleep(700);
+                    the timeout of node.rpc | try { node.rpc(peer, new Ping(), Ping.class, 700); } catch (Exception e) { }
+                    """)
     void inAScript(String waker, String wait) throws IOException {
-        assertWaitsFor(waker, wait, "node.java", SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java"),
-                "node.after(1, () -> { while (true) {\n" + wait + "\ngossip(node); } });"));
+        assertWaitsFor(
+                waker,
+                wait,
+                "node.java",
+                SCRIPT.formatted(
+                        Shell.home().resolve("lib/Maelstrom.java"),
+                        "node.after(1, () -> { while (true) {\n" + wait + "\ngossip(node); } });"));
     }
 
     @ParameterizedTest
@@ -152,9 +171,12 @@ class HopWaitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"setInterval(gossip, 700);",
-        "for (;; gossip()) await new Promise(wake => setTimeout(wake, 700));",
-        "for (;; gossip()) await require('timers/promises').setTimeout(700);"})
+    @ValueSource(
+            strings = {
+                "setInterval(gossip, 700);",
+                "for (;; gossip()) await new Promise(wake => setTimeout(wake, 700));",
+                "for (;; gossip()) await require('timers/promises').setTimeout(700);"
+            })
     void inJavaScript(String wait) throws IOException {
         Python.assumeSimulated();
         Shell.assumeThereIs("node");
@@ -162,8 +184,11 @@ class HopWaitsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"for { time.Sleep(700 * time.Millisecond)",
-        "for range time.NewTicker(700 * time.Millisecond).C {"})
+    @ValueSource(
+            strings = {
+                "for { time.Sleep(700 * time.Millisecond)",
+                "for range time.NewTicker(700 * time.Millisecond).C {"
+            })
     void inGo(String wait) throws IOException {
         Shell.assumeThereIs("go");
         assertWaitsFor("a timer", wait, "node.go", GO.formatted(wait));

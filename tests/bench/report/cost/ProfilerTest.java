@@ -33,13 +33,18 @@ class ProfilerTest {
         }
 
         boolean answers(Sent request) {
-            return src.equals(request.dest) && dest.equals(request.src) && request.body.has("msg_id")
+            return src.equals(request.dest)
+                    && dest.equals(request.src)
+                    && request.body.has("msg_id")
                     && body.path("in_reply_to").equals(request.body.get("msg_id"));
         }
 
         boolean repeats(Sent earlier) {
-            return at > earlier.at && src.equals(earlier.src) && dest.equals(earlier.dest)
-                    && !body.has("in_reply_to") && Message.withoutIds(text).equals(Message.withoutIds(earlier.text));
+            return at > earlier.at
+                    && src.equals(earlier.src)
+                    && dest.equals(earlier.dest)
+                    && !body.has("in_reply_to")
+                    && Message.withoutIds(text).equals(Message.withoutIds(earlier.text));
         }
     }
 
@@ -48,33 +53,42 @@ class ProfilerTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            lib/examples/retry       | -w broadcast --node-count 3 --rate 10 --latency 700 --nemesis partition,loss
-            broadcast                | -w broadcast --node-count 4 --rate 20 --latency 20 --nemesis kill,duplicate
-            lib/examples/stored_logs | -w kafka --node-count 2 --concurrency 2n --rate 40 --latency 20 --key-count 2
-            lib/examples/leader_log  | -w kafka --node-count 2 --concurrency 2n --rate 60 --latency 50
-            counter                  | -w g-counter --node-count 3 --rate 30 --latency 10 --nemesis pause
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    lib/examples/retry       | -w broadcast --node-count 3 --rate 10 --latency 700 --nemesis partition,loss
+                    broadcast                | -w broadcast --node-count 4 --rate 20 --latency 20 --nemesis kill,duplicate
+                    lib/examples/stored_logs | -w kafka --node-count 2 --concurrency 2n --rate 40 --latency 20 --key-count 2
+                    lib/examples/leader_log  | -w kafka --node-count 2 --concurrency 2n --rate 60 --latency 50
+                    counter                  | -w g-counter --node-count 3 --rate 30 --latency 10 --nemesis pause
+                    """)
     void eachFigureIsWhatTheJournalHas(String script, String options, @TempDir Path classes) throws IOException {
         Scripts scripts = Scripts.compile(List.of(Shell.home().resolve(script + ".java")), classes);
         for (int seed = 1; seed <= SEEDS; seed++) {
             List<Specimen.Timed> events = new ArrayList<>();
-            Scripts.Run played = scripts.run(script.replaceFirst(".*/", ""),
-                    Scripts.parse(List.of((options + " --time-limit 2 --nemesis-interval 0.4").split(" ")), seed),
-                    new ReplyLinker((nanos, event) -> events.add(new Specimen.Timed(nanos, event))));
-            Profile profile = new Run(played.outcome().history(), listener ->
-                    events.forEach(each -> listener.record(each.nanos(), each.event())))
-                    .profiler().profile(Sample.NONE);
+            Scripts.Run played =
+                    scripts.run(
+                            script.replaceFirst(".*/", ""),
+                            Scripts.parse(
+                                    List.of((options + " --time-limit 2 --nemesis-interval 0.4").split(" ")), seed),
+                            new ReplyLinker((nanos, event) -> events.add(new Specimen.Timed(nanos, event))));
+            Profile profile =
+                    new Run(
+                                    played.outcome().history(),
+                                    listener -> events.forEach(each -> listener.record(each.nanos(), each.event())))
+                            .profiler()
+                            .profile(Sample.NONE);
             read(events);
 
             long operations = played.outcome().history().invocations().count();
             assertEquals(operations, profile.operations());
-            assertEquals(played.outcome().stats().serverMessagesPerOp(operations),
-                    profile.messagesPerOperation(), 1e-6);
+            assertEquals(
+                    played.outcome().stats().serverMessagesPerOp(operations), profile.messagesPerOperation(), 1e-6);
             assertTrue(profile.messageCount() > 0);
             profile.messages().forEach(row -> check(row, operations));
-            assertEquals(requests().map(Sent::type).distinct().sorted().map(this::latency).toList(),
-                    profile.requests());
+            assertEquals(
+                    requests().map(Sent::type).distinct().sorted().map(this::latency).toList(), profile.requests());
             assertEquals(pollLag(), profile.pollLag());
         }
     }
@@ -93,20 +107,40 @@ class ProfilerTest {
     }
 
     private void check(Row row, long operations) {
-        List<Sent> own = all.stream().filter(each -> Message.isBetweenServers(each.src, each.dest)
-                && each.type().equals(row.type()) && each.body.has("in_reply_to") == row.isReply()
-                && row.service().equals(each.src.contains("-") ? each.src : each.dest.contains("-") ? each.dest : ""))
-                .toList();
+        List<Sent> own =
+                all.stream()
+                        .filter(each ->
+                                Message.isBetweenServers(each.src, each.dest)
+                                        && each.type().equals(row.type())
+                                        && each.body.has("in_reply_to") == row.isReply()
+                                        && row.service()
+                                                .equals(
+                                                        each.src.contains("-")
+                                                                ? each.src
+                                                                : each.dest.contains("-") ? each.dest : ""))
+                        .toList();
         assertEquals(own.size(), row.count());
         assertEquals((double) own.size() / operations, row.perOperation());
-        assertEquals((double) own.stream().mapToInt(each -> each.text.length()).sum() / operations,
-                row.bytesPerOperation());
-        assertEquals(own.stream().filter(each -> arrival(each).isEmpty() && journal.stream()
-                .anyMatch(event -> event.event() instanceof Event.Lost lost && lost.id() == each.id)).count(),
+        assertEquals(
+                (double) own.stream().mapToInt(each -> each.text.length()).sum() / operations, row.bytesPerOperation());
+        assertEquals(
+                own.stream()
+                        .filter(each ->
+                                arrival(each).isEmpty()
+                                        && journal.stream()
+                                                .anyMatch(event ->
+                                                        event.event() instanceof Event.Lost lost
+                                                                && lost.id() == each.id))
+                        .count(),
                 row.lost());
         assertEquals(own.stream().filter(each -> own.stream().anyMatch(each::repeats)).count(), row.repeated());
-        assertEquals(own.stream().flatMap(each -> reply(each).stream()).filter(reply -> reply.type().equals("error"))
-                .collect(Collectors.groupingBy(reply -> reply.body.get("code").asString(), Collectors.counting())),
+        assertEquals(
+                own.stream()
+                        .flatMap(each -> reply(each).stream())
+                        .filter(reply -> reply.type().equals("error"))
+                        .collect(
+                                Collectors.groupingBy(
+                                        reply -> reply.body.get("code").asString(), Collectors.counting())),
                 row.refused());
         assertEquals(own.stream().filter(this::cameAfterRetry).count(), row.afterRetry());
     }
@@ -116,42 +150,71 @@ class ProfilerTest {
     }
 
     private Optional<Integer> arrival(Sent message) {
-        return IntStream.range(message.at, journal.size()).boxed()
+        return IntStream.range(message.at, journal.size())
+                .boxed()
                 .filter(at -> journal.get(at).event() instanceof Event.Recv recv && recv.id() == message.id)
                 .findFirst();
     }
 
     private boolean cameAfterRetry(Sent reply) {
-        return all.stream().filter(reply::answers).filter(request -> reply(request).equals(Optional.of(reply)))
-                .anyMatch(request -> all.stream().anyMatch(retry -> retry.nanos > request.nanos
-                        && retry.repeats(request) && retry.at < arrival(reply).orElse(0) && isOfTimer(retry)));
+        return all.stream()
+                .filter(reply::answers)
+                .filter(request -> reply(request).equals(Optional.of(reply)))
+                .anyMatch(request ->
+                        all.stream()
+                                .anyMatch(retry ->
+                                        retry.nanos > request.nanos
+                                                && retry.repeats(request)
+                                                && retry.at < arrival(reply).orElse(0)
+                                                && isOfTimer(retry)));
     }
 
     private boolean isOfTimer(Sent message) {
-        return journal.subList(0, message.at).stream().noneMatch(each -> each.nanos() == message.nanos
-                && each.event() instanceof Event.Recv recv && recv.dest().equals(message.src));
+        return journal.subList(0, message.at).stream()
+                .noneMatch(each ->
+                        each.nanos() == message.nanos
+                                && each.event() instanceof Event.Recv recv
+                                && recv.dest().equals(message.src));
     }
 
     /** Those whose client has just begun an operation that is not final. */
     private Stream<Sent> requests() {
-        int finalPolls = (int) journal.stream().takeWhile(each ->
-                !(each.event() instanceof Event.Operation operation && operation.op().seeksToBeginning())).count();
-        return all.stream().filter(each -> each.at < finalPolls).filter(each -> journal.subList(0, each.at).reversed()
-                .stream().map(Specimen.Timed::event)
-                .filter(event -> event instanceof Event.Operation operation && operation.client().equals(each.src))
-                .limit(1).map(event -> ((Event.Operation) event).op()).anyMatch(op -> op.isInvoke() && !op.isFinal()));
+        int finalPolls =
+                (int)
+                        journal.stream()
+                                .takeWhile(each ->
+                                        !(each.event() instanceof Event.Operation operation
+                                                && operation.op().seeksToBeginning()))
+                                .count();
+        return all.stream()
+                .filter(each -> each.at < finalPolls)
+                .filter(each ->
+                        journal.subList(0, each.at).reversed().stream()
+                                .map(Specimen.Timed::event)
+                                .filter(event ->
+                                        event instanceof Event.Operation operation
+                                                && operation.client().equals(each.src))
+                                .limit(1)
+                                .map(event -> ((Event.Operation) event).op())
+                                .anyMatch(op -> op.isInvoke() && !op.isFinal()));
     }
 
     private Latency latency(String type) {
         List<Sent> own = requests().filter(each -> each.type().equals(type)).toList();
-        return summary(type, own.size(), own.stream().flatMap(request -> reply(request).stream()
-                .filter(reply -> !reply.type().equals("error")).map(reply -> reply.nanos - request.nanos)));
+        return summary(
+                type,
+                own.size(),
+                own.stream()
+                        .flatMap(request ->
+                                reply(request).stream()
+                                        .filter(reply -> !reply.type().equals("error"))
+                                        .map(reply -> reply.nanos - request.nanos)));
     }
 
     private static Latency summary(String type, int count, Stream<Long> nanos) {
         List<Long> sorted = nanos.sorted().toList();
-        return new Latency(type, count, count - sorted.size(), sorted.get(sorted.size() / 2) / 1e6,
-                sorted.getLast() / 1e6);
+        return new Latency(
+                type, count, count - sorted.size(), sorted.get(sorted.size() / 2) / 1e6, sorted.getLast() / 1e6);
     }
 
     private Stream<Sent> answered(String type) {
@@ -160,20 +223,34 @@ class ProfilerTest {
 
     private Optional<Latency> pollLag() {
         List<Sent> sends = answered("send").toList();
-        List<Long> lags = answered("poll").map(poll -> poll.body.get("offsets").propertyNames().stream()
-                .mapToLong(key -> lag(poll, key, sends)).max().orElse(0)).toList();
+        List<Long> lags =
+                answered("poll")
+                        .map(poll ->
+                                poll.body.get("offsets").propertyNames().stream()
+                                        .mapToLong(key -> lag(poll, key, sends))
+                                        .max()
+                                        .orElse(0))
+                        .toList();
         return lags.isEmpty() ? Optional.empty() : Optional.of(summary("poll", lags.size(), lags.stream()));
     }
 
     private long lag(Sent poll, String key, List<Sent> sends) {
         Sent polled = reply(poll).orElseThrow();
-        long next = polled.body.path("msgs").path(key).valueStream().mapToLong(pair -> pair.get(0).asLong() + 1).max()
-                .orElse(poll.body.get("offsets").get(key).asLong());
-        return sends.stream().filter(send -> send.body.get("key").asString().equals(key))
+        long next =
+                polled.body
+                        .path("msgs")
+                        .path(key)
+                        .valueStream()
+                        .mapToLong(pair -> pair.get(0).asLong() + 1)
+                        .max()
+                        .orElse(poll.body.get("offsets").get(key).asLong());
+        return sends.stream()
+                .filter(send -> send.body.get("key").asString().equals(key))
                 .map(send -> reply(send).orElseThrow())
                 .filter(ok -> ok.at < polled.at && ok.body.get("offset").asLong() >= next)
                 .min(Comparator.comparingLong(ok -> ok.body.get("offset").asLong()))
-                .map(ok -> Math.max(0, poll.nanos - ok.nanos)).orElse(0L);
+                .map(ok -> Math.max(0, poll.nanos - ok.nanos))
+                .orElse(0L);
     }
 
     @Test
@@ -193,8 +270,13 @@ class ProfilerTest {
                     default -> body.putObject(name).put("msg_id", 1).putNull(text);
                 }
             }
-            assertEquals(new Header(body.path("type").asString(""), body.path("msg_id").asString(""),
-                    body.path("in_reply_to").asString(""), "", body.path("key").asString("")),
+            assertEquals(
+                    new Header(
+                            body.path("type").asString(""),
+                            body.path("msg_id").asString(""),
+                            body.path("in_reply_to").asString(""),
+                            "",
+                            body.path("key").asString("")),
                     Header.of(Json.text(body)));
         }
     }

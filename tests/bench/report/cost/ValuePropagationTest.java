@@ -28,8 +28,9 @@ class ValuePropagationTest {
     private long send(long millis, String src, String dest, String body, long arrival) {
         long id = events.size();
         at(millis, new Event.Send(id, src, dest, body.replace('\'', '"')));
-        at(Math.abs(arrival), arrival < 0 ? new Event.Lost(id, src, dest, Event.Loss.CUT)
-                : new Event.Recv(id, src, dest));
+        at(
+                Math.abs(arrival),
+                arrival < 0 ? new Event.Lost(id, src, dest, Event.Loss.CUT) : new Event.Recv(id, src, dest));
         return id;
     }
 
@@ -43,13 +44,24 @@ class ValuePropagationTest {
     }
 
     private static List<String> hops(Route route) {
-        return route.hops().stream().map(hop -> "%s %s waited %d travelled %d".formatted(hop.src(), hop.dest(),
-                hop.waitedNanos() / MILLI, hop.travelledNanos() / MILLI)).toList();
+        return route.hops().stream()
+                .map(hop ->
+                        "%s %s waited %d travelled %d"
+                                .formatted(
+                                        hop.src(), hop.dest(), hop.waitedNanos() / MILLI, hop.travelledNanos() / MILLI))
+                .toList();
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"'value':7", "'values':[7]", "'seen':{'7':true}", "'log':[['n0',1,[7]]]",
-        "'entries':[{'count':1,'value':7}]", "'by_node':{'n0':[7]}"})
+    @ValueSource(
+            strings = {
+                "'value':7",
+                "'values':[7]",
+                "'seen':{'7':true}",
+                "'log':[['n0',1,[7]]]",
+                "'entries':[{'count':1,'value':7}]",
+                "'by_node':{'n0':[7]}"
+            })
     void eachHopHasItsWaitAndItsTravel(String field) {
         broadcast(10, "n0", 7);
         send(40, "n0", "n1", "{'type':'news'," + field + "}", 140);
@@ -71,7 +83,8 @@ class ValuePropagationTest {
         send(200, "n0", "n1", "{'type':'news','values':[1]}", 300);
         send(400, "n1", "n2", "{'type':'news','values':[1]}", 500);
 
-        assertEquals(List.of("n0 n1 waited 190 travelled 100", "n1 n2 waited 100 travelled 100"),
+        assertEquals(
+                List.of("n0 n1 waited 190 travelled 100", "n1 n2 waited 100 travelled 100"),
                 hops(propagation().slowestKnown().orElseThrow()));
     }
 
@@ -80,8 +93,10 @@ class ValuePropagationTest {
         broadcast(10, "n0", 7);
         send(20, "n0", "n1", "{'type':'news','values':[7]}", 30);
         send(20, "n0", "n2", "{'type':'bits','base64':'gA=='}", 30);
-        at(50, new Event.Operation(new Op(0, 50 * MILLI, Op.Type.OK, 0, "read", List.of(7L), null, List.of()), "n2",
-                "c2"));
+        at(
+                50,
+                new Event.Operation(
+                        new Op(0, 50 * MILLI, Op.Type.OK, 0, "read", List.of(7L), null, List.of()), "n2", "c2"));
         send(60, "n1", "n2", "{'type':'news','values':[7]}", 70);
 
         assertEquals(Optional.empty(), propagation().slowestKnown());
@@ -92,11 +107,14 @@ class ValuePropagationTest {
         broadcast(10, "n0", 7);
         send(20, "n0", "n1", "{'type':'news','values':[7]}", 30);
         send(20, "n0", "n2", "{'type':'pull','have':[7]}", 30);
-        at(50, new Event.Operation(new Op(0, 50 * MILLI, Op.Type.OK, 0, "read", List.of(), null, List.of()), "n2",
-                "c2"));
+        at(
+                50,
+                new Event.Operation(
+                        new Op(0, 50 * MILLI, Op.Type.OK, 0, "read", List.of(), null, List.of()), "n2", "c2"));
         send(60, "n1", "n2", "{'type':'news','values':[7]}", 70);
 
-        assertEquals(List.of("n0 n1 waited 10 travelled 10", "n1 n2 waited 30 travelled 10"),
+        assertEquals(
+                List.of("n0 n1 waited 10 travelled 10", "n1 n2 waited 30 travelled 10"),
                 hops(propagation().slowestKnown().orElseThrow()));
     }
 
@@ -115,8 +133,10 @@ class ValuePropagationTest {
     @Test
     void aLostValueHasItsFirstAndItsLastAttempt() {
         broadcast(10, "n0", 7);
-        List<Long> tries = LongStream.of(20, 40, 60)
-                .mapToObj(millis -> send(millis, "n0", "n2", "{'type':'news','value':7}", -millis)).toList();
+        List<Long> tries =
+                LongStream.of(20, 40, 60)
+                        .mapToObj(millis -> send(millis, "n0", "n2", "{'type':'news','value':7}", -millis))
+                        .toList();
 
         assertEquals(List.of(tries.getFirst(), tries.getLast()), propagation().attempts(7L, "n2", 100 * MILLI));
     }

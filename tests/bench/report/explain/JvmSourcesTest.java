@@ -27,13 +27,16 @@ class JvmSourcesTest {
     }
 
     private Path source(String place, String packageName) throws IOException {
-        return Files.writeString(Files.createDirectories(folder.resolve(place)).resolve("Main.java"), """
+        return Files.writeString(
+                Files.createDirectories(folder.resolve(place)).resolve("Main.java"),
+                """
                 /* in %s, and not in
                 package comment; */ package %s;
                 class Main {
                     void run() { }
                 }
-                """.formatted(place, packageName));
+                """
+                        .formatted(place, packageName));
     }
 
     private void compile(Path... sources) throws IOException {
@@ -42,17 +45,24 @@ class JvmSourcesTest {
 
     private List<String> filesOf(Path workingFolder, String... logs) {
         Context context = Contexts.in(workingFolder);
-        SourceFiles files = SourceFiles.of(new Program.Executable(Build.Jdk.current().java(),
-                List.of("-cp", folder.resolve("app/classes").toString(), "Main")), context);
-        return Stream.of(logs).flatMap(log -> SourceAnnotator.ofLoggedStack(SourceLocation.stackIn(log), files)
-                .stream()).map(SourceExcerpt::file).toList();
+        SourceFiles files =
+                SourceFiles.of(
+                        new Program.Executable(
+                                Build.Jdk.current().java(),
+                                List.of("-cp", folder.resolve("app/classes").toString(), "Main")),
+                        context);
+        return Stream.of(logs)
+                .flatMap(log -> SourceAnnotator.ofLoggedStack(SourceLocation.stackIn(log), files).stream())
+                .map(SourceExcerpt::file)
+                .toList();
     }
 
     @Test
     void thePackageTellsFilesOfOneNameApartInAnyModuleAndFolder() throws IOException {
         compile(source("app/src/org/app", "org.app"), source("core/flat", "org.core"));
         assertEquals(List.of("app/src/org/app/Main.java", "core/flat/Main.java"), filesOf(folder, IN_APP, IN_CORE));
-        assertEquals(List.of("Main.java", folder.resolve("core/flat/Main.java").toString()),
+        assertEquals(
+                List.of("Main.java", folder.resolve("core/flat/Main.java").toString()),
                 filesOf(Files.createDirectory(folder.resolve("elsewhere")), IN_APP, IN_CORE));
     }
 

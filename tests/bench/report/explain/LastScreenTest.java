@@ -12,8 +12,12 @@ class LastScreenTest {
     private static final List<String> GAP = List.of("");
 
     private static List<String> steps(int first, int last, int failing) {
-        return IntStream.rangeClosed(first, last).boxed().flatMap(step -> Stream.of(
-                "%s %2d  1.000  A → n0  read".formatted(step == failing ? "✗" : " ", step), "      · a change"))
+        return IntStream.rangeClosed(first, last)
+                .boxed()
+                .flatMap(step ->
+                        Stream.of(
+                                "%s %2d  1.000  A → n0  read".formatted(step == failing ? "✗" : " ", step),
+                                "      · a change"))
                 .toList();
     }
 
@@ -41,13 +45,15 @@ class LastScreenTest {
 
     @Test
     void aLongTraceIsFollowedByItsHeadline() {
-        assertEquals(joined(List.of(listing(3), GAP, HEAD, steps(1, 40, 38), GAP, HEADLINE)),
+        assertEquals(
+                joined(List.of(listing(3), GAP, HEAD, steps(1, 40, 38), GAP, HEADLINE)),
                 rows(steps(1, 40, 38), listing(3)));
     }
 
     @Test
     void aFailingStepThatManyOthersFollowIsRepeated() {
-        assertEquals(joined(List.of(listing(3), GAP, HEAD, steps(1, 40, 9), GAP, HEADLINE, GAP, steps(7, 9, 9))),
+        assertEquals(
+                joined(List.of(listing(3), GAP, HEAD, steps(1, 40, 9), GAP, HEADLINE, GAP, steps(7, 9, 9))),
                 rows(steps(1, 40, 9), listing(3)));
     }
 
@@ -68,8 +74,9 @@ class LastScreenTest {
 
     private static List<String> window(List<String> steps) {
         int height = 22;
-        List<String> page = new LastScreen(HEADLINE, HEAD, joined(List.of(steps, GAP, listing(50))), List.of())
-                .rowsInWindow(height);
+        List<String> page =
+                new LastScreen(HEADLINE, HEAD, joined(List.of(steps, GAP, listing(50))), List.of())
+                        .rowsInWindow(height);
         return page.stream().skip(LastScreen.openingRow(page, height)).limit(height).toList();
     }
 }

@@ -16,7 +16,8 @@ class OldCommitNoteTest {
     private static final String RULE = "must be acknowledged";
 
     /** It has one log, and returns one message for each poll. It refuses a commit under a condition. */
-    private static final String NODE = """
+    private static final String NODE =
+            """
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
             record Send(long msg) {}
@@ -54,7 +55,8 @@ class OldCommitNoteTest {
             """;
 
     /** A client commits the offsets 0 and 1. With a new assignment, it begins again, and repeats both. */
-    private static final String SCENARIO = """
+    private static final String SCENARIO =
+            """
             test -w kafka --nodes n0 --sim-version 5 %s
             ----
             2 s  n0 send [[:send "k" 1]]
@@ -68,15 +70,17 @@ class OldCommitNoteTest {
             10 s  n0 poll nil
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            offset < committed  | PRECONDITION_FAILED | an older offset
-            offset < committed  | CRASH               | an older offset
-            offset <= committed | ABORT               | the same offset again
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    offset < committed  | PRECONDITION_FAILED | an older offset
+                    offset < committed  | CRASH               | an older offset
+                    offset <= committed | ABORT               | the same offset again
+                    """)
     void theNodeIsNotCalledStuck(String condition, String code, String commit) throws IOException {
         String out = failure(condition, code, "--require liveness");
         assertTrue(out.contains("n0 must acknowledge a commit of " + commit), out);
@@ -93,19 +97,27 @@ class OldCommitNoteTest {
     /** The client's polls get the offsets 0, 1 and 2, but the one in the middle fails with its commit. */
     @Test
     void aSkipThatFollowsFromTheRefusalHasTheNote() throws IOException {
-        String out = failure("offset == 1 && commits++ > 0", "PRECONDITION_FAILED", "", """
-                11 s  n0 send [[:send "k" 3]]
-                12 s  n0 poll nil
-                """);
+        String out =
+                failure(
+                        "offset == 1 && commits++ > 0",
+                        "PRECONDITION_FAILED",
+                        "",
+                        """
+                        11 s  n0 send [[:send "k" 3]]
+                        12 s  n0 poll nil
+                        """);
         assertTrue(out.contains("Invalid: poll-skip"), out);
         assertTrue(out.contains(RULE), out);
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            offset == 1    | PRECONDITION_FAILED
-            committed == 1 | TEMPORARILY_UNAVAILABLE
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    offset == 1    | PRECONDITION_FAILED
+                    committed == 1 | TEMPORARILY_UNAVAILABLE
+                    """)
     void aNodeThatRefusesANewOffsetOrIsUnavailableIsStuck(String condition, String code) throws IOException {
         String out = failure(condition, code, "--require liveness");
         assertTrue(out.contains("makes no progress"), out);
@@ -119,7 +131,8 @@ class OldCommitNoteTest {
     }
 
     private String failure(String condition, String code, String options, String... moreSteps) throws IOException {
-        Files.writeString(folder.resolve("node.java"),
+        Files.writeString(
+                folder.resolve("node.java"),
                 NODE.formatted(Shell.home().resolve("lib/Maelstrom.java"), condition, code));
         Files.writeString(folder.resolve("scenario"), SCENARIO.formatted(options) + String.join("", moreSteps));
         Shell.Result result = MaelstromCommand.run(folder, "test", "--scenario", "scenario", "--bin", "node.java");

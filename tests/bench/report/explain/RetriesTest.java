@@ -10,7 +10,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RetriesTest {
 
-    private static final String NODE = """
+    private static final String NODE =
+            """
             //JAVA 25+
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
@@ -30,13 +31,28 @@ class RetriesTest {
             }
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private String explanation(int tries) throws IOException {
         Files.writeString(folder.resolve("lock.java"), NODE.formatted(Shell.home().resolve("lib/Maelstrom.java")));
-        return MaelstromCommand.run(folder, "test", "-w", "echo", "--bin", "lock.java", "--node-count", "1",
-                "--concurrency", "2", "--time-limit", "2", "--seed", "1v5", "--", String.valueOf(tries)).out();
+        return MaelstromCommand.run(
+                        folder,
+                        "test",
+                        "-w",
+                        "echo",
+                        "--bin",
+                        "lock.java",
+                        "--node-count",
+                        "1",
+                        "--concurrency",
+                        "2",
+                        "--time-limit",
+                        "2",
+                        "--seed",
+                        "1v5",
+                        "--",
+                        String.valueOf(tries))
+                .out();
     }
 
     @Test

@@ -26,8 +26,7 @@ class SourceAnnotatorTest {
     private final RecordedStacks stacks = new RecordedStacks();
     private final List<Event> events = new ArrayList<>();
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
     private Path file;
 
     private void source(String name, String text) throws IOException {
@@ -46,8 +45,12 @@ class SourceAnnotatorTest {
         events.addAll(List.of(new Event.Send(id, src, dest, body), new Event.Recv(id, src, dest)));
         stacks.confirm(Set.of(id));
         var listener = stacks.listener(src);
-        listener.wrote("{\"src\": \"%s\", \"dest\": \"%s\", \"body\": %s}".formatted(src, dest, body)
-                .getBytes(StandardCharsets.UTF_8), stack, List.of());
+        listener.wrote(
+                "{\"src\": \"%s\", \"dest\": \"%s\", \"body\": %s}"
+                        .formatted(src, dest, body)
+                        .getBytes(StandardCharsets.UTF_8),
+                stack,
+                List.of());
         listener.wrote(new byte[] {'\n'}, List.of(), List.of());
     }
 
@@ -59,7 +62,8 @@ class SourceAnnotatorTest {
     private List<SourceExcerpt> excerpts(Explanation story) {
         Consumer<Journal> replay = journal -> events.forEach(event -> journal.record(0, event));
         SourceFiles files = SourceFiles.of(new Program.Executable(file, List.of()), Contexts.in(folder));
-        return new SourceAnnotator(replay, new MessageGraph(replay), stacks, files, _ -> Trace.NONE).annotate(story)
+        return new SourceAnnotator(replay, new MessageGraph(replay), stacks, files, _ -> Trace.NONE)
+                .annotate(story)
                 .source();
     }
 
@@ -71,8 +75,11 @@ class SourceAnnotatorTest {
     void theSenderIsTheInnermostOwnFrameThatNoOtherTypePasses() throws IOException {
         source("main.go", "code\n".repeat(30));
         Path library = Files.writeString(Files.createDirectory(folder.resolve("vendor")).resolve("node.go"), "code");
-        send("n0", "n1", "gossip", Stream.concat(Stream.of(new Frame(library.toString(), 1)),
-                frames(3, 10, 20, 30).stream()).toList());
+        send(
+                "n0",
+                "n1",
+                "gossip",
+                Stream.concat(Stream.of(new Frame(library.toString(), 1)), frames(3, 10, 20, 30).stream()).toList());
         send("n0", "c1", "read_ok", frames(3, 15, 30));
         send("n0", "c1", "error", frames(3, 10, 30));
         assertEquals(List.of("n0 sent \"gossip\" to n1 at main.go:10, reached from main.go:20."), sentences());
@@ -99,7 +106,6 @@ class SourceAnnotatorTest {
         assertEquals(List.of("n0 sent \"gossip\" to n1 at peers/tell.go:1."), sentences());
     }
 
-
     @Test
     void aListingIsSafeForATerminal() throws IOException {
         source("main.go", "\n".repeat(8) + "\tfor {\n\t\tsend(\"\u001b]0;title\")\n");
@@ -119,8 +125,11 @@ class SourceAnnotatorTest {
         source("main.go", "code\n".repeat(30));
         send("n0", "n1", "gossip", frames(3, 10));
         send("n0", "c1", "read_ok", frames(3, 15));
-        stacks.listener("n0").wrote("{\"src\":\"n0\",\"dest\":\"n7\",\"body\":{}}\n".getBytes(StandardCharsets.UTF_8),
-                frames(3, 20), List.of());
+        stacks.listener("n0")
+                .wrote(
+                        "{\"src\":\"n0\",\"dest\":\"n7\",\"body\":{}}\n".getBytes(StandardCharsets.UTF_8),
+                        frames(3, 20),
+                        List.of());
         events.add(new Event.NodeChange("n0", Event.State.DEAF, Type.UNKNOWN_DEST.with("n7").toString()));
         assertEquals("n0 printed the line that Maelstrom does not accept at main.go:20.", sentences().getFirst());
     }
@@ -129,11 +138,18 @@ class SourceAnnotatorTest {
     void threadsThatWaitAtOneLineAreCountedAndIdleOnesAreNot() throws IOException {
         source("main.go", "code\n".repeat(30));
         send("c1", "n0", "read", List.of());
-        ThreadState waiter = new ThreadState(Kind.LOCK, frames(7),
-                Optional.of(new LockHolder(frames(7), List.of(), LockHolder.Status.ENDED)), Cause.UNKNOWN);
+        ThreadState waiter =
+                new ThreadState(
+                        Kind.LOCK,
+                        frames(7),
+                        Optional.of(new LockHolder(frames(7), List.of(), LockHolder.Status.ENDED)),
+                        Cause.UNKNOWN);
         stacks.listener("n0").threadsAtEnd(List.of(new ThreadState(Kind.TAKE, frames(20)), waiter, waiter));
-        assertEquals(List.of("At the end, 2 goroutines of n0 wait at main.go:7 for a lock that was locked there by a "
-                + "goroutine that has ended."), sentences());
+        assertEquals(
+                List.of(
+                        "At the end, 2 goroutines of n0 wait at main.go:7 for a lock that was locked there by a "
+                                + "goroutine that has ended."),
+                sentences());
     }
 
     @Test

@@ -9,8 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class SourceFilesTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private Path write(String module) throws IOException {
         return Files.writeString(Files.createDirectory(folder.resolve(module)).resolve("store.go"), "package a\n")

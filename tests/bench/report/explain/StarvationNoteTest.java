@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StarvationNoteTest {
 
     private static final String OPTION = "--allow-starvation";
-    private static final String NODE = """
+    private static final String NODE =
+            """
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
             record Generate() {}
@@ -26,26 +27,29 @@ class StarvationNoteTest {
                 }));
             }
             """;
-    private static final Map<String, String> HANDLERS = Map.of(
-            "correct", "return new GenerateOk(node.id())",
-            "silent", "return null",
-            "busy", "throw new Maelstrom.RpcError(Maelstrom.Code.TEMPORARILY_UNAVAILABLE, \"later\")",
-            "unwritten", "throw new Maelstrom.RpcError(Maelstrom.Code.NOT_SUPPORTED, \"never\")",
-            "crashing", "throw new IllegalStateException()");
+    private static final Map<String, String> HANDLERS =
+            Map.of(
+                    "correct", "return new GenerateOk(node.id())",
+                    "silent", "return null",
+                    "busy", "throw new Maelstrom.RpcError(Maelstrom.Code.TEMPORARILY_UNAVAILABLE, \"later\")",
+                    "unwritten", "throw new Maelstrom.RpcError(Maelstrom.Code.NOT_SUPPORTED, \"never\")",
+                    "crashing", "throw new IllegalStateException()");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            correct   | 3 s kill n0; 4 s n0 generate nil; 5 s restart                      | true
-            busy      | 3 s kill n1; 4 s n0 generate nil; 5 s restart                      | true
-            unwritten | 3 s kill n1; 4 s n0 generate nil; 5 s restart                      | false
-            crashing  | 3 s kill n1; 4 s n0 generate nil; 5 s restart                      | false
-            busy      | 3 s kill n1; 4 s n0 generate nil; 5 s restart; 6 s n0 generate nil | false
-            silent    | 2 s n0 generate nil; 5 s kill n0; 6 s restart                      | false
-            silent    | 3 s begin duplicate; 4 s n0 generate nil; 12 s end duplicate       | false
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    correct   | 3 s kill n0; 4 s n0 generate nil; 5 s restart                      | true
+                    busy      | 3 s kill n1; 4 s n0 generate nil; 5 s restart                      | true
+                    unwritten | 3 s kill n1; 4 s n0 generate nil; 5 s restart                      | false
+                    crashing  | 3 s kill n1; 4 s n0 generate nil; 5 s restart                      | false
+                    busy      | 3 s kill n1; 4 s n0 generate nil; 5 s restart; 6 s n0 generate nil | false
+                    silent    | 2 s n0 generate nil; 5 s kill n0; 6 s restart                      | false
+                    silent    | 3 s begin duplicate; 4 s n0 generate nil; 12 s end duplicate       | false
+                    """)
     void onlyFailuresThatAFaultCanCauseGetTheNote(String node, String steps, boolean getsNote) throws IOException {
         String out = runScenario(node, "--sim-version 5", steps).out();
         assertTrue(out.contains("No generate ever succeeded"), out);
@@ -61,10 +65,13 @@ class StarvationNoteTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            --sim-version 4 | 3 s kill n0; 4 s n0 generate nil; 5 s restart | needs version 5
-            --sim-version 5 | 3 s kill n0; 4 s n0 generate nil              | ends all its faults
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    --sim-version 4 | 3 s kill n0; 4 s n0 generate nil; 5 s restart | needs version 5
+                    --sim-version 5 | 3 s kill n0; 4 s n0 generate nil              | ends all its faults
+                    """)
     void theNoteSaysWhatTheOptionNeeds(String options, String steps, String need) throws IOException {
         String out = runScenario("correct", options, steps).out();
         assertTrue(out.contains(need), out);
@@ -72,8 +79,11 @@ class StarvationNoteTest {
 
     @Test
     void aSweepHasTheNoteToo() {
-        Shell.Result result = run("test -w broadcast --node-count 1 --time-limit 20 --rate 10 --nemesis kill "
-                + "--seeds 3..3v5 --bin", Shell.home().resolve("lib/examples/write_ahead.java"));
+        Shell.Result result =
+                run(
+                        "test -w broadcast --node-count 1 --time-limit 20 --rate 10 --nemesis kill "
+                                + "--seeds 3..3v5 --bin",
+                        Shell.home().resolve("lib/examples/write_ahead.java"));
         assertEquals(1, result.status(), result::toString);
         assertTrue(result.out().contains(OPTION), result::toString);
     }
@@ -85,14 +95,19 @@ class StarvationNoteTest {
     }
 
     private Shell.Result runScenario(String node, String options, String steps) throws IOException {
-        Files.writeString(folder.resolve("scenario"),
+        Files.writeString(
+                folder.resolve("scenario"),
                 "test -w unique-ids --nodes n0,n1 %s\n----\n%s\n".formatted(options, steps.replace("; ", "\n")));
-        return run("test --scenario scenario --bin", Files.writeString(folder.resolve("node.java"),
-                NODE.formatted(Shell.home().resolve("lib/Maelstrom.java"), HANDLERS.get(node))));
+        return run(
+                "test --scenario scenario --bin",
+                Files.writeString(
+                        folder.resolve("node.java"),
+                        NODE.formatted(Shell.home().resolve("lib/Maelstrom.java"), HANDLERS.get(node))));
     }
 
     private Shell.Result run(String command, Path node) {
-        return MaelstromCommand.run(folder,
+        return MaelstromCommand.run(
+                folder,
                 Stream.concat(ShellWords.split(command).stream(), Stream.of(node.toString())).toArray(String[]::new));
     }
 }

@@ -18,8 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class TellingTest {
 
     private static final CasesFile FILE = CasesFile.named("bench/report/explain/stories.txt");
-    private static final Pattern QUESTION =
-            Pattern.compile("(faults|trace|clues|history)(?: (lost))? ->");
+    private static final Pattern QUESTION = Pattern.compile("(faults|trace|clues|history)(?: (lost))? ->");
 
     private final WrittenRun run = new WrittenRun();
 
@@ -30,29 +29,36 @@ class TellingTest {
     @ParameterizedTest
     @MethodSource("cases")
     void aRunIsToldInTheseWords(String text) throws IOException {
-        FILE.check(text, line -> {
-            Matcher question = QUESTION.matcher(line);
-            if (question.matches()) {
-                return answer(question);
-            }
-            run.add(line);
-            return List.of();
-        });
+        FILE.check(
+                text,
+                line -> {
+                    Matcher question = QUESTION.matcher(line);
+                    if (question.matches()) {
+                        return answer(question);
+                    }
+                    run.add(line);
+                    return List.of();
+                });
     }
 
     private List<String> answer(Matcher question) {
         History history = run.history();
         boolean isKnown = !question.group(1).equals("history");
-        Explainer stories = new Explainer(history, isKnown ? run::replay : _ -> { });
+        Explainer stories = new Explainer(history, isKnown ? run::replay : _ -> {});
         if (question.group(2) == null) {
             return stories.stories().faults();
         }
         return stories.tell(Map.of("workload", new SetFull("broadcast").check(history))).stream()
-                .flatMap(story -> (switch (question.group(1)) {
-                    case "trace" -> ExplanationLayout.whole(stories.stories().trace(story)).table(100);
-                    case "clues" -> List.of("value %s, messages %s".formatted(story.value(),
-                            story.finding().messages()));
-                    default -> story.text();
-                }).stream()).toList();
+                .flatMap(story ->
+                        (switch (question.group(1)) {
+                                    case "trace" -> ExplanationLayout.whole(stories.stories().trace(story)).table(100);
+                                    case "clues" ->
+                                            List.of(
+                                                    "value %s, messages %s"
+                                                            .formatted(story.value(), story.finding().messages()));
+                                    default -> story.text();
+                                })
+                                .stream())
+                .toList();
     }
 }

@@ -32,7 +32,10 @@ class MessageFatesTest {
 
     private static long lostInProfile(Event... events) {
         return new Profiler(replay(events), new MessageGraph(replay(events)), new ValuePropagation(replay()))
-                .profile(Sample.NONE).messages().getFirst().lost();
+                .profile(Sample.NONE)
+                .messages()
+                .getFirst()
+                .lost();
     }
 
     @Test

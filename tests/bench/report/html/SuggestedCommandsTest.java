@@ -15,8 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** A command that a report offers works when somebody pastes it into a shell, in the folder of the run. */
 class SuggestedCommandsTest {
 
-    @TempDir
-    private Path here;
+    @TempDir private Path here;
     private Path folder;
 
     @BeforeEach
@@ -28,8 +27,14 @@ class SuggestedCommandsTest {
     }
 
     private List<String> commands(String engine, List<String> words, Report run) throws IOException {
-        String page = Files.readString(new Report(run.workload(), Optional.of(new StoredCommand(engine, words)),
-                run.results(), run.findings()).write(Optional.empty(), folder));
+        String page =
+                Files.readString(
+                        new Report(
+                                        run.workload(),
+                                        Optional.of(new StoredCommand(engine, words)),
+                                        run.results(),
+                                        run.findings())
+                                .write(Optional.empty(), folder));
         int from = page.indexOf("id=\"head\">") + "id=\"head\">".length();
         JsonNode head = JsonMapper.shared().readTree(page.substring(from, page.indexOf("</script>", from)));
         return head.path("steps").valueStream().map(step -> step.path("command").asString()).toList();
@@ -47,13 +52,23 @@ class SuggestedCommandsTest {
 
     @Test
     void aFileWithAnyNameIsFoundAgain() throws IOException, InterruptedException {
-        for (String name : List.of("node.py", "nodes/my node.py", "it's.py", "-x.py", "~.py", "$(exit 3)", "a\"b`c.py",
-                "\u202eyp.py", "two\nlines")) {
+        for (String name :
+                List.of(
+                        "node.py",
+                        "nodes/my node.py",
+                        "it's.py",
+                        "-x.py",
+                        "~.py",
+                        "$(exit 3)",
+                        "a\"b`c.py",
+                        "\u202eyp.py",
+                        "two\nlines")) {
             Path file = here.resolve(name);
             Files.createDirectories(file.getParent());
             Files.writeString(file, "");
-            String command = commands("live", List.of("test", "-w", "echo", "--bin", file.toString()),
-                    ReportSample.run("lost")).getLast();
+            String command =
+                    commands("live", List.of("test", "-w", "echo", "--bin", file.toString()), ReportSample.run("lost"))
+                            .getLast();
             List<String> words = pasted(command);
             assertEquals(List.of("test", "--engine", "live", "-w", "echo", "--bin"), words.subList(0, 6));
             assertEquals(file, here.resolve(words.getLast()).normalize(), command);
@@ -62,24 +77,45 @@ class SuggestedCommandsTest {
 
     @Test
     void aCommandStaysOneWordAndTheNodesOwnFilesStayWhole() throws IOException, InterruptedException {
-        String command = commands("live", List.of("test", "--bin", "/usr/bin/python3 " + here + "/node.py", "--",
-                "--data", here + "/my data"), ReportSample.run("lost")).getLast();
-        assertEquals(List.of("test", "--engine", "live", "--bin", "/usr/bin/python3 ./node.py", "--", "--data",
-                here + "/my data"), pasted(command));
+        String command =
+                commands(
+                                "live",
+                                List.of(
+                                        "test",
+                                        "--bin",
+                                        "/usr/bin/python3 " + here + "/node.py",
+                                        "--",
+                                        "--data",
+                                        here + "/my data"),
+                                ReportSample.run("lost"))
+                        .getLast();
+        assertEquals(
+                List.of(
+                        "test",
+                        "--engine",
+                        "live",
+                        "--bin",
+                        "/usr/bin/python3 ./node.py",
+                        "--",
+                        "--data",
+                        here + "/my data"),
+                pasted(command));
     }
 
     @Test
     void aGoPackageStaysAPath() throws IOException, InterruptedException {
-        String command = commands("sim", List.of("test", "--bin", "go run -race " + here + "/cmd/kv"),
-                ReportSample.run("lost")).getLast();
+        String command =
+                commands("sim", List.of("test", "--bin", "go run -race " + here + "/cmd/kv"), ReportSample.run("lost"))
+                        .getLast();
         assertEquals("go run -race ./cmd/kv", pasted(command).getLast());
     }
 
     @Test
     void whatLiesInTheHomeOfTheUserDoesNotNameThem() throws IOException, InterruptedException {
         String home = System.getProperty("user.home");
-        String command = commands("live", List.of("test", "--bin", home + "/some where/node.py"),
-                ReportSample.run("lost")).getLast();
+        String command =
+                commands("live", List.of("test", "--bin", home + "/some where/node.py"), ReportSample.run("lost"))
+                        .getLast();
         assertEquals("maelstrom test --engine live --bin ~/'some where/node.py'", command);
     }
 
@@ -87,17 +123,24 @@ class SuggestedCommandsTest {
     void onlyWhatHelpsIsOffered() throws IOException {
         List<String> test = List.of("test", "--seed", "3v5", "--bin", here + "/node.py");
         String again = "maelstrom test --engine sim --seed 3v5 --bin node.py";
-        assertEquals(List.of("maelstrom hint", "maelstrom why --seed 3v5 --bin node.py", again),
+        assertEquals(
+                List.of("maelstrom hint", "maelstrom why --seed 3v5 --bin node.py", again),
                 commands("sim", test, ReportSample.run("lost")));
         EdnMap tooMany = new EdnMap(Keyword.map("valid?", false, "limits", Keyword.map("valid?", false)));
-        assertEquals(List.of("maelstrom hint", again),
+        assertEquals(
+                List.of("maelstrom hint", again),
                 commands("sim", test, new Report("broadcast", Optional.empty(), tooMany, Explanations.NONE)));
-        assertEquals(List.of(again),
-                commands("sim", test, new Report("broadcast", Optional.empty(), EdnMap.NONE.with("valid?", true),
-                        Explanations.NONE)));
-        Files.copy(Shell.home().resolve("tests/released/cb090b7/stored/broadcast/20261218T182506.049/why.json"),
+        assertEquals(
+                List.of(again),
+                commands(
+                        "sim",
+                        test,
+                        new Report(
+                                "broadcast", Optional.empty(), EdnMap.NONE.with("valid?", true), Explanations.NONE)));
+        Files.copy(
+                Shell.home().resolve("tests/released/cb090b7/stored/broadcast/20261218T182506.049/why.json"),
                 folder.resolve("why.json"));
-        assertEquals(List.of("maelstrom hint", again), commands("sim", test, ReportSample.run("lost")),
-                "why has answered");
+        assertEquals(
+                List.of("maelstrom hint", again), commands("sim", test, ReportSample.run("lost")), "why has answered");
     }
 }

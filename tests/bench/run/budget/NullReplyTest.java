@@ -31,10 +31,12 @@ class NullReplyTest {
         String src = "n" + id % 2;
         String dest = "n" + (id + 1) % 2;
         budget.record(loop.now(), new Event.Send(id, src, dest, body, src, Attribution.UNKNOWN, OptionalLong.empty()));
-        loop.after(1_000, () -> {
-            budget.record(loop.now(), new Event.Recv(id, src, dest));
-            bounce(loop, budget, body, sent);
-        });
+        loop.after(
+                1_000,
+                () -> {
+                    budget.record(loop.now(), new Event.Recv(id, src, dest));
+                    bounce(loop, budget, body, sent);
+                });
     }
 
     @Test

@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuietStormTest {
 
     /** A counter whose reads ask all peers for their shares. In a storm, the peers then ask their peers, too. */
-    private static final String NODE = """
+    private static final String NODE =
+            """
             record Add(long delta) {} record AddOk() {}
             record Read() {} record ReadOk(long value) {}
             interface Store { record Read(String key) {} }
@@ -86,8 +87,16 @@ class QuietStormTest {
 
     /** @param habits the first one is the timeout of a request to a peer, in milliseconds */
     private static RunResult run(String habits, Journal journal) {
-        return scripts.run("shares", Catalogue.require("4").test().withSeed(1).withLatestSimVersion()
-                .with(TestOption.QUIET_RUN, true), List.of(habits.split(" ")), journal).outcome();
+        return scripts.run(
+                        "shares",
+                        Catalogue.require("4")
+                                .test()
+                                .withSeed(1)
+                                .withLatestSimVersion()
+                                .with(TestOption.QUIET_RUN, true),
+                        List.of(habits.split(" ")),
+                        journal)
+                .outcome();
     }
 
     @ParameterizedTest

@@ -17,8 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Work that never ends fails a level and shows its line, and wasteful but correct nodes pass. */
 class RunBudgetTest {
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private Shell.Result run(String command, String extension, String mode) {
         return run(command, "1v5", extension, mode);
@@ -26,8 +25,12 @@ class RunBudgetTest {
 
     private Shell.Result run(String command, String seed, String extension, String mode) {
         Path node = Shell.home().resolve("tests/benchmarks/nodes/traffic." + extension);
-        return MaelstromCommand.run(folder, Stream.concat(Stream.of(command.split(" ")),
-                Stream.of("--seed", seed, "--bin", node.toString(), "--", mode)).toArray(String[]::new));
+        return MaelstromCommand.run(
+                folder,
+                Stream.concat(
+                                Stream.of(command.split(" ")),
+                                Stream.of("--seed", seed, "--bin", node.toString(), "--", mode))
+                        .toArray(String[]::new));
     }
 
     private Explanation story() throws IOException {
@@ -44,26 +47,32 @@ class RunBudgetTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            3b | storm    | Forward only new values  | forwards
-            3d | storm    | Forward only new values  | forwards
-            3b | leak     | Start a repeating timer  | ticks
-            3b | resend   | Start a repeating timer  | repeats
-            3c | pingpong | Check what makes the     | returns
-            3b | append   | A message needs each     | ticks
-            4  | leak     | Start a repeating timer  | ticks
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    3b | storm    | Forward only new values  | forwards
+                    3d | storm    | Forward only new values  | forwards
+                    3b | leak     | Start a repeating timer  | ticks
+                    3b | resend   | Start a repeating timer  | repeats
+                    3c | pingpong | Check what makes the     | returns
+                    3b | append   | A message needs each     | ticks
+                    4  | leak     | Start a repeating timer  | ticks
+                    """)
     void aScriptFailsItsLevel(String level, String mode, String hint, String comment) throws IOException {
         assertFails(run("challenge " + level, "java", mode), hint, comment);
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            self     | n0 forwarded the same request to itself | A node receives what it | delegates
-            selfping | sent a message to itself                | A node receives what it | returns
-            everyone | the same                                | Forward only new values | floods
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    self     | n0 forwarded the same request to itself | A node receives what it | delegates
+                    selfping | sent a message to itself                | A node receives what it | returns
+                    everyone | the same                                | Forward only new values | floods
+                    """)
     void messagesToItselfAreBlamedOnlyIfTheyKeepTheStormGoing(String mode, String fact, String hint, String comment)
             throws IOException {
         assertFails(run("challenge 3b", "java", mode), hint, comment);
@@ -74,11 +83,14 @@ class RunBudgetTest {
     @Tag("go")
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
-    @CsvSource(delimiter = '|', textBlock = """
-            python3 | py | 3b | storm | Forward only new values | forwards
-            go      | go | 3b | storm | Forward only new values | forwards
-            go      | go | 4  | leak  | Start a repeating timer | ticks
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    python3 | py | 3b | storm | Forward only new values | forwards
+                    go      | go | 3b | storm | Forward only new values | forwards
+                    go      | go | 4  | leak  | Start a repeating timer | ticks
+                    """)
     void aProcessFailsItsLevel(String tool, String extension, String level, String mode, String hint, String comment)
             throws IOException {
         if (tool.equals("python3")) {
@@ -92,11 +104,14 @@ class RunBudgetTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            chatty | --node-count 5 --time-limit 5 --rate 10
-            flood  | --node-count 25 --time-limit 2 --rate 30 --latency 100
-            retry  | --node-count 5 --time-limit 10 --rate 100 --nemesis partition --nemesis-interval 20 --stress
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    chatty | --node-count 5 --time-limit 5 --rate 10
+                    flood  | --node-count 25 --time-limit 2 --rate 30 --latency 100
+                    retry  | --node-count 5 --time-limit 10 --rate 100 --nemesis partition --nemesis-interval 20 --stress
+                    """)
     void aWastefulNodePasses(String mode, String options) {
         Shell.Result result = run("test --engine sim -w broadcast " + options, "java", mode);
         assertEquals(0, result.status(), result::toString);

@@ -25,35 +25,47 @@ class ErrorRepliesTest {
         for (String line : ends.lines().toList()) {
             String[] words = line.split(" ", 4);
             int process = Integer.parseInt(words[0]);
-            OpError error = words.length == 4 ? new OpError.Reply(Integer.parseInt(words[2]), words[3])
-                    : words.length == 3 ? OpError.of(words[2]) : null;
+            OpError error =
+                    words.length == 4
+                            ? new OpError.Reply(Integer.parseInt(words[2]), words[3])
+                            : words.length == 3 ? OpError.of(words[2]) : null;
             Object value = workload.equals("broadcast") ? null : List.of();
             recorder.add(0, Op.Type.INVOKE, process, words[1], value, null, List.of());
             recorder.add(1, error == null ? Op.Type.OK : Op.Type.INFO, process, words[1], value, error, List.of());
         }
         TestOptions test = Scripts.parse(List.of("-w", workload, "--node-count", "2", "--concurrency", "2n"), 1);
-        List<Violation> warnings = new LivenessChecker(recorder.history(), op -> test.settings().nodeOf(op.process()),
-                test.newWorkload().coordination(), false).warnings(test.newWorkload()::accesses);
+        List<Violation> warnings =
+                new LivenessChecker(
+                                recorder.history(),
+                                op -> test.settings().nodeOf(op.process()),
+                                test.newWorkload().coordination(),
+                                false)
+                        .warnings(test.newWorkload()::accesses);
         assertEquals(List.of(said), Verdict.of(Map.of(), warnings).complaints());
     }
 
     /** Process 6 is again n0's client, after an unknown outcome. */
     @Test
     void aFailedHandlerIsToldWithItsOwnText() {
-        assertSaid("broadcast", """
+        assertSaid(
+                "broadcast",
+                """
                 0 broadcast
                 0 broadcast 13 want int, got 3.5
                 6 broadcast 13 want int, got 4.5
                 1 read
                 1 read 20 no such key
-                """, "n0 answered 2 broadcast requests with error 13: want int, got 3.5",
+                """,
+                "n0 answered 2 broadcast requests with error 13: want int, got 3.5",
                 "n1 answered 1 read request with error 20: no such key");
     }
 
     /** But a field that is missing is no value, nor is the place of a mistake. */
     @Test
     void errorsThatDifferOnlyInValuesAreOne() {
-        assertSaid("kafka", """
+        assertSaid(
+                "kafka",
+                """
                 0 send
                 0 send 13 no key k7 in {1: [2, 3]}
                 0 send 13 no key k12 in {}
@@ -63,22 +75,27 @@ class ErrorRepliesTest {
                 0 send 13 no field 'key'
                 0 send 13 a.go:7: nil
                 0 send 13 a.go:9: nil
-                """, "n0 answered 2 send requests with error 13: no key k7 in {1: [2, 3]}",
+                """,
+                "n0 answered 2 send requests with error 13: no key k7 in {1: [2, 3]}",
                 "n0 answered 2 send requests with error 13: no log \"8\" for n0",
                 "n0 answered 1 send request with error 13: no field 'msg'");
     }
 
     @Test
     void severalNodesAreOneLineAndAnUnknownCodeIsCalledSo() {
-        assertSaid("txn-rw-register", "0 txn\n0 txn -1 oops\n1 txn -1 oops",
+        assertSaid(
+                "txn-rw-register",
+                "0 txn\n0 txn -1 oops\n1 txn -1 oops",
                 "n0 and 1 more answered 2 transactions with an error without a numeric code that Maelstrom knows: "
                         + "oops");
     }
 
     @Test
     void errorsThatRightNodesSendAreNoNews() {
-        assertSaid("lin-kv", "0 cas\n0 read\n0 cas 22 expected 3\n0 read 20 not found\n0 read 11 no leader\n"
-                + "0 read net-timeout");
+        assertSaid(
+                "lin-kv",
+                "0 cas\n0 read\n0 cas 22 expected 3\n0 read 20 not found\n0 read 11 no leader\n"
+                        + "0 read net-timeout");
     }
 
     /** A cut explains it. Without one, somebody who should have answered did not. */

@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CatchUpTest {
 
     /** Each write goes to all nodes. The argument says how many seconds later n1 applies it. Polls are short. */
-    private static final String NODE = """
+    private static final String NODE =
+            """
             record Topology() {} record TopologyOk() {}
             record Broadcast(long message) {} record BroadcastOk() {}
             record Add(long element) {} record AddOk() {}
@@ -85,8 +86,12 @@ class CatchUpTest {
 
     /** Tests that upstream's checker passes although n1 has nothing, because n1 is not the last to be read. */
     private static List<TestOptions> passedByUpstream(String options) {
-        List<TestOptions> tests = IntStream.rangeClosed(1, 4).mapToObj(seed -> test(options, seed)).filter(test ->
-                run(test, NEVER, Journal.NOBODY).verdicts().get("workload").valid() == Status.VALID).toList();
+        List<TestOptions> tests =
+                IntStream.rangeClosed(1, 4)
+                        .mapToObj(seed -> test(options, seed))
+                        .filter(test ->
+                                run(test, NEVER, Journal.NOBODY).verdicts().get("workload").valid() == Status.VALID)
+                        .toList();
         assertTrue(tests.size() > 0);
         return tests;
     }
@@ -126,8 +131,12 @@ class CatchUpTest {
 
     @Test
     void shortPollsMayTakeLongerThanTheFinalPhase() {
-        TestOptions test = Scripts.parse(List.of(
-                "-w kafka --node-count 1 --time-limit 2 --rate 300 --key-count 1 --require safety".split(" ")), 1);
+        TestOptions test =
+                Scripts.parse(
+                        List.of(
+                                "-w kafka --node-count 1 --time-limit 2 --rate 300 --key-count 1 --require safety"
+                                        .split(" ")),
+                        1);
 
         assertEquals(List.of(), run(test, 0, Journal.NOBODY).verdicts().get("safety").complaints());
     }

@@ -25,7 +25,8 @@ import tools.jackson.databind.node.ObjectNode;
 class RecoveryPhaseTest {
 
     /** The second write falls into the partition, which ends after the last request. */
-    private static final String REGISTERS = """
+    private static final String REGISTERS =
+            """
             test -w lin-kv --nodes n0,n1 --concurrency 2n %s
             ----
             2 s  n0 write [0 1]
@@ -33,6 +34,7 @@ class RecoveryPhaseTest {
             4 s  n0 write [1 2]
             6 s  heal
             """;
+
     private static final String LIVENESS = "--require liveness";
     private static final String SILENCE = "silence";
 
@@ -45,12 +47,13 @@ class RecoveryPhaseTest {
     }
 
     private RunResult run(TestOptions test, FakeNode.Behaviour behaviour) {
-        Journal clock = (nanos, event) -> {
-            seconds = nanos / 1e9;
-            if (event instanceof Event.Send send && Message.isClient(send.src())) {
-                requests.add(send);
-            }
-        };
+        Journal clock =
+                (nanos, event) -> {
+                    seconds = nanos / 1e9;
+                    if (event instanceof Event.Send send && Message.isClient(send.src())) {
+                        requests.add(send);
+                    }
+                };
         return FakeNode.run(test, clock, () -> behaviour).outcome();
     }
 
@@ -64,10 +67,14 @@ class RecoveryPhaseTest {
             return;
         }
         switch (refusals.of(node.id(), message.get("body"))) {
-            case null -> node.reply(message, !type.equals("txn") ? "{'type': '" + type + "_ok'}"
-                    : "{'type': 'txn_ok', 'txn': " + message.at("/body/txn") + "}");
+            case null ->
+                    node.reply(
+                            message,
+                            !type.equals("txn")
+                                    ? "{'type': '" + type + "_ok'}"
+                                    : "{'type': 'txn_ok', 'txn': " + message.at("/body/txn") + "}");
             case Integer code -> node.reply(message, "{'type': 'error', 'code': " + code + ", 'text': 'no'}");
-            case Object reply when reply.equals(SILENCE) -> { }
+            case Object reply when reply.equals(SILENCE) -> {}
             case Object reply -> node.reply(message, reply.toString());
         }
     }
@@ -77,21 +84,28 @@ class RecoveryPhaseTest {
     }
 
     private static String claim(RunResult run) {
-        return run.verdicts().values().stream().flatMap(verdict -> verdict.violations().stream()).findFirst()
-                .orElseThrow().proof().lines(Violation.Clients.BY_PROCESS).getFirst();
+        return run.verdicts().values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
+                .findFirst()
+                .orElseThrow()
+                .proof()
+                .lines(Violation.Clients.BY_PROCESS)
+                .getFirst();
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            --require liveness,                  126, valid
-            --require liveness,                  130, invalid: failed-requests
-            --require liveness --allow-slow,     126, valid
-            --allow-slow,                        140, invalid: failed-requests
-            --allow-starvation,                  130, invalid: failed-requests
-            --require safety,                    130, valid
-            --require liveness --sim-version 4,  130, valid
-            --allow-slow --sim-version 4,         60, invalid: failed-requests
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    --require liveness,                  126, valid
+                    --require liveness,                  130, invalid: failed-requests
+                    --require liveness --allow-slow,     126, valid
+                    --allow-slow,                        140, invalid: failed-requests
+                    --allow-starvation,                  130, invalid: failed-requests
+                    --require safety,                    130, valid
+                    --require liveness --sim-version 4,  130, valid
+                    --allow-slow --sim-version 4,         60, invalid: failed-requests
+                    """)
     void aNodeHasTwoMinutesFromTheEndOfTheLastFault(String options, int recoversAt, String verdict) {
         assertEquals(verdict, run(REGISTERS.formatted(options), between(3, recoversAt, 0)).reason().toString());
     }
@@ -104,12 +118,16 @@ class RecoveryPhaseTest {
 
     /** The write first fails with error 0, inside the partition. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            14                   | failed-requests | which got error 14: no.
-            22                   | failed-requests | which got error 22: no.
-            silence              | no-answers      | which got no answer in time.
-            {'type': 'written'}  | failed-requests | which got a malformed reply
-            """)
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    14                   | failed-requests | which got error 14: no.
+                    22                   | failed-requests | which got error 22: no.
+                    silence              | no-answers      | which got no answer in time.
+                    {'type': 'written'}  | failed-requests | which got a malformed reply
+                    """)
     void theLastAnswerNamesTheFailure(String later, String anomaly, String quote) {
         Object answer = later.matches("\\d+") ? Integer.valueOf(later) : later;
         RunResult run = run(REGISTERS.formatted(LIVENESS), (_, _) -> seconds < 3 ? null : seconds < 20 ? 0 : answer);
@@ -119,16 +137,18 @@ class RecoveryPhaseTest {
 
     @Test
     void anOldVersionKeepsTheCodeOfTheFirstFailure() {
-        RunResult run = run(REGISTERS.formatted("--allow-slow --sim-version 4"),
-                (_, _) -> seconds < 3 ? null : seconds < 6 ? SILENCE : 14);
+        RunResult run =
+                run(
+                        REGISTERS.formatted("--allow-slow --sim-version 4"),
+                        (_, _) -> seconds < 3 ? null : seconds < 6 ? SILENCE : 14);
         assertEquals(List.of("no-answers"), run.reason().anomalies());
         assertTrue(claim(run).contains("error 14"), claim(run));
     }
 
     @Test
     void theProofIsTheFirstOfTheLastFailures() {
-        RunResult run = run(REGISTERS.formatted(LIVENESS).replace("6 s", "5 s  n0 write [1 3]\n6 s"),
-                between(3, 1_000, 0));
+        RunResult run =
+                run(REGISTERS.formatted(LIVENESS).replace("6 s", "5 s  n0 write [1 3]\n6 s"), between(3, 1_000, 0));
         Violation stuck = run.verdicts().get("liveness").violations().getFirst();
         assertEquals(List.of(List.of(1L, 2L)), stuck.operations().stream().map(Op::value).toList());
     }
@@ -156,18 +176,20 @@ class RecoveryPhaseTest {
     @ParameterizedTest
     @CsvSource({"'', never-succeeded", "--stress, 'never-succeeded, failed-requests'"})
     void aRequestThatNeverWorkedIsRepeatedOnlyIfSomethingDisturbedIt(String options, String anomalies) {
-        String scenario = "test -w unique-ids --nodes n0 --require liveness " + options
-                + "\n----\n2 s  n0 generate nil";
+        String scenario =
+                "test -w unique-ids --nodes n0 --require liveness " + options + "\n----\n2 s  n0 generate nil";
         assertEquals("invalid: " + anomalies, run(scenario, (_, _) -> 10).reason().toString());
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            '',                  heal, invalid: never-succeeded
-            --require liveness,  heal, invalid: never-succeeded
-            --allow-starvation,  heal, valid
-            --allow-starvation,  '',   invalid: never-succeeded
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    '',                  heal, invalid: never-succeeded
+                    --require liveness,  heal, invalid: never-succeeded
+                    --allow-starvation,  heal, valid
+                    --allow-starvation,  '',   invalid: never-succeeded
+                    """)
     void onlyItsOwnOptionLetsRecoveryMakeUpForStarvation(String options, String end, String verdict) {
         String scenario = REGISTERS.formatted(options).replace("6 s  heal", end.isEmpty() ? "" : "6 s  heal");
         assertEquals(verdict, run(scenario, between(0, 10, 0)).reason().toString());
@@ -177,34 +199,45 @@ class RecoveryPhaseTest {
     @ParameterizedTest
     @CsvSource({"5, false, invalid: failed-requests", "5, true, valid", "4, true, invalid: failed-requests"})
     void anOutageThatEndsAfterTheRunNeedsAFaultAsItsExcuse(int version, boolean hasFault, String verdict) {
-        String scenario = "test -w txn-list-append --nodes n0,n1 --require liveness --sim-version " + version
-                + "\n----\n" + (hasFault ? "1 s  cut n0 | n1\n2 s  heal\n" : "") + IntStream.range(130, 300)
-                        .mapToObj(i -> "%d.%d s  n0 txn [[:r 0 nil]]\n".formatted(i / 10, i % 10))
-                        .collect(Collectors.joining());
+        String scenario =
+                "test -w txn-list-append --nodes n0,n1 --require liveness --sim-version "
+                        + version
+                        + "\n----\n"
+                        + (hasFault ? "1 s  cut n0 | n1\n2 s  heal\n" : "")
+                        + IntStream.range(130, 300)
+                                .mapToObj(i -> "%d.%d s  n0 txn [[:r 0 nil]]\n".formatted(i / 10, i % 10))
+                                .collect(Collectors.joining());
         assertEquals(verdict, run(scenario, between(22, 60, 30)).reason().essential().toString());
     }
 
     /** Each of 3,000 keys fails once in a partition. */
     private static String manyKeys() {
         return "test -w txn-rw-register --consistency-models read-uncommitted --nodes n0,n1 --require liveness\n----\n"
-                + "2 s  n0 txn [[:w 0 1]]\n3 s  cut n0 | n1\n" + IntStream.rangeClosed(1, 3_000)
-                        .mapToObj("4 s  n0 txn [[:w %d 1] [:r 0 nil]]\n"::formatted).collect(Collectors.joining())
+                + "2 s  n0 txn [[:w 0 1]]\n3 s  cut n0 | n1\n"
+                + IntStream.rangeClosed(1, 3_000)
+                        .mapToObj("4 s  n0 txn [[:w %d 1] [:r 0 nil]]\n"::formatted)
+                        .collect(Collectors.joining())
                 + "9 s  heal\n";
     }
 
     @ParameterizedTest
     @CsvSource({"1234, invalid: failed-requests", "5000, valid"})
     void eachKeyIsRepeated(int stuckKey, String verdict) {
-        RunResult run = run(manyKeys(), (_, body) ->
-                seconds > 3 && (seconds < 9 || body.at("/txn/0/1").asInt() == stuckKey) ? 30 : null);
+        RunResult run =
+                run(
+                        manyKeys(),
+                        (_, body) ->
+                                seconds > 3 && (seconds < 9 || body.at("/txn/0/1").asInt() == stuckKey) ? 30 : null);
         assertEquals(verdict, run.reason().essential().toString());
     }
 
     @Test
     void thePhaseEndsIfThousandsOfKeysAreSlow() {
         Set<JsonNode> refused = new HashSet<>();
-        RunResult run = run(manyKeys(), (_, body) ->
-                seconds > 3 && (seconds < 9 || refused.add(body.at("/txn/0/1"))) ? 30 : null);
+        RunResult run =
+                run(
+                        manyKeys(),
+                        (_, body) -> seconds > 3 && (seconds < 9 || refused.add(body.at("/txn/0/1"))) ? 30 : null);
         assertEquals("valid", run.reason().toString());
         assertTrue(run.findings().stream().anyMatch(finding -> finding.is(Code.RECOVERY_CUT_SHORT)));
         assertTrue(refused.size() < 2_000, refused.size() + " keys were repeated");
@@ -213,10 +246,14 @@ class RecoveryPhaseTest {
     @Test
     void onlyTheLastFailureOfAKeyIsRepeated() {
         run(REGISTERS.formatted(LIVENESS).replace("6 s", "5 s  n0 write [1 3]\n6 s"), between(3, 6, 0));
-        List<String> writes = requests.stream().map(send -> Message.withoutIds(send.body()))
-                .filter(body -> body.contains("\"key\":1")).toList();
-        assertEquals(List.of(2, 3, 3), writes.stream().map(body -> FakeNode.JSON.readTree(body).get("value").asInt())
-                .toList());
+        List<String> writes =
+                requests.stream()
+                        .map(send -> Message.withoutIds(send.body()))
+                        .filter(body -> body.contains("\"key\":1"))
+                        .toList();
+        assertEquals(
+                List.of(2, 3, 3),
+                writes.stream().map(body -> FakeNode.JSON.readTree(body).get("value").asInt()).toList());
     }
 
     /** n0 serves an echo when n1 has answered its ping. If it waits in order, one missing answer holds up all. */
@@ -232,21 +269,27 @@ class RecoveryPhaseTest {
                 }
                 case "ping" -> node.send("n0", "{'type': 'pong', 'ping': " + ping + "}");
                 case "pong" -> answered.add(ping);
-                default -> { }
+                default -> {}
             }
-            List.copyOf(waiting.keySet()).stream().takeWhile(id -> !waitsInOrder || answered.contains(id))
-                    .filter(answered::contains).map(waiting::remove).forEach(request ->
+            List.copyOf(waiting.keySet()).stream()
+                    .takeWhile(id -> !waitsInOrder || answered.contains(id))
+                    .filter(answered::contains)
+                    .map(waiting::remove)
+                    .forEach(request ->
                             node.reply(request, "{'type': 'echo_ok', 'echo': " + request.at("/body/echo") + "}"));
         };
     }
 
     private static TestOptions echoes(String lastLines) {
-        return Scripts.parse(Scripts.scenario("""
-                test -w echo --nodes n0,n1 --require liveness
-                ----
-                2 s  n0 echo "a"
-                3 s  n0 echo "b"
-                """ + lastLines));
+        return Scripts.parse(
+                Scripts.scenario(
+                        """
+                        test -w echo --nodes n0,n1 --require liveness
+                        ----
+                        2 s  n0 echo "a"
+                        3 s  n0 echo "b"
+                        """
+                                + lastLines));
     }
 
     @Test
@@ -265,11 +308,14 @@ class RecoveryPhaseTest {
 
     @Test
     void theLatencyOfAChaosRunEndsWithItsFaults() {
-        TestOptions slow = Scripts.parse(Scripts.scenario("""
-                test -w echo --nodes n0,n1 --stress --latency 3000 --allow-starvation
-                ----
-                2 s  n0 echo "a"
-                """));
+        TestOptions slow =
+                Scripts.parse(
+                        Scripts.scenario(
+                                """
+                                test -w echo --nodes n0,n1 --stress --latency 3000 --allow-starvation
+                                ----
+                                2 s  n0 echo "a"
+                                """));
         assertTrue(run(slow, pinging(false)).isStuck());
         assertFalse(run(slow.with(TestOption.CHAOS, true), pinging(false)).isStuck());
     }

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("slow")
 class HandlerCheckerTest {
 
-    private static final String PYTHON = """
+    private static final String PYTHON =
+            """
             #!/usr/bin/env python3
             import json, sys, time, traceback
             habit, parked = sys.argv[1], []
@@ -48,7 +49,8 @@ class HandlerCheckerTest {
                     reply(request, type="init_ok")
             """;
 
-    private static final String JAVA = """
+    private static final String JAVA =
+            """
             //JAVA 25+
             void reply(String request, String fields) {
                 IO.println("{'src':'n0','dest':'%s','body':{'in_reply_to':%s,%s}}".formatted(
@@ -73,7 +75,8 @@ class HandlerCheckerTest {
             }
             """;
 
-    private static final String GO = """
+    private static final String GO =
+            """
             package main
             import ("encoding/json"; "log"; "os"; "time")
             type object = map[string]any
@@ -107,14 +110,20 @@ class HandlerCheckerTest {
             }
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     /** @param outcome fails, warns or passes */
     private void assertVerdict(String outcome, String file, String source, String habit) throws IOException {
         Files.writeString(folder.resolve(file), source).toFile().setExecutable(true);
-        JsonResult run = JsonResult.run(folder, ("test -w unique-ids --node-count 1 --concurrency 2 "
-                + "--time-limit 8 --allow-slow --seed 1v5 --bin " + file + " -- " + habit).split(" "));
+        JsonResult run =
+                JsonResult.run(
+                        folder,
+                        ("test -w unique-ids --node-count 1 --concurrency 2 "
+                                        + "--time-limit 8 --allow-slow --seed 1v5 --bin "
+                                        + file
+                                        + " -- "
+                                        + habit)
+                                .split(" "));
         assertEquals(outcome.equals("fails") ? 1 : 0, run.status(), run::toString);
         assertEquals(outcome.equals("fails"), run.output().out().contains("failed-handler"), run::toString);
         assertEquals(outcome.equals("warns"), run.codes().contains("excused-exception"), run::toString);
@@ -125,7 +134,9 @@ class HandlerCheckerTest {
 
     @Test
     void aSearchWarnsOfAnExceptionThatOnlyALargerRunShows() throws IOException {
-        Files.writeString(folder.resolve("sum.java"), """
+        Files.writeString(
+                folder.resolve("sum.java"),
+                """
                 //JAVA 25+
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 //SOURCES %s
@@ -148,9 +159,14 @@ class HandlerCheckerTest {
                         });
                     });
                 }
-                """.formatted(Shell.home().resolve("lib/Maelstrom.java")));
-        JsonResult run = JsonResult.run(folder, ("test -w g-counter --node-count 1 --time-limit 2 --rate 10 "
-                + "--require liveness,safety --search-seed 1v5 --bin sum.java").split(" "));
+                """
+                        .formatted(Shell.home().resolve("lib/Maelstrom.java")));
+        JsonResult run =
+                JsonResult.run(
+                        folder,
+                        ("test -w g-counter --node-count 1 --time-limit 2 --rate 10 "
+                                        + "--require liveness,safety --search-seed 1v5 --bin sum.java")
+                                .split(" "));
         assertEquals(0, run.status(), run::toString);
         String warning = run.finding("excused-exception").toString();
         assertTrue(warning.contains("quota has elapsed at sum.java:16, which cost the add"), warning);
@@ -158,9 +174,19 @@ class HandlerCheckerTest {
 
     /** A parked request fails just as the next one arrives, which is then parked, too. */
     @ParameterizedTest
-    @CsvSource({"replies, fails", "silent, fails", "rewords, fails", "sleeps, warns", "sleeps-silent, warns",
-        "sleeps-rewords, warns", "parks, warns", "parks-silent, warns", "sends-silent, fails",
-        "sends-sleeps, passes", "sleeps-long, passes"})
+    @CsvSource({
+        "replies, fails",
+        "silent, fails",
+        "rewords, fails",
+        "sleeps, warns",
+        "sleeps-silent, warns",
+        "sleeps-rewords, warns",
+        "parks, warns",
+        "parks-silent, warns",
+        "sends-silent, fails",
+        "sends-sleeps, passes",
+        "sleeps-long, passes"
+    })
     void python(String habit, String outcome) throws IOException {
         Python.assumeSimulated();
         assertVerdict(outcome, "node.py", PYTHON, habit);
@@ -183,12 +209,15 @@ class HandlerCheckerTest {
 
     /** A Kafka client lists the commits in its operation "assign", and commits in its operation "poll". */
     @ParameterizedTest
-    @CsvSource({"ListCommittedOffsets, --allow-slow, The list_committed_offsets of",
+    @CsvSource({
+        "ListCommittedOffsets, --allow-slow, The list_committed_offsets of",
         "CommitOffsets, --allow-slow, The commit_offsets of",
-        "ListCommittedOffsets, --once, first to list_committed_offsets at"})
+        "ListCommittedOffsets, --once, first to list_committed_offsets at"
+    })
     void aMalformedReplyIsNamedByItsRequest(String request, String option, String expected) throws IOException {
-        String correct = Files.readString(Shell.home().resolve("lib/examples/one_log.java"))
-                .replace("../Maelstrom", Shell.home() + "/lib/Maelstrom");
+        String correct =
+                Files.readString(Shell.home().resolve("lib/examples/one_log.java"))
+                        .replace("../Maelstrom", Shell.home() + "/lib/Maelstrom");
         Files.writeString(folder.resolve("node.java"), correct.replace(request + "Ok", "Misnamed"));
         String test = "test -w kafka --bin node.java --node-count 1 --time-limit 3 --rate 100 --seed 1v5 " + option;
         String output = MaelstromCommand.run(folder, test.split(" ")).out();

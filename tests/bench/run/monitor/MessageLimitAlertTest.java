@@ -12,7 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 class MessageLimitAlertTest {
 
     /** It sends all of its messages at first, when they are far above the limit for each operation so far. */
-    private static final String SCRIPT = """
+    private static final String SCRIPT =
+            """
             record Topology() {}
             record TopologyOk() {}
             record Broadcast() {}
@@ -45,8 +46,19 @@ class MessageLimitAlertTest {
     }
 
     private static TestOptions withLimit(double limit) {
-        return Scripts.parse(List.of("-w", "broadcast", "--node-count", "2", "--rate", "20", "--time-limit", "5",
-                "--max-msgs-per-op", String.valueOf(limit)), 1);
+        return Scripts.parse(
+                List.of(
+                        "-w",
+                        "broadcast",
+                        "--node-count",
+                        "2",
+                        "--rate",
+                        "20",
+                        "--time-limit",
+                        "5",
+                        "--max-msgs-per-op",
+                        String.valueOf(limit)),
+                1);
     }
 
     private static List<String> alerts(Player player, TestOptions test) {

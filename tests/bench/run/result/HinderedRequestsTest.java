@@ -14,8 +14,15 @@ class HinderedRequestsTest {
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
-        scripts = Scripts.compile(Stream.of("lib/examples/write_ahead.java", "echo.java",
-                "tests/broken/broadcast_saved_after_its_reply.java").map(Shell.home()::resolve).toList(), classes);
+        scripts =
+                Scripts.compile(
+                        Stream.of(
+                                        "lib/examples/write_ahead.java",
+                                        "echo.java",
+                                        "tests/broken/broadcast_saved_after_its_reply.java")
+                                .map(Shell.home()::resolve)
+                                .toList(),
+                        classes);
     }
 
     private static String verdict(String node, String scenario) {
@@ -24,33 +31,45 @@ class HinderedRequestsTest {
 
     /** An older version excuses nothing, and keeps its verdict. */
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            write_ahead,                     --sim-version 5 --require safety, valid
-            write_ahead,                     --sim-version 5,                  invalid: never-succeeded
-            write_ahead,                     --sim-version 2 --require safety, invalid: never-succeeded
-            broadcast_saved_after_its_reply, --sim-version 5 --require safety, invalid: lost
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    write_ahead,                     --sim-version 5 --require safety, valid
+                    write_ahead,                     --sim-version 5,                  invalid: never-succeeded
+                    write_ahead,                     --sim-version 2 --require safety, invalid: never-succeeded
+                    broadcast_saved_after_its_reply, --sim-version 5 --require safety, invalid: lost
+                    """)
     void aKillMayHitTheOnlyWrite(String node, String options, String expected) {
-        assertEquals(expected, verdict(node, """
-                test -w broadcast --nodes n0 %s
-                ----
-                3 s  n0 broadcast 83
-                3 s  kill n0 before Files.writeString
-                4 s  restart
-                15 s  n0 read nil :final?
-                """.formatted(options)));
+        assertEquals(
+                expected,
+                verdict(
+                        node,
+                        """
+                        test -w broadcast --nodes n0 %s
+                        ----
+                        3 s  n0 broadcast 83
+                        3 s  kill n0 before Files.writeString
+                        4 s  restart
+                        15 s  n0 read nil :final?
+                        """
+                                .formatted(options)));
     }
 
     /** This node refuses every request. */
     @ParameterizedTest
     @CsvSource({"2, invalid: never-succeeded", "3.5, valid", "13, valid", "15, invalid: never-succeeded"})
     void onlyTheFaultAndItsRecoveryAreExcused(String seconds, String expected) {
-        assertEquals(expected, verdict("echo", """
-                test -w unique-ids --nodes n0,n1 --sim-version 5 --require safety
-                ----
-                3 s  kill n1
-                4 s  restart
-                %s s  n0 generate nil
-                """.formatted(seconds)));
+        assertEquals(
+                expected,
+                verdict(
+                        "echo",
+                        """
+                        test -w unique-ids --nodes n0,n1 --sim-version 5 --require safety
+                        ----
+                        3 s  kill n1
+                        4 s  restart
+                        %s s  n0 generate nil
+                        """
+                                .formatted(seconds)));
     }
 }

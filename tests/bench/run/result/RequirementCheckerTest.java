@@ -27,9 +27,27 @@ class RequirementCheckerTest {
 
     /** What a node does differently from a correct one. */
     enum Habit {
-        NONE, THROWS_MOSTLY, THROWS_RARELY, REFUSES_HALF, N1_REFUSES, FOLLOWERS_REFUSE, REFUSES_LATER, SILENT_LATER,
-        N1_IGNORES_READS, N1_GOES_DEAF, ABORTS_HALF, ABORTS_WRITES, INVENTS, REPEATS, STORES_NOTHING, KEEPS_FIRST,
-        DROPS_COMMITS, LISTING_THROWS, N1_FINDS_NO_KEY, N1_FAILS_CAS, GIVES_UP_HALF
+        NONE,
+        THROWS_MOSTLY,
+        THROWS_RARELY,
+        REFUSES_HALF,
+        N1_REFUSES,
+        FOLLOWERS_REFUSE,
+        REFUSES_LATER,
+        SILENT_LATER,
+        N1_IGNORES_READS,
+        N1_GOES_DEAF,
+        ABORTS_HALF,
+        ABORTS_WRITES,
+        INVENTS,
+        REPEATS,
+        STORES_NOTHING,
+        KEEPS_FIRST,
+        DROPS_COMMITS,
+        LISTING_THROWS,
+        N1_FINDS_NO_KEY,
+        N1_FAILS_CAS,
+        GIVES_UP_HALF
     }
 
     /** The nodes of any workload. They share their memory, so they are correct except for their habit. */
@@ -60,28 +78,32 @@ class RequirementCheckerTest {
             } else if (!(habit == Habit.SILENT_LATER && requests > 10
                     || habit == Habit.N1_IGNORES_READS && isN1 && type.equals("read"))) {
                 int code = errorCode(type, isN1, message.get("body"));
-                node.reply(message, code >= 0 ? "{'type': 'error', 'code': " + code + ", 'text': 'no'}"
-                        : serve(type, message.get("body")).put("type", type + "_ok").toString());
+                node.reply(
+                        message,
+                        code >= 0
+                                ? "{'type': 'error', 'code': " + code + ", 'text': 'no'}"
+                                : serve(type, message.get("body")).put("type", type + "_ok").toString());
             }
         }
 
         /** -1 if the request is served. */
         private int errorCode(String type, boolean isN1, JsonNode body) {
-            int code = switch (habit) {
-                case THROWS_MOSTLY -> requests % 4 != 0 ? 13 : -1;
-                case THROWS_RARELY -> requests == 7 ? 13 : -1;
-                case REFUSES_HALF -> requests % 2 == 0 ? 11 : -1;
-                case N1_REFUSES -> isN1 ? 11 : -1;
-                case FOLLOWERS_REFUSE -> isN1 ? -1 : 11;
-                case REFUSES_LATER -> requests > 300 ? 11 : -1;
-                case ABORTS_HALF -> requests % 2 == 0 ? 30 : -1;
-                case ABORTS_WRITES -> requests > 50 && body.toString().contains("append") ? 30 : -1;
-                case LISTING_THROWS -> type.equals("list_committed_offsets") ? 13 : -1;
-                case N1_FINDS_NO_KEY -> isN1 && type.equals("read") ? 20 : -1;
-                case N1_FAILS_CAS -> isN1 && type.equals("cas") ? 22 : -1;
-                case GIVES_UP_HALF -> requests % 2 == 0 ? 0 : -1;
-                default -> -1;
-            };
+            int code =
+                    switch (habit) {
+                        case THROWS_MOSTLY -> requests % 4 != 0 ? 13 : -1;
+                        case THROWS_RARELY -> requests == 7 ? 13 : -1;
+                        case REFUSES_HALF -> requests % 2 == 0 ? 11 : -1;
+                        case N1_REFUSES -> isN1 ? 11 : -1;
+                        case FOLLOWERS_REFUSE -> isN1 ? -1 : 11;
+                        case REFUSES_LATER -> requests > 300 ? 11 : -1;
+                        case ABORTS_HALF -> requests % 2 == 0 ? 30 : -1;
+                        case ABORTS_WRITES -> requests > 50 && body.toString().contains("append") ? 30 : -1;
+                        case LISTING_THROWS -> type.equals("list_committed_offsets") ? 13 : -1;
+                        case N1_FINDS_NO_KEY -> isN1 && type.equals("read") ? 20 : -1;
+                        case N1_FAILS_CAS -> isN1 && type.equals("cas") ? 22 : -1;
+                        case GIVES_UP_HALF -> requests % 2 == 0 ? 0 : -1;
+                        default -> -1;
+                    };
             if (code >= 0 || !workload.equals("lin-kv") || type.equals("write")) {
                 return code;
             }
@@ -109,8 +131,9 @@ class RequirementCheckerTest {
                 }
                 case "poll" -> {
                     ObjectNode polled = reply.putObject("msgs");
-                    body.get("offsets").forEachEntry((name, from) ->
-                            polled.putPOJO(name, log(name).stream().skip(from.asInt()).toList()));
+                    body.get("offsets")
+                            .forEachEntry((name, from) ->
+                                    polled.putPOJO(name, log(name).stream().skip(from.asInt()).toList()));
                 }
                 case "commit_offsets" -> body.get("offsets").forEachEntry(registers::put);
                 default -> reply.putPOJO("offsets", habit == Habit.DROPS_COMMITS ? Map.of() : registers);
@@ -125,8 +148,12 @@ class RequirementCheckerTest {
         private void read(String key, ObjectNode reply) {
             switch (workload) {
                 case "lin-kv" -> reply.set("value", registers.get(key));
-                case "g-counter" -> reply.put("value", habit == Habit.INVENTS && requests > 20 && requests < 40 ? -1
-                        : values.stream().mapToInt(JsonNode::asInt).sum());
+                case "g-counter" ->
+                        reply.put(
+                                "value",
+                                habit == Habit.INVENTS && requests > 20 && requests < 40
+                                        ? -1
+                                        : values.stream().mapToInt(JsonNode::asInt).sum());
                 default -> {
                     ArrayNode messages = reply.putArray("messages").addAll(values);
                     if (!values.isEmpty() && (habit == Habit.INVENTS || habit == Habit.REPEATS)) {
@@ -139,8 +166,13 @@ class RequirementCheckerTest {
         private void perform(ArrayNode step) {
             String key = step.get(1).asString();
             switch (step.get(0).asString()) {
-                case "r" -> step.set(2, registers.getOrDefault(key,
-                        habit == Habit.INVENTS ? step.numberNode(0) : step.nullNode()).deepCopy());
+                case "r" ->
+                        step.set(
+                                2,
+                                registers
+                                        .getOrDefault(
+                                                key, habit == Habit.INVENTS ? step.numberNode(0) : step.nullNode())
+                                        .deepCopy());
                 case "append" -> ((ArrayNode) registers.computeIfAbsent(key, _ -> step.arrayNode())).add(step.get(2));
                 default -> {
                     if (habit != Habit.STORES_NOTHING && !(habit == Habit.KEEPS_FIRST && registers.containsKey(key))) {
@@ -154,49 +186,58 @@ class RequirementCheckerTest {
     /** Runs the official test of a level without its faults, as one run of each search does. */
     private static Scripts.Run run(String level, Habit habit, boolean isRequired) {
         Catalogue.Challenge challenge = Catalogue.named(level).orElseThrow();
-        String options = String.join(" ", challenge.options()).replaceAll(" --nemesis \\S+", "")
-                .replace("--rate 1000", "--rate 200").replace("--time-limit 10", "--time-limit 20");
+        String options =
+                String.join(" ", challenge.options())
+                        .replaceAll(" --nemesis \\S+", "")
+                        .replace("--rate 1000", "--rate 200")
+                        .replace("--time-limit 10", "--time-limit 20");
         LazyCluster cluster = new LazyCluster(challenge.workload(), habit);
-        return FakeNode.run(options + (isRequired ? " " + String.join(" ", challenge.requireOption()) : ""),
-                () -> cluster);
+        return FakeNode.run(
+                options + (isRequired ? " " + String.join(" ", challenge.requireOption()) : ""), () -> cluster);
     }
 
     private static List<String> anomalies(Map<String, Verdict> verdicts) {
-        return verdicts.values().stream().filter(verdict -> verdict.valid() == Status.INVALID)
-                .flatMap(verdict -> verdict.violations().stream()).map(Violation::anomaly).toList();
+        return verdicts.values().stream()
+                .filter(verdict -> verdict.valid() == Status.INVALID)
+                .flatMap(verdict -> verdict.violations().stream())
+                .map(Violation::anomaly)
+                .toList();
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            1,  THROWS_MOSTLY,    failed-requests
-            3a, REFUSES_HALF,     failed-requests
-            1,  SILENT_LATER,     no-answers
-            3a, INVENTS,          left-over
-            3b, N1_REFUSES,       failed-requests
-            3b, N1_IGNORES_READS, no-answers
-            3c, N1_GOES_DEAF,     deaf-node
-            4,  N1_REFUSES,       failed-requests
-            4,  SILENT_LATER,     no-answers
-            4,  INVENTS,          impossible-total
-            5a, DROPS_COMMITS,    no-commit-listed
-            5a, LISTING_THROWS,   failed-requests
-            5b, N1_REFUSES,       failed-requests
-            6a, KEEPS_FIRST,      invisible-write
-            6b, INVENTS,          left-over
-            6c, STORES_NOTHING,   invisible-write
-            7a, THROWS_MOSTLY,    failed-requests
-            7b, N1_FINDS_NO_KEY,  forgotten-key
-            7b, N1_FAILS_CAS,     wrong-cas-failure
-            7c, REFUSES_LATER,    failed-requests
-            7d, N1_IGNORES_READS, no-answers
-            8,  THROWS_MOSTLY,    failed-requests
-            9,  ABORTS_WRITES,    failed-requests
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    1,  THROWS_MOSTLY,    failed-requests
+                    3a, REFUSES_HALF,     failed-requests
+                    1,  SILENT_LATER,     no-answers
+                    3a, INVENTS,          left-over
+                    3b, N1_REFUSES,       failed-requests
+                    3b, N1_IGNORES_READS, no-answers
+                    3c, N1_GOES_DEAF,     deaf-node
+                    4,  N1_REFUSES,       failed-requests
+                    4,  SILENT_LATER,     no-answers
+                    4,  INVENTS,          impossible-total
+                    5a, DROPS_COMMITS,    no-commit-listed
+                    5a, LISTING_THROWS,   failed-requests
+                    5b, N1_REFUSES,       failed-requests
+                    6a, KEEPS_FIRST,      invisible-write
+                    6b, INVENTS,          left-over
+                    6c, STORES_NOTHING,   invisible-write
+                    7a, THROWS_MOSTLY,    failed-requests
+                    7b, N1_FINDS_NO_KEY,  forgotten-key
+                    7b, N1_FAILS_CAS,     wrong-cas-failure
+                    7c, REFUSES_LATER,    failed-requests
+                    7d, N1_IGNORES_READS, no-answers
+                    8,  THROWS_MOSTLY,    failed-requests
+                    9,  ABORTS_WRITES,    failed-requests
+                    """)
     void aLazyNodeFailsItsLevel(String level, Habit habit, String anomaly) {
         Scripts.Run atLevel = run(level, habit, true);
         assertEquals(List.of(anomaly), anomalies(atLevel.verdicts()), atLevel.complaints()::toString);
-        atLevel.verdicts().values().stream().flatMap(verdict -> verdict.violations().stream())
+        atLevel.verdicts().values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
                 .filter(found -> found.anomaly().equals(anomaly))
                 .forEach(found -> assertFalse(found.operations().isEmpty()));
         assertEquals(1, StricterCheck.notes(List.of(atLevel.outcome().reason())).size());
@@ -207,17 +248,19 @@ class RequirementCheckerTest {
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            1,  THROWS_RARELY,    error-reply
-            3a, REPEATS,          repeated-element
-            4,  ABORTS_HALF,
-            5b, NONE,
-            6c, NONE,
-            7c, GIVES_UP_HALF,
-            7b, FOLLOWERS_REFUSE,
-            9,  ABORTS_HALF,
-            9,  FOLLOWERS_REFUSE,
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    1,  THROWS_RARELY,    error-reply
+                    3a, REPEATS,          repeated-element
+                    4,  ABORTS_HALF,
+                    5b, NONE,
+                    6c, NONE,
+                    7c, GIVES_UP_HALF,
+                    7b, FOLLOWERS_REFUSE,
+                    9,  ABORTS_HALF,
+                    9,  FOLLOWERS_REFUSE,
+                    """)
     void lawfulAndRareErrorsPass(String level, Habit habit, String warning) {
         Scripts.Run run = run(level, habit, true);
         assertEquals(Status.VALID, run.ending(), run.complaints()::toString);
@@ -227,9 +270,11 @@ class RequirementCheckerTest {
     @Test
     void aFixedLeaderStallsTheMajority() {
         LazyCluster cluster = new LazyCluster("lin-kv", Habit.FOLLOWERS_REFUSE);
-        Scripts.Run run = FakeNode.run("-w lin-kv --node-count 3 --concurrency 2n --rate 2 --time-limit 2000 "
-                + "--nemesis partition --nemesis-interval 30 --stress --require liveness,safety,majority",
-                () -> cluster);
+        Scripts.Run run =
+                FakeNode.run(
+                        "-w lin-kv --node-count 3 --concurrency 2n --rate 2 --time-limit 2000 "
+                                + "--nemesis partition --nemesis-interval 30 --stress --require liveness,safety,majority",
+                        () -> cluster);
         assertEquals(List.of("stalled-majority"), anomalies(run.verdicts()), run.complaints()::toString);
     }
 
@@ -247,43 +292,65 @@ class RequirementCheckerTest {
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            --node-count 1 --nemesis partition, no-partition
-            --node-count 1 --rate 0,            no-requests
-            --node-count 5 --nemesis partition,
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    --node-count 1 --nemesis partition, no-partition
+                    --node-count 1 --rate 0,            no-requests
+                    --node-count 5 --nemesis partition,
+                    """)
     void aRunMayLeaveItsFaultUntested(String more, String gap) {
         String options = "-w echo " + more;
         Scripts.Run run = FakeNode.run(options, () -> new LazyCluster("echo", Habit.NONE));
-        assertEquals(Optional.ofNullable(gap), FaultCoverage.gap(Scripts.parse(List.of(options.split(" ")), 1),
-                run.outcome().history(), run.verdicts()).map(Finding::code));
+        assertEquals(
+                Optional.ofNullable(gap),
+                FaultCoverage.gap(
+                                Scripts.parse(List.of(options.split(" ")), 1), run.outcome().history(), run.verdicts())
+                        .map(Finding::code));
     }
 
     /** A write times out, n0 reads its value, and n1 does not find the key. An older version misses that. */
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            --require safety,                  invalid: forgotten-key
-            --require safety --sim-version 4,  valid
-            --require majority,                valid
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    --require safety,                  invalid: forgotten-key
+                    --require safety --sim-version 4,  valid
+                    --require majority,                valid
+                    """)
     void aValueThatWasReadProvesThatItsKeyExists(String options, String verdict) {
-        TestOptions test = Scripts.parse(Scripts.scenario("""
-                test -w lin-kv --nodes n0,n1 --concurrency 2n %s
-                ----
-                2 s  n0 write [5 1]
-                3 s  n0 write [0 7]
-                4 s  n0 read [0 nil]
-                5 s  n1 read [0 nil]
-                """.formatted(options)));
-        Scripts.Run run = FakeNode.run(test, Journal.NOBODY, () -> (node, message) -> {
-            if (FakeNode.type(message).equals("read")) {
-                node.reply(message, node.id().equals("n0") ? "{'type': 'read_ok', 'value': 7}"
-                        : "{'type': 'error', 'code': 20}");
-            } else if (FakeNode.type(message).equals("write")) {
-                node.reply(message, message.at("/body/value").asInt() == 7 ? "{'type': 'error', 'code': 0}"
-                        : "{'type': 'write_ok'}");
-            }
-        });
+        TestOptions test =
+                Scripts.parse(
+                        Scripts.scenario(
+                                """
+                                test -w lin-kv --nodes n0,n1 --concurrency 2n %s
+                                ----
+                                2 s  n0 write [5 1]
+                                3 s  n0 write [0 7]
+                                4 s  n0 read [0 nil]
+                                5 s  n1 read [0 nil]
+                                """
+                                        .formatted(options)));
+        Scripts.Run run =
+                FakeNode.run(
+                        test,
+                        Journal.NOBODY,
+                        () ->
+                                (node, message) -> {
+                                    if (FakeNode.type(message).equals("read")) {
+                                        node.reply(
+                                                message,
+                                                node.id().equals("n0")
+                                                        ? "{'type': 'read_ok', 'value': 7}"
+                                                        : "{'type': 'error', 'code': 20}");
+                                    } else if (FakeNode.type(message).equals("write")) {
+                                        node.reply(
+                                                message,
+                                                message.at("/body/value").asInt() == 7
+                                                        ? "{'type': 'error', 'code': 0}"
+                                                        : "{'type': 'write_ok'}");
+                                    }
+                                });
         assertEquals(verdict, run.outcome().reason().toString());
     }
 }

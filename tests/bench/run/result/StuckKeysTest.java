@@ -9,18 +9,31 @@ import org.junit.jupiter.api.Test;
 /** A key on which nothing succeeds for ever is noticed, and one that is only busy is not. */
 class StuckKeysTest {
 
-    private static final String TEST = "-w txn-rw-register --consistency-models read-uncommitted --node-count 1 "
-            + "--time-limit 30 --rate 20 --key-count 4 --max-writes-per-key 1000";
+    private static final String TEST =
+            "-w txn-rw-register --consistency-models read-uncommitted --node-count 1 "
+                    + "--time-limit 30 --rate 20 --key-count 4 --max-writes-per-key 1000";
 
     private static List<Violation> notes(Predicate<String> isRefused) {
-        return FakeNode.run(TEST, () -> (node, message) -> {
-            String txn = message.at("/body/txn").toString();
-            if (FakeNode.type(message).equals("txn")) {
-                node.reply(message, isRefused.test(txn) ? "{'type': 'error', 'code': 30, 'text': 'locked'}"
-                        : "{'type': 'txn_ok', 'txn': " + txn + "}");
-            }
-        }).outcome().advice().values().stream().flatMap(verdict -> verdict.violations().stream())
-                .filter(note -> note.anomaly().equals("stuck-key")).toList();
+        return FakeNode.run(
+                        TEST,
+                        () ->
+                                (node, message) -> {
+                                    String txn = message.at("/body/txn").toString();
+                                    if (FakeNode.type(message).equals("txn")) {
+                                        node.reply(
+                                                message,
+                                                isRefused.test(txn)
+                                                        ? "{'type': 'error', 'code': 30, 'text': 'locked'}"
+                                                        : "{'type': 'txn_ok', 'txn': " + txn + "}");
+                                    }
+                                })
+                .outcome()
+                .advice()
+                .values()
+                .stream()
+                .flatMap(verdict -> verdict.violations().stream())
+                .filter(note -> note.anomaly().equals("stuck-key"))
+                .toList();
     }
 
     @Test

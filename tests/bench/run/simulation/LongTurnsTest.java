@@ -22,19 +22,26 @@ class LongTurnsTest {
 
     @BeforeEach
     void compile(@TempDir Path folder) throws IOException {
-        looping = Scripts.compile("script", """
-                void main() {
-                    Maelstrom.serve(node -> node.after(500, () -> { while (true) { } }));
-                }
-                """, folder).player("script").nodes();
+        looping =
+                Scripts.compile(
+                                "script",
+                                """
+                                void main() {
+                                    Maelstrom.serve(node -> node.after(500, () -> { while (true) { } }));
+                                }
+                                """,
+                                folder)
+                        .player("script")
+                        .nodes();
     }
 
     @Test
     void aRepeatedRunDoesNotWaitForTheLimit() {
         Player first = new Player(looping, Duration.ofSeconds(2));
         RunResult run = first.play(ECHO, Journal.NOBODY);
-        RunResult again = new Player(looping, NO_LIMIT, List.of(), Optional.empty(), first.longTurns())
-                .play(ECHO, Journal.NOBODY);
+        RunResult again =
+                new Player(looping, NO_LIMIT, List.of(), Optional.empty(), first.longTurns())
+                        .play(ECHO, Journal.NOBODY);
 
         assertTrue(run.hasLooped());
         assertEquals(run.failure(), again.failure());

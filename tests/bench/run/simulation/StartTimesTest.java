@@ -25,11 +25,13 @@ class StartTimesTest {
 
     private static Scripts scripts;
 
-    private record Arrival(long nanos, String dest, String type) { }
+    private record Arrival(long nanos, String dest, String type) {}
 
     @BeforeAll
     static void compile(@TempDir Path folder) throws IOException {
-        Scripts.compile("greeter", """
+        Scripts.compile(
+                "greeter",
+                """
                 record Echo(String echo) {}
                 record EchoOk(String echo) {}
                 record Hello(long number) {}
@@ -41,39 +43,45 @@ class StartTimesTest {
                                 node.peers().forEach(peer -> node.send(peer, new Hello(node.random().nextLong()))));
                     });
                 }
-                """, folder);
-        scripts = Scripts.compile("relay", """
-                record Topology(Map<String, List<String>> topology) {}
-                record TopologyOk() {}
-                record Broadcast(long message) {}
-                record BroadcastOk() {}
-                record Read() {}
-                record ReadOk(Set<Long> messages) {}
-                record Relay(List<Long> values) {}
-                final Set<Long> seen = new TreeSet<>();
-                List<String> neighbours = List.of();
-                void main(String[] args) {
-                    Maelstrom.serve(node -> {
-                        node.on(Topology.class, request -> {
-                            neighbours = request.topology().get(node.id());
-                            return new TopologyOk();
-                        });
-                        node.on(Read.class, _ -> new ReadOk(seen));
-                        node.on(Broadcast.class, request -> {
-                            seen.add(request.message());
-                            return new BroadcastOk();
-                        });
-                        node.hear(Relay.class, (relay, _) -> seen.addAll(relay.values()));
-                        node.every(Integer.parseInt(args[0]),
-                                () -> neighbours.forEach(peer -> node.send(peer, new Relay(List.copyOf(seen)))));
-                    });
-                }
-                """, folder);
+                """,
+                folder);
+        scripts =
+                Scripts.compile(
+                        "relay",
+                        """
+                        record Topology(Map<String, List<String>> topology) {}
+                        record TopologyOk() {}
+                        record Broadcast(long message) {}
+                        record BroadcastOk() {}
+                        record Read() {}
+                        record ReadOk(Set<Long> messages) {}
+                        record Relay(List<Long> values) {}
+                        final Set<Long> seen = new TreeSet<>();
+                        List<String> neighbours = List.of();
+                        void main(String[] args) {
+                            Maelstrom.serve(node -> {
+                                node.on(Topology.class, request -> {
+                                    neighbours = request.topology().get(node.id());
+                                    return new TopologyOk();
+                                });
+                                node.on(Read.class, _ -> new ReadOk(seen));
+                                node.on(Broadcast.class, request -> {
+                                    seen.add(request.message());
+                                    return new BroadcastOk();
+                                });
+                                node.hear(Relay.class, (relay, _) -> seen.addAll(relay.values()));
+                                node.every(Integer.parseInt(args[0]),
+                                        () -> neighbours.forEach(peer -> node.send(peer, new Relay(List.copyOf(seen)))));
+                            });
+                        }
+                        """,
+                        folder);
     }
 
     private static List<Arrival> arrivals(int version, long seed) {
         Steps steps = new Steps();
-        assertEquals(List.of(),
+        assertEquals(
+                List.of(),
                 scripts.run("greeter", List.of((GREETERS + version).split(" ")), List.of(), seed, steps).complaints());
         List<Arrival> arrivals = new ArrayList<>();
         steps.replay((nanos, event) -> {
@@ -85,7 +93,9 @@ class StartTimesTest {
     }
 
     private static Set<Long> initTimes(int version, long seed) {
-        return arrivals(version, seed).stream().filter(each -> each.type.equals("init")).map(Arrival::nanos)
+        return arrivals(version, seed).stream()
+                .filter(each -> each.type.equals("init"))
+                .map(Arrival::nanos)
                 .collect(Collectors.toSet());
     }
 
@@ -101,8 +111,12 @@ class StartTimesTest {
     void earlierMessagesWaitForInit() {
         List<Arrival> arrivals = arrivals(LATEST, 1);
         for (String node : List.of("n0", "n1", "n2", "n3", "n4")) {
-            assertEquals(List.of("init", "hello", "hello", "hello", "hello"), arrivals.stream()
-                    .filter(each -> each.dest.equals(node) && !each.type.equals("echo")).map(Arrival::type).toList());
+            assertEquals(
+                    List.of("init", "hello", "hello", "hello", "hello"),
+                    arrivals.stream()
+                            .filter(each -> each.dest.equals(node) && !each.type.equals("echo"))
+                            .map(Arrival::type)
+                            .toList());
         }
     }
 
@@ -122,11 +136,17 @@ class StartTimesTest {
 
     /** The median stable latency, as the mean of a few seeds. */
     private static double latencyMillis(int version, String tickMillis) {
-        List<String> test = List.of(("-w broadcast --node-count 5 --topology line --rate 30 --latency 100 "
-                + "--time-limit 10 --sim-version " + version).split(" "));
-        return IntStream.rangeClosed(1, 5).mapToObj(seed -> scripts.run("relay", test, List.of(tickMillis), seed))
+        List<String> test =
+                List.of(
+                        ("-w broadcast --node-count 5 --topology line --rate 30 --latency 100 "
+                                        + "--time-limit 10 --sim-version "
+                                        + version)
+                                .split(" "));
+        return IntStream.rangeClosed(1, 5)
+                .mapToObj(seed -> scripts.run("relay", test, List.of(tickMillis), seed))
                 .mapToDouble(run -> Figures.of(Judge.results(run.verdicts(), Map.of())).medianMillis())
-                .average().orElseThrow();
+                .average()
+                .orElseThrow();
     }
 
     @Test
@@ -134,19 +154,28 @@ class StartTimesTest {
         TestOptions scenario = Scripts.parse(Scripts.scenario(SCENARIO));
         Set<String> greetings = new HashSet<>();
         for (int seed = 100; seed <= 300; seed += 100) {
-            scripts.run("greeter", scenario.withPlan(scenario.plan().withFork(0, seed)), (_, event) -> {
-                if (event instanceof Event.Send send && Header.of(send.body()).type().equals("hello")) {
-                    greetings.add(send.body());
-                }
-            });
+            scripts.run(
+                    "greeter",
+                    scenario.withPlan(scenario.plan().withFork(0, seed)),
+                    (_, event) -> {
+                        if (event instanceof Event.Send send && Header.of(send.body()).type().equals("hello")) {
+                            greetings.add(send.body());
+                        }
+                    });
         }
         assertEquals(6, greetings.size());
     }
 
     @Test
     void noVariantOfAScenarioLosesAMessageFromBeforeTheLastStart() {
-        long links = SingleFaultMutations.of(Scripts.parse(Scripts.scenario(SCENARIO)), scripts.player("greeter")).all()
-                .stream().flatMap(variant -> variant.plan().mishaps().stream()).map(Mishap::src).distinct().count();
+        long links =
+                SingleFaultMutations.of(Scripts.parse(Scripts.scenario(SCENARIO)), scripts.player("greeter"))
+                        .all()
+                        .stream()
+                        .flatMap(variant -> variant.plan().mishaps().stream())
+                        .map(Mishap::src)
+                        .distinct()
+                        .count();
         assertEquals(1, links);
     }
 }

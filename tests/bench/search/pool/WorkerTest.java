@@ -29,21 +29,30 @@ class WorkerTest {
     private final List<Process> started = new CopyOnWriteArrayList<>();
     private Worker worker;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @BeforeEach
     void createWorker() {
-        worker = workerIn(Contexts.of(Shell.in(folder), OutputStream.nullOutputStream(),
-                OutputStream.nullOutputStream(), 1, Context.NodeLimits.DEFAULT));
+        worker =
+                workerIn(
+                        Contexts.of(
+                                Shell.in(folder),
+                                OutputStream.nullOutputStream(),
+                                OutputStream.nullOutputStream(),
+                                1,
+                                Context.NodeLimits.DEFAULT));
     }
 
     private Worker workerIn(Context context, String... javaOptions) {
         String options = "-Dbench.patience=3 " + String.join(" ", javaOptions);
-        return new Worker(context.with(Context.JAVA_OPTIONS, options), command -> {
-            started.add(Children.start(command));
-            return started.getLast();
-        }, Worker.Purpose.TESTS, _ -> { });
+        return new Worker(
+                context.with(Context.JAVA_OPTIONS, options),
+                command -> {
+                    started.add(Children.start(command));
+                    return started.getLast();
+                },
+                Worker.Purpose.TESTS,
+                _ -> {});
     }
 
     @AfterEach
@@ -54,13 +63,17 @@ class WorkerTest {
 
     /** Tests an echo whose handler begins with this statement. */
     private Status test(String directive, String statement) throws IOException, InterruptedException {
-        Files.writeString(folder.resolve("echo.java"), directive + "\n"
-                + Files.readString(Shell.home().resolve("echo.java"))
-                        .replace("lib/Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString())
-                        .replace("new EchoOk(request.echo())",
-                                "{" + statement + "return new EchoOk(request.echo());}"));
-        TestOptions options = TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).build()
-                .withLatestSimVersion();
+        Files.writeString(
+                folder.resolve("echo.java"),
+                directive
+                        + "\n"
+                        + Files.readString(Shell.home().resolve("echo.java"))
+                                .replace("lib/Maelstrom.java", Shell.home().resolve("lib/Maelstrom.java").toString())
+                                .replace(
+                                        "new EchoOk(request.echo())",
+                                        "{" + statement + "return new EchoOk(request.echo());}"));
+        TestOptions options =
+                TestOptions.builder("echo").nodeCount(1).timeLimitSeconds(2).build().withLatestSimVersion();
         TestSpec spec = TestSpec.of("echo.java", options).withEngine(EngineKind.SIM).withRandomizedRuns(0);
         return new BatchTest(spec).runIn(worker, Worker.NO_TIMEOUT).ending();
     }
@@ -81,8 +94,13 @@ class WorkerTest {
         for (int job = 0; job < 40; job++) {
             assertEquals(Status.VALID, test("", "byte[][] history = new byte[10][1_000_000];"));
         }
-        int peakMegabytes = Pattern.compile("\\((\\d+)M\\)").matcher(Files.readString(folder.resolve("gc.log")))
-                .results().mapToInt(capacity -> Integer.parseInt(capacity.group(1))).max().orElseThrow();
+        int peakMegabytes =
+                Pattern.compile("\\((\\d+)M\\)")
+                        .matcher(Files.readString(folder.resolve("gc.log")))
+                        .results()
+                        .mapToInt(capacity -> Integer.parseInt(capacity.group(1)))
+                        .max()
+                        .orElseThrow();
         assertTrue(peakMegabytes < 800, peakMegabytes + " MB"); // all that garbage is about 1,800 MB
     }
 
@@ -97,9 +115,15 @@ class WorkerTest {
     @Test
     void aCancelledTestLeavesNothingRunning() throws Exception {
         Path looping = folder.resolve("looping");
-        FutureTask<Status> test = new FutureTask<>(() -> test("", """
-                if (System.getProperty("bench.home") != null) { new File("%s").mkdir(); }
-                """.formatted(looping) + ENDLESS_STREAM));
+        FutureTask<Status> test =
+                new FutureTask<>(() ->
+                        test(
+                                "",
+                                """
+                                if (System.getProperty("bench.home") != null) { new File("%s").mkdir(); }
+                                """
+                                                .formatted(looping)
+                                        + ENDLESS_STREAM));
         Thread thread = Thread.ofPlatform().start(test);
         while (Files.notExists(looping) && thread.isAlive()) {
             Thread.sleep(10);

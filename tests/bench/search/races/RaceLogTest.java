@@ -12,7 +12,8 @@ class RaceLogTest {
     private static final RaceLog LOG = new RaceLog(Path.of("/go/src"));
     private static final Path MAIN = Path.of("/node/main.go");
 
-    private static final String ON_A_MAP = """
+    private static final String ON_A_MAP =
+            """
             WARNING: DATA RACE
             Read at 0x00c000010 by goroutine 8:
               runtime.mapaccess1_faststr()
@@ -31,14 +32,15 @@ class RaceLogTest {
 
     @Test
     void aRaceOnAMapIsFatalAndNamesTheUsersLines() {
-        assertEquals(List.of(new DataRace(new Access(true, MAIN, 12), new Access(false, MAIN, 20), true)),
+        assertEquals(
+                List.of(new DataRace(new Access(true, MAIN, 12), new Access(false, MAIN, 20), true)),
                 LOG.races(ON_A_MAP));
     }
 
     @Test
     void aMapThatIsHandedOverInAVariableIsNotFatal() {
-        assertEquals(List.of(false, false), LOG.races(ON_A_VARIABLE + ON_A_MAP).stream().map(DataRace::isFatal)
-                .toList());
+        assertEquals(
+                List.of(false, false), LOG.races(ON_A_VARIABLE + ON_A_MAP).stream().map(DataRace::isFatal).toList());
     }
 
     @Test

@@ -22,8 +22,7 @@ class RaceSearchTest {
     private static final Path NODE = Shell.home().resolve("tests/programs/races.go");
     private static final Pattern NONE = Pattern.compile("Races +none\\D+3\\b");
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private final Path folder = WORKPLACE.folder();
     private final Shell shell = Shell.in(folder).with("MAELSTROM_RACES", "").with("CI", "true");
@@ -39,9 +38,28 @@ class RaceSearchTest {
     }
 
     private static String test(Shell shell, int status, String race, String runs) {
-        Shell.Result result = MaelstromCommand.run(shell, "test", "--bin", NODE.toString(), "-w", "broadcast",
-                "--node-count", "3", "--time-limit", "2", "--rate", "10", "--engine", "sim", "--other-runs", runs,
-                "--json", "result.json", "--", race);
+        Shell.Result result =
+                MaelstromCommand.run(
+                        shell,
+                        "test",
+                        "--bin",
+                        NODE.toString(),
+                        "-w",
+                        "broadcast",
+                        "--node-count",
+                        "3",
+                        "--time-limit",
+                        "2",
+                        "--rate",
+                        "10",
+                        "--engine",
+                        "sim",
+                        "--other-runs",
+                        runs,
+                        "--json",
+                        "result.json",
+                        "--",
+                        race);
         assertEquals(status, result.status(), () -> result.out() + result.err());
         return result.out();
     }
@@ -62,8 +80,12 @@ class RaceSearchTest {
 
     /** The codes of the last test's findings about races and the values that they lose. */
     private List<String> codes() {
-        return JsonMapper.shared().readTree(folder.resolve("result.json")).required("findings").valueStream()
-                .map(finding -> finding.get("code").asString()).filter(code -> code.matches(".*race.*|no-stalls|lost"))
+        return JsonMapper.shared()
+                .readTree(folder.resolve("result.json"))
+                .required("findings")
+                .valueStream()
+                .map(finding -> finding.get("code").asString())
+                .filter(code -> code.matches(".*race.*|no-stalls|lost"))
                 .toList();
     }
 
@@ -103,8 +125,11 @@ class RaceSearchTest {
         assertEquals(List.of("lost"), codes(), out);
         assertContains(out, CodeText.of(Code.HARMFUL_RACE));
         assertShowsLines(out, "lossy");
-        assertEquals(1, MaelstromCommand.run(shell, "test", "--scenario", "store/latest/test.scenario", "--bin",
-                NODE.toString()).status());
+        assertEquals(
+                1,
+                MaelstromCommand.run(
+                                shell, "test", "--scenario", "store/latest/test.scenario", "--bin", NODE.toString())
+                        .status());
         String command = out.replaceFirst("(?s).*Repeat +([^\n]*).*", "$1");
         assertEquals(1, run(command).status(), command);
         assertEquals(0, run(command.replaceAll(" --stall-at \\S+", "")).status(), command);
@@ -115,17 +140,20 @@ class RaceSearchTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            tests/programs/races.go | races.go:50            | --stall-at needs --stress
-            tests/programs/races.go | races.go --stress      | --stall-at races.go
-            tests/programs/races.go | races.go:1 --stress    | races.go:1: no statement
-            tests/programs/races.go | races.go:9999 --stress | races.go:9999: no statement
-            tests/programs/races.go | other.go:1 --stress    | cannot read
-            echo.java               | main.go:1 --stress     | Go program
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    tests/programs/races.go | races.go:50            | --stall-at needs --stress
+                    tests/programs/races.go | races.go --stress      | --stall-at races.go
+                    tests/programs/races.go | races.go:1 --stress    | races.go:1: no statement
+                    tests/programs/races.go | races.go:9999 --stress | races.go:9999: no statement
+                    tests/programs/races.go | other.go:1 --stress    | cannot read
+                    echo.java               | main.go:1 --stress     | Go program
+                    """)
     void aStallThatIsImpossibleIsRefusedInOneLine(String bin, String arguments, String complaint) {
-        Shell.Result result = run("maelstrom test -w echo --bin '%s' --stall-at %s".formatted(
-                Shell.home().resolve(bin), arguments));
+        Shell.Result result =
+                run("maelstrom test -w echo --bin '%s' --stall-at %s".formatted(Shell.home().resolve(bin), arguments));
 
         assertEquals(254, result.status(), result.err());
         assertEquals(1, result.err().lines().count(), result.err());
@@ -143,8 +171,20 @@ class RaceSearchTest {
     @ParameterizedTest
     @CsvSource({"1v5, lossy, 1, lost", "1v3, lossy, 0, data-race", "1v5, clients, 0, data-race"})
     void aRaceThatNeedsAddedClientsFailsALevelByAWrongAnswer(String seed, String race, int status, String code) {
-        Shell.Result result = MaelstromCommand.run(shell, "challenge", "3a", NODE.toString(), "--search-seed", seed,
-                "--other-runs", "8", "--json", "result.json", "--", race);
+        Shell.Result result =
+                MaelstromCommand.run(
+                        shell,
+                        "challenge",
+                        "3a",
+                        NODE.toString(),
+                        "--search-seed",
+                        seed,
+                        "--other-runs",
+                        "8",
+                        "--json",
+                        "result.json",
+                        "--",
+                        race);
         assertEquals(status, result.status(), result.out() + result.err());
         assertEquals(List.of(code), codes(), result.out());
     }
@@ -176,14 +216,18 @@ class RaceSearchTest {
     /** The stand-in for go claims that the library is not compiled. Its build waits while a file exists, and fails. */
     private Shell withoutLibrary(Path hold, Path builds) throws IOException {
         Path tools = Files.createDirectory(folder.resolve("tools"));
-        Shell.program(tools.resolve("go"), """
+        Shell.program(
+                tools.resolve("go"),
+                """
                 case "$*" in
                   *.Stale*) printf '%%s\\n' a b c d e f g h; exit ;;
                   build*-race*) echo $$ >>'%s'; while [ -e '%s' ]; do sleep 0.1; done; echo 'no libc' >&2; exit 1 ;;
                 esac
                 exec '%s' "$@"
-                """.formatted(builds, hold, realGo()));
-        return shell.with("PATH", tools + File.pathSeparator + Shell.path()).with("CI", "")
+                """
+                        .formatted(builds, hold, realGo()));
+        return shell.with("PATH", tools + File.pathSeparator + Shell.path())
+                .with("CI", "")
                 .with("XDG_CACHE_HOME", folder.resolve("cache"))
                 .with("GOCACHE", shell.run("", "go", "env", "GOCACHE").out().strip());
     }

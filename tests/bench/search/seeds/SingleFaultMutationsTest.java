@@ -12,23 +12,30 @@ import org.junit.jupiter.api.Test;
 /** The seeds of a scenario lose and delay its messages. */
 class SingleFaultMutationsTest {
 
-    private static final TestOptions SCENARIO = Scripts.parse(Scripts.scenario("""
-            test -w broadcast --node-count 2
-            ----
-            1.1 s  n0 broadcast 1
-            """));
+    private static final TestOptions SCENARIO =
+            Scripts.parse(
+                    Scripts.scenario(
+                            """
+                            test -w broadcast --node-count 2
+                            ----
+                            1.1 s  n0 broadcast 1
+                            """));
 
     private final NodeFactory nodes = Specimen.compiled().player("broadcast_sent_once").nodes();
 
     /** The first so many nodes cannot be started. */
     private Variants variants(int failures) {
         AtomicInteger starts = new AtomicInteger();
-        return SingleFaultMutations.of(SCENARIO, new Player(nodes.madeBy(around -> {
-            if (starts.incrementAndGet() <= failures) {
-                throw new UncheckedIOException(new IOException("too many processes"));
-            }
-            return nodes.create(around);
-        }), Scripts.PATIENCE));
+        return SingleFaultMutations.of(
+                SCENARIO,
+                new Player(
+                        nodes.madeBy(around -> {
+                            if (starts.incrementAndGet() <= failures) {
+                                throw new UncheckedIOException(new IOException("too many processes"));
+                            }
+                            return nodes.create(around);
+                        }),
+                        Scripts.PATIENCE));
     }
 
     /** Otherwise each seed would play the scenario as it is, and a wrong node would pass them all. */

@@ -13,18 +13,35 @@ import bench.search.shrink.ScenarioRepair;
 /** Checks that a shrunk scenario tells a buggy node from a correct one. */
 final class CorrectNodes {
 
-    private static final Map<String, String> BY_WORKLOAD = Map.of("echo", "echo_after_a_pause",
-            "unique-ids", "ids_from_the_oracle", "broadcast", "gossip_everything", "g-counter", "counter_of_operations",
-            "pn-counter", "counter_of_operations", "kafka", "logs_in_lin_kv",
-            "txn-rw-register", "transactions_in_one_cell", "lin-kv", "lin_kv_by_itself");
+    private static final Map<String, String> BY_WORKLOAD =
+            Map.of(
+                    "echo",
+                    "echo_after_a_pause",
+                    "unique-ids",
+                    "ids_from_the_oracle",
+                    "broadcast",
+                    "gossip_everything",
+                    "g-counter",
+                    "counter_of_operations",
+                    "pn-counter",
+                    "counter_of_operations",
+                    "kafka",
+                    "logs_in_lin_kv",
+                    "txn-rw-register",
+                    "transactions_in_one_cell",
+                    "lin-kv",
+                    "lin_kv_by_itself");
 
     private final Scripts examples;
 
     /** @param classes an empty folder */
     CorrectNodes(Path classes) throws IOException {
-        examples = Scripts.compile(Stream
-                .of("lib/examples/write_ahead.java", "lib/examples/list_append.java", "txn.java")
-                .map(Shell.home()::resolve).toList(), classes);
+        examples =
+                Scripts.compile(
+                        Stream.of("lib/examples/write_ahead.java", "lib/examples/list_append.java", "txn.java")
+                                .map(Shell.home()::resolve)
+                                .toList(),
+                        classes);
     }
 
     static boolean fails(RunResult run) {
@@ -44,9 +61,10 @@ final class CorrectNodes {
         Set<Requirement> required = new HashSet<>(small.required());
         required.remove(Requirement.NO_SERVICES); // the correct registers use lin-kv
         TestOptions test = small.with(TestOption.REQUIRE, required);
-        RunResult correct = fixed.isPresent()
-                ? Specimen.compiled().player(fixed.get()).play(test, Journal.NOBODY).asVariant()
-                : nodeFor(original.test()).play(test, Journal.NOBODY);
+        RunResult correct =
+                fixed.isPresent()
+                        ? Specimen.compiled().player(fixed.get()).play(test, Journal.NOBODY).asVariant()
+                        : nodeFor(original.test()).play(test, Journal.NOBODY);
         assertFalse(fails(correct), correct.reason() + "\n" + stored);
     }
 
@@ -56,7 +74,8 @@ final class CorrectNodes {
         } else if (test.workload().equals("txn-rw-register") && test.availability() != null) {
             return examples.player("txn");
         }
-        return test.workload().equals("txn-list-append") ? examples.player("list_append")
+        return test.workload().equals("txn-list-append")
+                ? examples.player("list_append")
                 : Specimen.compiled().player(BY_WORKLOAD.get(test.workload()));
     }
 }

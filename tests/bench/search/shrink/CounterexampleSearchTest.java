@@ -29,7 +29,8 @@ class CounterexampleSearchTest {
     private static final int MAX_SEED = 20;
 
     /** A broadcast node that keeps nothing, with one more statement in its handler. */
-    private static final String FORGETFUL = """
+    private static final String FORGETFUL =
+            """
             record Topology() {}
             record TopologyOk() {}
             record Broadcast(int message) {}
@@ -47,8 +48,7 @@ class CounterexampleSearchTest {
 
     private static CorrectNodes correct;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
@@ -64,11 +64,13 @@ class CounterexampleSearchTest {
     void nodesAreRemovedAsLongAsTheFailureNeedsItsFault() {
         Specimen buggy = Specimen.of(Shell.home().resolve("tests/broken/broadcast_around_a_ring_once.java"));
         Player player = Specimen.compiled().player(buggy.name());
-        TestOptions small = Scripts.parse(Scripts.scenario(
-                shrink(RecordedRun.of(buggy.conviction().options(), player), player).orElseThrow()));
+        TestOptions small =
+                Scripts.parse(
+                        Scripts.scenario(
+                                shrink(RecordedRun.of(buggy.conviction().options(), player), player).orElseThrow()));
         assertEquals(List.of("n0", "n1", "n2"), small.settings().nodes());
-        assertFalse(CorrectNodes.fails(
-                player.play(small.withPlan(small.plan().withFaults(List.of())), Journal.NOBODY)));
+        assertFalse(
+                CorrectNodes.fails(player.play(small.withPlan(small.plan().withFaults(List.of())), Journal.NOBODY)));
     }
 
     /** Stress and liveness add to what a scenario must keep. ShrunkFailuresTest has each node's plain failure. */
@@ -79,11 +81,11 @@ class CounterexampleSearchTest {
         Player player = Specimen.compiled().player(buggy.name());
         List<String> options = Stream.concat(buggy.options().stream(), Stream.of("--require", "liveness")).toList();
         TestOptions plain = Scripts.parse(options, 1);
-        Stream<TestOptions> stressed = LongStream.rangeClosed(1, STRESSED_SEEDS)
-                .mapToObj(plain.stressed(1, plain.rate(), 1)::withSeed);
+        Stream<TestOptions> stressed =
+                LongStream.rangeClosed(1, STRESSED_SEEDS).mapToObj(plain.stressed(1, plain.rate(), 1)::withSeed);
         Iterator<TestOptions> tests =
                 Stream.concat(stressed, LongStream.rangeClosed(1, MAX_SEED).mapToObj(plain::withSeed)).iterator();
-        for (int failures = 0; failures < MAX_FAILURES;) {
+        for (int failures = 0; failures < MAX_FAILURES; ) {
             RecordedRun large = RecordedRun.of(tests.next(), player);
             if (!CorrectNodes.fails(large.result())) {
                 continue;
@@ -104,41 +106,79 @@ class CounterexampleSearchTest {
     @ParameterizedTest
     @CsvSource({"throw new IllegalStateException(), failed-requests", "return null, no-answers"})
     void aViolationOfLivenessStays(String failure, String anomaly) throws IOException {
-        Player player = Scripts.compile("tiring", """
-                record Generate() {}
-                record GenerateOk(int id) {}
-                int count;
-                void main() {
-                    Maelstrom.serve(node -> node.on(Generate.class, _ -> {
-                        if (++count > 3) %s;
-                        return new GenerateOk(count);
-                    }));
-                }
-                """.formatted(failure), folder).player("tiring");
-        RecordedRun large = RecordedRun.of(Scripts.parse(
-                List.of("-w", "unique-ids", "--node-count", "1", "--time-limit", "20", "--require", "liveness"), 1),
-                player);
+        Player player =
+                Scripts.compile(
+                                "tiring",
+                                """
+                                record Generate() {}
+                                record GenerateOk(int id) {}
+                                int count;
+                                void main() {
+                                    Maelstrom.serve(node -> node.on(Generate.class, _ -> {
+                                        if (++count > 3) %s;
+                                        return new GenerateOk(count);
+                                    }));
+                                }
+                                """
+                                        .formatted(failure),
+                                folder)
+                        .player("tiring");
+        RecordedRun large =
+                RecordedRun.of(
+                        Scripts.parse(
+                                List.of(
+                                        "-w",
+                                        "unique-ids",
+                                        "--node-count",
+                                        "1",
+                                        "--time-limit",
+                                        "20",
+                                        "--require",
+                                        "liveness"),
+                                1),
+                        player);
         assertEquals(List.of(anomaly), large.result().cause().anomalies());
         assertOnlyFailedBy(player, large, shrink(large, player).orElseThrow());
     }
 
     @Test
     void aCasThatNeverSucceedsKeepsTheWriteThatProvesItWrong() throws IOException {
-        Player player = Scripts.compile("refusing", """
-                record Write() {}
-                record WriteOk() {}
-                record Cas() {}
-                void main() {
-                    Maelstrom.serve(node -> {
-                        node.on(Write.class, _ -> new WriteOk());
-                        node.on(Cas.class, _ -> {
-                            throw new Maelstrom.RpcError(Maelstrom.Code.PRECONDITION_FAILED, "no");
-                        });
-                    });
-                }
-                """, folder).player("refusing");
-        RecordedRun large = RecordedRun.of(Scripts.parse(List.of("-w", "lin-kv", "--node-count", "1",
-                "--concurrency", "2n", "--time-limit", "5", "--rate", "50", "--without", "read"), 1), player);
+        Player player =
+                Scripts.compile(
+                                "refusing",
+                                """
+                                record Write() {}
+                                record WriteOk() {}
+                                record Cas() {}
+                                void main() {
+                                    Maelstrom.serve(node -> {
+                                        node.on(Write.class, _ -> new WriteOk());
+                                        node.on(Cas.class, _ -> {
+                                            throw new Maelstrom.RpcError(Maelstrom.Code.PRECONDITION_FAILED, "no");
+                                        });
+                                    });
+                                }
+                                """,
+                                folder)
+                        .player("refusing");
+        RecordedRun large =
+                RecordedRun.of(
+                        Scripts.parse(
+                                List.of(
+                                        "-w",
+                                        "lin-kv",
+                                        "--node-count",
+                                        "1",
+                                        "--concurrency",
+                                        "2n",
+                                        "--time-limit",
+                                        "5",
+                                        "--rate",
+                                        "50",
+                                        "--without",
+                                        "read"),
+                                1),
+                        player);
         assertEquals(List.of("never-succeeded"), large.result().cause().anomalies());
         assertOnlyFailedBy(player, large, shrink(large, player).orElseThrow());
     }
@@ -147,19 +187,41 @@ class CounterexampleSearchTest {
     @Tag("slow")
     @Test
     void aVerdictThatNeedsSeveralWrongRepliesKeepsThemAll() throws IOException {
-        Path script = Files.writeString(folder.resolve("hasty.java"), """
-                void main() {
-                    Maelstrom.serve(node -> new Logs(node) {
-                        Map<String, Long> list(List<String> keys) {
-                            return keys.size() > 4 ? Map.of() : super.list(keys);
+        Path script =
+                Files.writeString(
+                        folder.resolve("hasty.java"),
+                        """
+                        void main() {
+                            Maelstrom.serve(node -> new Logs(node) {
+                                Map<String, Long> list(List<String> keys) {
+                                    return keys.size() > 4 ? Map.of() : super.list(keys);
+                                }
+                            });
                         }
-                    });
-                }
-                """);
-        Player player = Scripts.compile(List.of(script, Shell.home().resolve("tests/broken/Logs.java")), folder)
-                .player("hasty");
-        RecordedRun large = RecordedRun.of(Scripts.parse(List.of("-w", "kafka", "--node-count", "1", "--concurrency",
-                "4n", "--time-limit", "15", "--rate", "500", "--require", "safety", "--sim-version", "5"), 1), player);
+                        """);
+        Player player =
+                Scripts.compile(List.of(script, Shell.home().resolve("tests/broken/Logs.java")), folder)
+                        .player("hasty");
+        RecordedRun large =
+                RecordedRun.of(
+                        Scripts.parse(
+                                List.of(
+                                        "-w",
+                                        "kafka",
+                                        "--node-count",
+                                        "1",
+                                        "--concurrency",
+                                        "4n",
+                                        "--time-limit",
+                                        "15",
+                                        "--rate",
+                                        "500",
+                                        "--require",
+                                        "safety",
+                                        "--sim-version",
+                                        "5"),
+                                1),
+                        player);
         assertEquals(List.of("lost-commit"), large.result().cause().anomalies());
         String stored = shrink(large, player).orElseThrow();
         assertTrue(stored.lines().count() < 40, stored);
@@ -180,16 +242,17 @@ class CounterexampleSearchTest {
 
     private RunResult shrunkRun(String statement) throws IOException {
         Player player = Scripts.compile("forgetful", FORGETFUL.formatted(statement), folder).player("forgetful");
-        TestOptions test = Scripts.parse(
-                List.of("-w", "broadcast", "--node-count", "3", "--rate", "10", "--time-limit", "3"), 1);
+        TestOptions test =
+                Scripts.parse(List.of("-w", "broadcast", "--node-count", "3", "--rate", "10", "--time-limit", "3"), 1);
         String stored = shrink(RecordedRun.of(test, player), player).orElseThrow();
         return player.play(Scripts.parse(Scripts.scenario(stored)), Journal.NOBODY);
     }
 
     /** The scenario as a search would store it. */
     private static Optional<String> shrink(RecordedRun large, Player player) {
-        CounterexampleSearch search = CounterexampleSearch.withWork(large, player, (_, _) -> { }, CostModel.IN_JVM);
-        return search.shrink().map(search::withSmallNumbers)
+        CounterexampleSearch search = CounterexampleSearch.withWork(large, player, (_, _) -> {}, CostModel.IN_JVM);
+        return search.shrink()
+                .map(search::withSmallNumbers)
                 .map(result -> new Scenario("", result.after(), List.of(), "").write());
     }
 }

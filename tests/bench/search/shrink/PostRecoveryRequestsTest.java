@@ -26,7 +26,8 @@ class PostRecoveryRequestsTest {
     private static final int MAX_SEED = 30;
 
     /** Lets a correct node ping its peers before each request. It has two statements before that. */
-    private static final String PINGS = """
+    private static final String PINGS =
+            """
             record Ping() {}
             record PingOk() {}
             boolean answersPings;
@@ -48,22 +49,41 @@ class PostRecoveryRequestsTest {
                 });
             }
             """;
-    private static final Map<String, String> CORRECT = Map.of(
-            "unique-ids", "tests/good/ids_from_the_oracle.java", "broadcast", "tests/good/gossip_everything.java",
-            "g-counter", "tests/good/counter_in_lin_kv.java", "kafka", "tests/good/logs_in_lin_kv.java",
-            "lin-kv", "tests/good/lin_kv_by_itself.java", "txn-rw-register", "tests/good/transactions_in_one_cell.java",
-            "txn-list-append", "lib/examples/list_append.java");
-    private static final Set<String> WITH_LEADER = Set.of("lin-kv", "txn-rw-register", "txn-list-append");
-    private static final Map<String, String> BUGS = Map.of("stays silent", "if (hasMissedPing) return null",
-            "stays busy", "if (hasMissedPing) throw busy", "never serves", "if (true) throw busy");
 
-    @TempDir
-    private Path folder;
+    private static final Map<String, String> CORRECT =
+            Map.of(
+                    "unique-ids",
+                    "tests/good/ids_from_the_oracle.java",
+                    "broadcast",
+                    "tests/good/gossip_everything.java",
+                    "g-counter",
+                    "tests/good/counter_in_lin_kv.java",
+                    "kafka",
+                    "tests/good/logs_in_lin_kv.java",
+                    "lin-kv",
+                    "tests/good/lin_kv_by_itself.java",
+                    "txn-rw-register",
+                    "tests/good/transactions_in_one_cell.java",
+                    "txn-list-append",
+                    "lib/examples/list_append.java");
+    private static final Set<String> WITH_LEADER = Set.of("lin-kv", "txn-rw-register", "txn-list-append");
+    private static final Map<String, String> BUGS =
+            Map.of(
+                    "stays silent",
+                    "if (hasMissedPing) return null",
+                    "stays busy",
+                    "if (hasMissedPing) throw busy",
+                    "never serves",
+                    "if (true) throw busy");
+
+    @TempDir private Path folder;
 
     private Player player(String name, String workload, String bug) throws IOException {
         String follower = WITH_LEADER.contains(workload) ? "if (!node.id().equals(\"n0\")) throw busy" : "";
-        String script = Files.readString(Shell.home().resolve(CORRECT.get(workload)))
-                .replaceAll("node\\.on\\((?!Topology)", "afterPings(node, ") + PINGS.formatted(follower, bug);
+        String script =
+                Files.readString(Shell.home().resolve(CORRECT.get(workload)))
+                                .replaceAll("node\\.on\\((?!Topology)", "afterPings(node, ")
+                        + PINGS.formatted(follower, bug);
         return Scripts.compile(name, script, Files.createDirectory(folder.resolve(name))).player(name);
     }
 
@@ -73,33 +93,45 @@ class PostRecoveryRequestsTest {
     }
 
     private static String shrink(RecordedRun large, Player player) {
-        return new Scenario("", CounterexampleSearch.withWork(large, player, (_, _) -> { }, CostModel.IN_JVM).shrink()
-                .orElseThrow().after(), List.of(), "").write();
+        return new Scenario(
+                        "",
+                        CounterexampleSearch.withWork(large, player, (_, _) -> {}, CostModel.IN_JVM)
+                                .shrink()
+                                .orElseThrow()
+                                .after(),
+                        List.of(),
+                        "")
+                .write();
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            unique-ids,      stays silent, never-succeeded, --nemesis partition
-            unique-ids,      stays busy,   unavailable,     --nemesis partition --availability 0.3
-            broadcast,       stays silent, never-succeeded, --nemesis partition
-            g-counter,       stays busy,   never-succeeded, --nemesis partition
-            g-counter,       stays silent, no-answers,      --nemesis kill --require liveness
-            kafka,           stays busy,   never-succeeded, --nemesis partition
-            kafka,           stays silent, no-answers,      --nemesis pause --require liveness
-            lin-kv,          stays silent, never-succeeded, --nemesis partition
-            lin-kv,          stays busy,   never-succeeded, --nemesis loss
-            lin-kv,          never serves, never-succeeded, ''
-            txn-rw-register, stays busy,   failed-requests, --nemesis partition --nemesis-interval 25 --require liveness
-            txn-rw-register, stays silent, never-succeeded, --nemesis partition
-            txn-list-append, stays busy,   never-succeeded, --nemesis pause
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    unique-ids,      stays silent, never-succeeded, --nemesis partition
+                    unique-ids,      stays busy,   unavailable,     --nemesis partition --availability 0.3
+                    broadcast,       stays silent, never-succeeded, --nemesis partition
+                    g-counter,       stays busy,   never-succeeded, --nemesis partition
+                    g-counter,       stays silent, no-answers,      --nemesis kill --require liveness
+                    kafka,           stays busy,   never-succeeded, --nemesis partition
+                    kafka,           stays silent, no-answers,      --nemesis pause --require liveness
+                    lin-kv,          stays silent, never-succeeded, --nemesis partition
+                    lin-kv,          stays busy,   never-succeeded, --nemesis loss
+                    lin-kv,          never serves, never-succeeded, ''
+                    txn-rw-register, stays busy,   failed-requests, --nemesis partition --nemesis-interval 25 --require liveness
+                    txn-rw-register, stays silent, never-succeeded, --nemesis partition
+                    txn-list-append, stays busy,   never-succeeded, --nemesis pause
+                    """)
     void theTwinPasses(String workload, String bug, String anomaly, String options) throws IOException {
         Player buggy = player("buggy", workload, BUGS.get(bug));
         Player twin = player("twin", workload, "");
-        RecordedRun large = LongStream.rangeClosed(1, MAX_SEED)
-                .mapToObj(seed -> RecordedRun.of(test(workload, options, seed), buggy))
-                .filter(run -> run.result().reason().anomalies().indexOf(anomaly) == 0)
-                .filter(run -> twin.play(run.test(), Journal.NOBODY).reason().isValid()).findFirst().orElseThrow();
+        RecordedRun large =
+                LongStream.rangeClosed(1, MAX_SEED)
+                        .mapToObj(seed -> RecordedRun.of(test(workload, options, seed), buggy))
+                        .filter(run -> run.result().reason().anomalies().indexOf(anomaly) == 0)
+                        .filter(run -> twin.play(run.test(), Journal.NOBODY).reason().isValid())
+                        .findFirst()
+                        .orElseThrow();
         String stored = shrink(large, buggy);
         TestOptions small = Scripts.parse(Scripts.scenario(stored));
         assertTrue(small.plan().calls().size() < large.result().operations(), stored);
@@ -111,18 +143,24 @@ class PostRecoveryRequestsTest {
     @Test
     void theProofHasTheRequestThatNoFaultExcuses() throws IOException {
         Player buggy = player("buggy", "unique-ids", BUGS.get("stays busy"));
-        RecordedRun written = RecordedRun.of(Scripts.parse(Scripts.scenario("""
-                test -w unique-ids --nodes n0,n1
-                ----
-                1.1 s  cut {"n0" ["n1"]}
-                1.2 s  n0 generate nil
-                1.9 s  n0 generate nil
-                """)), buggy);
-        assertEquals("invalid: never-succeeded",
+        RecordedRun written =
+                RecordedRun.of(
+                        Scripts.parse(
+                                Scripts.scenario(
+                                        """
+                                        test -w unique-ids --nodes n0,n1
+                                        ----
+                                        1.1 s  cut {"n0" ["n1"]}
+                                        1.2 s  n0 generate nil
+                                        1.9 s  n0 generate nil
+                                        """)),
+                        buggy);
+        assertEquals(
+                "invalid: never-succeeded",
                 player("twin", "unique-ids", "").play(written.test(), Journal.NOBODY).reason().toString());
         TestOptions small = Scripts.parse(Scripts.scenario(shrink(written, buggy)));
-        List<Op> proof = buggy.play(small, Journal.NOBODY).verdicts().get(Judge.STATS).violations().getFirst()
-                .operations();
+        List<Op> proof =
+                buggy.play(small, Journal.NOBODY).verdicts().get(Judge.STATS).violations().getFirst().operations();
         assertTrue(proof.getLast().time() > small.plan().faults().getLast().nanos() + TimeUnit.SECONDS.toNanos(10));
     }
 }

@@ -33,13 +33,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShrunkFailuresTest {
 
     private static final int FEW_OPERATIONS = 12;
+
     /** One bug hits every fiftieth operation, one forgets after twenty, and one is chance. */
     private static final Set<String> NEED_MANY = Set.of("kafka_lost_write", "broadcast_of_the_newest", "ids_by_luck");
 
     private static CorrectNodes correct;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
@@ -64,16 +64,24 @@ class ShrunkFailuresTest {
         correct.assertOnlyFailedBy(Specimen.compiled().player(broken.name()), broken.twin(), found.original(), stored);
         if (broken.neededOperations().isPresent()) {
             assertTrue(operations <= 2 * broken.neededOperations().get(), stored);
-            assertEquals(Reason.valid(), Specimen.compiled().player(broken.twin().orElseThrow())
-                    .play(found.test(), Journal.NOBODY).reason(), stored);
+            assertEquals(
+                    Reason.valid(),
+                    Specimen.compiled().player(broken.twin().orElseThrow()).play(found.test(), Journal.NOBODY).reason(),
+                    stored);
         } else if (!broken.crime().isEmpty() && !NEED_MANY.contains(broken.name())) {
             assertTrue(operations <= FEW_OPERATIONS, stored);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"broadcast_ranges_without_a_lock.go", "kafka_appends_in_two_steps.go",
-        "broadcast_with_short_ids.py", "ids_by_the_microsecond.py", "registers_that_lag.py"})
+    @ValueSource(
+            strings = {
+                "broadcast_ranges_without_a_lock.go",
+                "kafka_appends_in_two_steps.go",
+                "broadcast_with_short_ids.py",
+                "ids_by_the_microsecond.py",
+                "registers_that_lag.py"
+            })
     void ofAProcess(String file) throws IOException, InterruptedException {
         if (file.endsWith(".go")) {
             Shell.assumeThereIs("go");
@@ -88,11 +96,14 @@ class ShrunkFailuresTest {
         OutputStream nowhere = OutputStream.nullOutputStream();
         Context context = Contexts.of(Shell.in(folder), nowhere, nowhere, 1, Context.NodeLimits.DEFAULT);
         String file = broken.file().toString();
-        TestSpec spec = broken.crime().isEmpty() ? Catalogue.require(broken.level()).benchSpec(context, file, 1)
-                : TestSpec.of(file, broken.conviction().options());
+        TestSpec spec =
+                broken.crime().isEmpty()
+                        ? Catalogue.require(broken.level()).benchSpec(context, file, 1)
+                        : TestSpec.of(file, broken.conviction().options());
         TestService service = new TestService(context);
         return service.carryOut(
-                service.prepare(spec.withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS)), TestListener.NONE)
+                        service.prepare(spec.withEngine(EngineKind.SIM).with(TestSpec.Policy.STATELESS)),
+                        TestListener.NONE)
                 .orElseThrow();
     }
 

@@ -24,16 +24,26 @@ class WitnessSlicesTest {
     void theFirstGuessAtALostValueHasItsBroadcastAndOneRead() {
         Specimen broken = Specimen.of(Shell.home().resolve("tests/broken/broadcast_sent_once.java"));
         TestOptions first = guesses(broken).getFirst();
-        assertEquals(List.of("broadcast", "read"),
+        assertEquals(
+                List.of("broadcast", "read"),
                 first.plan().calls().stream().map(call -> call.invocation().f()).toList());
         assertEquals(5, first.settings().nodes().size());
     }
 
     @Test
     void oneOfTheFirstThreeShowsMostBugs() {
-        List<Specimen> missed = broken().stream().filter(broken -> guesses(broken).stream().limit(3).noneMatch(guess ->
-                Specimen.crimes(Specimen.compiled().run(broken.name(), guess, Journal.NOBODY).verdicts())
-                        .contains(broken.crime()))).toList();
+        List<Specimen> missed =
+                broken().stream()
+                        .filter(broken ->
+                                guesses(broken).stream()
+                                        .limit(3)
+                                        .noneMatch(guess ->
+                                                Specimen.crimes(
+                                                                Specimen.compiled()
+                                                                        .run(broken.name(), guess, Journal.NOBODY)
+                                                                        .verdicts())
+                                                        .contains(broken.crime())))
+                        .toList();
         assertTrue(2 * missed.size() < broken().size(), missed::toString);
     }
 
@@ -56,8 +66,12 @@ class WitnessSlicesTest {
 
     /** Whether any goes on at this time. */
     private static boolean faultsAt(long nanos, Plan plan) {
-        return nanos < Long.MAX_VALUE && plan.faults().stream().filter(change -> change.nanos() <= nanos)
-                .mapToInt(change -> change.begins() ? 1 : -1).sum() > 0;
+        return nanos < Long.MAX_VALUE
+                && plan.faults().stream()
+                                .filter(change -> change.nanos() <= nanos)
+                                .mapToInt(change -> change.begins() ? 1 : -1)
+                                .sum()
+                        > 0;
     }
 
     private static List<TestOptions> guesses(Specimen broken) {

@@ -23,13 +23,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ChaosRunsTest {
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
 
     private Player raft(RaftBug bug, int timeoutMillis) throws IOException {
         Path file = Path.of(bug.writeTo(folder, Shell.home()));
         Files.writeString(file, Files.readString(file).replace("Millis = 200", "Millis = " + timeoutMillis));
-        return Scripts.compile(List.of(file, Shell.home().resolve("lib/examples/Log.java")),
+        return Scripts.compile(
+                        List.of(file, Shell.home().resolve("lib/examples/Log.java")),
                         Files.createDirectory(folder.resolve("classes")))
                 .player(file.getFileName().toString().replace(".java", ""));
     }
@@ -44,8 +44,11 @@ class ChaosRunsTest {
     }
 
     private static List<TestOptions> chaos(String level, Player player) {
-        return plan(level, player).runs().stream().map(run -> run.kind().test())
-                .filter(test -> test.get(TestOption.CHAOS)).distinct().toList();
+        return plan(level, player).runs().stream()
+                .map(run -> run.kind().test())
+                .filter(test -> test.get(TestOption.CHAOS))
+                .distinct()
+                .toList();
     }
 
     @Tag("slow")
@@ -54,29 +57,39 @@ class ChaosRunsTest {
     void overlappingKillsExposeAStaleLeader(RaftBug bug, int timeoutMillis, boolean fails) throws IOException {
         Player player = raft(bug, timeoutMillis);
         SwarmPlan plan = plan("7d", player);
-        assertEquals(fails, IntStream.range(0, plan.size()).mapToObj(plan::run)
-                .filter(test -> test.get(TestOption.CHAOS))
-                .anyMatch(test -> player.play(test, Journal.NOBODY).asVariant().ending().isFailure()));
+        assertEquals(
+                fails,
+                IntStream.range(0, plan.size())
+                        .mapToObj(plan::run)
+                        .filter(test -> test.get(TestOption.CHAOS))
+                        .anyMatch(test -> player.play(test, Journal.NOBODY).asVariant().ending().isFailure()));
     }
 
     @Test
     void runsKeepToTheirLevelsFaultsAndReplayExactly() throws IOException {
         Player player = raft(RaftBug.NONE, 200);
         assertEquals(List.of(), Stream.of("3c", "6c", "7b").flatMap(level -> chaos(level, player).stream()).toList());
-        Map.of("7c", "partition", "7d", "kill").forEach((level, fault) -> {
-            RecordedRun run = RecordedRun.of(chaos(level, player).getLast(), player);
-            List<Op> history = run.result().history().ops();
-            assertTrue(history.stream().allMatch(op -> op.isClient() || op.f().endsWith(fault)));
-            assertEquals(outcomes(run.result()), outcomes(player.play(run.scenario(), Journal.NOBODY)));
-        });
+        Map.of("7c", "partition", "7d", "kill")
+                .forEach((level, fault) -> {
+                    RecordedRun run = RecordedRun.of(chaos(level, player).getLast(), player);
+                    List<Op> history = run.result().history().ops();
+                    assertTrue(history.stream().allMatch(op -> op.isClient() || op.f().endsWith(fault)));
+                    assertEquals(outcomes(run.result()), outcomes(player.play(run.scenario(), Journal.NOBODY)));
+                });
     }
 
     @ParameterizedTest
     @CsvSource({"txn-rw-register, 2", "kafka, 3"})
     void anEmptyFirstPartitionIsKnownBeforeTheRun(String workload, int nodes) {
         for (int seed = 1; seed <= 12; seed++) {
-            var run = FakeNode.run("-w %s --node-count %d --nemesis partition --nemesis-interval 9999 --time-limit 1"
-                    .formatted(workload, nodes), seed, Journal.NOBODY, () -> (_, _) -> { }).outcome();
+            var run =
+                    FakeNode.run(
+                                    "-w %s --node-count %d --nemesis partition --nemesis-interval 9999 --time-limit 1"
+                                            .formatted(workload, nodes),
+                                    seed,
+                                    Journal.NOBODY,
+                                    () -> (_, _) -> {})
+                            .outcome();
             assertEquals(FaultPeriod.in(run.history()).isEmpty(), Testbed.beginsWithEmptyPartition(run.test()));
         }
     }

@@ -26,8 +26,16 @@ class IdEntropyEstimatorTest {
     @CsvSource({"20, ''", "31, ''", "31, n0-", "40, id_"})
     void numbersOfSoManyBits(int bits, String prefix) {
         assertEquals(1, different(random -> prefix + random.nextLong(1L << bits)).orElse(0) / (1L << bits), 0.1);
-        assertEquals(1, different(random -> prefix + HexFormat.of().withUpperCase()
-                .toHexDigits(random.nextLong(1L << bits), (bits + 3) / 4)).orElse(0) / (1L << bits), 0.1);
+        assertEquals(
+                1,
+                different(random ->
+                                prefix
+                                        + HexFormat.of()
+                                                .withUpperCase()
+                                                .toHexDigits(random.nextLong(1L << bits), (bits + 3) / 4))
+                                .orElse(0)
+                        / (1L << bits),
+                0.1);
     }
 
     /** Equal numbers of two nodes make no equal ids, so there are more of them. */
@@ -38,24 +46,32 @@ class IdEntropyEstimatorTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"31, 'ids of about 31 random bits are too short: in one run of 5, two requests get the same'",
-        "40, ", "62, "})
+    @CsvSource({
+        "31, 'ids of about 31 random bits are too short: in one run of 5, two requests get the same'",
+        "40, ",
+        "62, "
+    })
     void thoseOfAnOfficialRunCanBeTooShort(int bits, String warning) {
         RandomGenerator random = new SplittableRandom(1);
-        assertEquals(Optional.ofNullable(warning), IdEntropyEstimator.odds(
-                random.longs(COUNT, 0, 1L << bits).boxed().toList(), 30_000));
+        assertEquals(
+                Optional.ofNullable(warning),
+                IdEntropyEstimator.odds(random.longs(COUNT, 0, 1L << bits).boxed().toList(), 30_000));
     }
 
     /** The ids of all three look like short random numbers. */
     @ParameterizedTest
-    @CsvSource({"broken, ids_of_31_random_bits, true", "good, ids_drawn_until_new, false",
-        "good, ids_by_a_scrambled_count, "})
-    void theyAreProvenOnlyIfNothingButChanceKeepsThemApart(String folder, String name, Boolean areProven,
-                                                           @TempDir Path classes) throws IOException {
+    @CsvSource({
+        "broken, ids_of_31_random_bits, true",
+        "good, ids_drawn_until_new, false",
+        "good, ids_by_a_scrambled_count, "
+    })
+    void theyAreProvenOnlyIfNothingButChanceKeepsThemApart(
+            String folder, String name, Boolean areProven, @TempDir Path classes) throws IOException {
         Path script = Shell.home().resolve("tests").resolve(folder).resolve(name + ".java");
         TestOptions official = Scripts.parse(Catalogue.named("2").orElseThrow().options(), 1);
         Player player = Scripts.compile(List.of(script), classes).player(name);
-        assertEquals(Optional.ofNullable(areProven),
+        assertEquals(
+                Optional.ofNullable(areProven),
                 SwarmSearch.of(official, player, CostModel.IN_JVM).shortIds().map(IdEntropyEstimator::areProven));
     }
 
@@ -63,7 +79,8 @@ class IdEntropyEstimatorTest {
     @CsvSource({"1, 0", "3, 0", "1000, 400"})
     void idsWithAnOrderAreNotRandom(long step, long jitter) {
         AtomicLong last = new AtomicLong();
-        assertEquals(OptionalDouble.empty(),
+        assertEquals(
+                OptionalDouble.empty(),
                 different(random -> last.addAndGet(step + (jitter == 0 ? 0 : random.nextLong(jitter)))));
     }
 

@@ -29,15 +29,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LargerRunsTest {
 
     private static final int SEEDS = 10;
+
     /** The ends of the ranges come within this many runs. */
     private static final int EARLY = 12;
-    private static final List<String> SOLUTIONS = List.of(
-            "lib/examples/retry.java", "lib/examples/one_store.java", "txn.java");
+
+    private static final List<String> SOLUTIONS =
+            List.of("lib/examples/retry.java", "lib/examples/one_store.java", "txn.java");
 
     private static Scripts scripts;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     @BeforeAll
     static void compile(@TempDir Path classes) throws IOException {
@@ -52,7 +53,7 @@ class LargerRunsTest {
             throws InterruptedException {
         SwarmSearch search = SwarmSearch.of(official, player, CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> player)) {
-            return search.play(runs, SwarmSearch.Until.FAILURE, pool, (_, _) -> { });
+            return search.play(runs, SwarmSearch.Until.FAILURE, pool, (_, _) -> {});
         }
     }
 
@@ -63,15 +64,22 @@ class LargerRunsTest {
     void eachSeedDetectsTheBug(Specimen buggy) throws InterruptedException {
         Player player = Specimen.compiled().player(buggy.name());
         for (int seed = 1; seed <= SEEDS; seed++) {
-            assertTrue(search(player, Scripts.parse(buggy.options(), seed), OptionalInt.empty()).showsBug(),
+            assertTrue(
+                    search(player, Scripts.parse(buggy.options(), seed), OptionalInt.empty()).showsBug(),
                     "seed " + seed);
         }
     }
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"broadcast_in_small_batches, 3c", "retry, 3c", "counter_refuses_when_busy, 4",
-        "kafka_with_short_polls, 5a", "txn, 6c", "one_store, 7a"})
+    @CsvSource({
+        "broadcast_in_small_batches, 3c",
+        "retry, 3c",
+        "counter_refuses_when_busy, 4",
+        "kafka_with_short_polls, 5a",
+        "txn, 6c",
+        "one_store, 7a"
+    })
     void correctNodesReachEachEndEarlyHoweverSlowly(String script, String level) throws InterruptedException {
         TestOptions official = Catalogue.require(level).test().withSeed(1).withLatestSimVersion();
         boolean isSolution = SOLUTIONS.stream().anyMatch(file -> file.endsWith(script + ".java"));
@@ -111,13 +119,29 @@ class LargerRunsTest {
     @Tag("slow")
     @Test
     void aPlainTestOnlyWarnsWithACommandThatFails() {
-        JsonResult result = JsonResult.run(folder, "test", "-w", "kafka", "--node-count", "1", "--rate", "100",
-                "--time-limit", "3", "--search-seed", "1", "--other-runs", "5", "--bin", segments());
+        JsonResult result =
+                JsonResult.run(
+                        folder,
+                        "test",
+                        "-w",
+                        "kafka",
+                        "--node-count",
+                        "1",
+                        "--rate",
+                        "100",
+                        "--time-limit",
+                        "3",
+                        "--search-seed",
+                        "1",
+                        "--other-runs",
+                        "5",
+                        "--bin",
+                        segments());
         assertEquals(0, result.status());
         assertTrue(result.codes().contains("wide-run-fails"), result::toString);
         assertFalse(Files.exists(folder.resolve(".maelstrom-failures")));
-        String repeat = result.output().out().lines().filter(line -> line.startsWith("Repeat")).findFirst()
-                .orElseThrow();
+        String repeat =
+                result.output().out().lines().filter(line -> line.startsWith("Repeat")).findFirst().orElseThrow();
         List<String> words = ShellWords.split("the output", repeat);
         assertEquals(1, MaelstromCommand.run(folder, words.stream().skip(2).toArray(String[]::new)).status());
     }
@@ -129,7 +153,9 @@ class LargerRunsTest {
     @Tag("slow")
     @Test
     void aCostlyNodeGetsAsFarAsItsBudgetAllows() throws IOException {
-        Files.writeString(folder.resolve("costly.java"), """
+        Files.writeString(
+                folder.resolve("costly.java"),
+                """
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 //SOURCES Maelstrom.java
                 record Add(long element) {}
@@ -149,8 +175,22 @@ class LargerRunsTest {
                 }
                 """);
         Files.copy(Shell.home().resolve("lib/Maelstrom.java"), folder.resolve("Maelstrom.java"));
-        Shell.Result result = MaelstromCommand.run(folder, "test", "-w", "g-set", "--node-count", "1", "--time-limit",
-                "3", "--search-seed", "1", "--other-runs", "4", "--bin", "costly.java");
+        Shell.Result result =
+                MaelstromCommand.run(
+                        folder,
+                        "test",
+                        "-w",
+                        "g-set",
+                        "--node-count",
+                        "1",
+                        "--time-limit",
+                        "3",
+                        "--search-seed",
+                        "1",
+                        "--other-runs",
+                        "4",
+                        "--bin",
+                        "costly.java");
         assertEquals(0, result.status(), result::toString);
         assertTrue(result.out().matches("(?s).*\nReached [^\n]* 4 requests[^\n]* 275 values.*"), result::out);
         assertTrue(result.out().matches("(?s).*\nUnchecked [^\n]* 1,100 values.*"), result::out);

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class RunKindsTest {
 
-    private static final String HEADER = """
+    private static final String HEADER =
+            """
             The kinds of randomized runs of each level, for its simple solution on the latest simulator. RunKindsTest
             writes this file. The columns count the planned runs of a JBang script, of Java with its own threads, of Go,
             and of Python. Below each kind are the options that it sets, and those of the official test that it removes.
@@ -31,9 +32,11 @@ class RunKindsTest {
         StringBuilder text = new StringBuilder(HEADER);
         for (Catalogue.Challenge level : Catalogue.levels()) {
             Path script = Shell.home().resolve(Solution.of(level.level()).script());
-            Player player = Scripts.compile(List.of(script), Files.createDirectory(folder.resolve(level.level())))
-                    .player(script.getFileName().toString().replace(".java", ""));
-            text.append('\n').append(ROW.formatted("Level " + level.level(), "script", "Java", "Go", "Python"))
+            Player player =
+                    Scripts.compile(List.of(script), Files.createDirectory(folder.resolve(level.level())))
+                            .player(script.getFileName().toString().replace(".java", ""));
+            text.append('\n')
+                    .append(ROW.formatted("Level " + level.level(), "script", "Java", "Go", "Python"))
                     .append(table(level.test().withSeed(1).withLatestSimVersion(), player));
         }
         Path file = Shell.home().resolve("tests/bench/search/swarm/run_kinds.txt");
@@ -51,16 +54,20 @@ class RunKindsTest {
             }
         }
         StringBuilder table = new StringBuilder();
-        counts.forEach((row, runs) -> table.append(ROW.formatted("  " + row.getFirst(), runs[0], runs[1], runs[2],
-                runs[3])).append(row.getLast().indent(6)));
+        counts.forEach((row, runs) ->
+                table.append(ROW.formatted("  " + row.getFirst(), runs[0], runs[1], runs[2], runs[3]))
+                        .append(row.getLast().indent(6)));
         return table.toString();
     }
 
     private static String difference(TestOptions run, TestOptions official) {
         Map<String, String> own = byFlag(run);
         Map<String, String> usual = byFlag(official);
-        String removed = usual.keySet().stream().filter(flag -> !own.containsKey(flag))
-                .map(flag -> ", no " + flag).collect(Collectors.joining());
+        String removed =
+                usual.keySet().stream()
+                        .filter(flag -> !own.containsKey(flag))
+                        .map(flag -> ", no " + flag)
+                        .collect(Collectors.joining());
         own.values().removeAll(usual.values());
         return String.join(" ", own.values()) + removed;
     }

@@ -22,9 +22,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RunTableTest {
 
-    private static final List<String> WRONG = List.of("registers_without_comparison", "registers_read_from_copies",
-            "registers_silence_means_no", "registers_in_memory", "broadcast_saved_for_clients_only",
-            "txn_refused_and_kept", "txn_stamped_in_milliseconds", "kafka_skips_a_commit_while_saving");
+    private static final List<String> WRONG =
+            List.of(
+                    "registers_without_comparison",
+                    "registers_read_from_copies",
+                    "registers_silence_means_no",
+                    "registers_in_memory",
+                    "broadcast_saved_for_clients_only",
+                    "txn_refused_and_kept",
+                    "txn_stamped_in_milliseconds",
+                    "kafka_skips_a_commit_while_saving");
     private static final int ENOUGH_RUNS = 300;
 
     private Scripts scripts;
@@ -45,8 +52,22 @@ class RunTableTest {
     void theOfficialTestRunsAgainAfterTheMix(int cores) throws InterruptedException {
         String wrong = WRONG.getFirst();
         TestOptions official = Scripts.parse(Catalogue.named("7a").orElseThrow().options(), 1);
-        TestOptions harmless = Scripts.parse(List.of("-w", "lin-kv", "--node-count", "1", "--time-limit", "3000",
-                "--rate", "0.01", "--concurrency", "2n", "--without", "cas"), 1);
+        TestOptions harmless =
+                Scripts.parse(
+                        List.of(
+                                "-w",
+                                "lin-kv",
+                                "--node-count",
+                                "1",
+                                "--time-limit",
+                                "3000",
+                                "--rate",
+                                "0.01",
+                                "--concurrency",
+                                "2n",
+                                "--without",
+                                "cas"),
+                        1);
         SwarmSearch search = Searches.of(official, CostModel.IN_JVM, harmless);
         try (SimulationPool pool = pool(cores, wrong)) {
             SwarmResult result = playUntil(search, search.plan().size(), pool);
@@ -57,26 +78,29 @@ class RunTableTest {
     /** The node sends numbered messages to its peer, which fails all requests once they have come out of order. */
     @Test
     void messagesOfOneSenderOvertakeEachOther(@TempDir Path folder) throws IOException, InterruptedException {
-        Scripts ordered = Scripts.compile("ordered", """
-                record Echo(String echo) {}
-                record EchoOk(String echo) {}
-                record Copy(int number) {}
-                int sent;
-                int received;
-                boolean isConfused;
-                void main() {
-                    Maelstrom.serve(node -> {
-                        node.hear(Copy.class, (copy, _) -> isConfused |= copy.number() != received++);
-                        node.on(Echo.class, request -> {
-                            node.send(node.id().equals("n0") ? "n1" : "n0", new Copy(sent++));
-                            return new EchoOk(isConfused ? "" : request.echo());
-                        });
-                    });
-                }
-                """, folder);
+        Scripts ordered =
+                Scripts.compile(
+                        "ordered",
+                        """
+                        record Echo(String echo) {}
+                        record EchoOk(String echo) {}
+                        record Copy(int number) {}
+                        int sent;
+                        int received;
+                        boolean isConfused;
+                        void main() {
+                            Maelstrom.serve(node -> {
+                                node.hear(Copy.class, (copy, _) -> isConfused |= copy.number() != received++);
+                                node.on(Echo.class, request -> {
+                                    node.send(node.id().equals("n0") ? "n1" : "n0", new Copy(sent++));
+                                    return new EchoOk(isConfused ? "" : request.echo());
+                                });
+                            });
+                        }
+                        """,
+                        folder);
         TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "2", "--rate", "100"), 1);
-        SwarmSearch search = SwarmSearch.of(official, ordered.player("ordered"),
-                CostModel.IN_JVM);
+        SwarmSearch search = SwarmSearch.of(official, ordered.player("ordered"), CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> ordered.player("ordered"))) {
             assertTrue(playUntil(search, search.plan().size(), pool).showsBug());
         }
@@ -87,8 +111,20 @@ class RunTableTest {
     void runsAfterAFailureAreCanceled() throws InterruptedException {
         String wrong = WRONG.getFirst();
         TestOptions official = Scripts.parse(Catalogue.named("7a").orElseThrow().options(), 1);
-        TestOptions endless = Scripts.parse(List.of("-w", "lin-kv", "--node-count", "1", "--time-limit",
-                "1000000", "--rate", "100", "--concurrency", "2n"), 1);
+        TestOptions endless =
+                Scripts.parse(
+                        List.of(
+                                "-w",
+                                "lin-kv",
+                                "--node-count",
+                                "1",
+                                "--time-limit",
+                                "1000000",
+                                "--rate",
+                                "100",
+                                "--concurrency",
+                                "2n"),
+                        1);
         SwarmSearch search = Searches.of(official, CostModel.MANAGED, official.stressed(100, 100, 1), endless);
         try (SimulationPool pool = pool(2, wrong)) {
             assertEquals(1, playUntil(search, 2, pool).failure().orElseThrow().number());
@@ -100,12 +136,16 @@ class RunTableTest {
     void earlyRunsEndWhenTheSimulatorGivesUp() throws InterruptedException {
         TestOptions official = Scripts.parse(Catalogue.named("6a").orElseThrow().options(), 1);
         Player working = scripts.player(WRONG.getFirst());
-        Player givingUp = new Player(working.nodes().madeBy(around -> {
-            throw new SimulationAbortedException(around.id(), "cannot be simulated", null);
-        }), working.patience());
+        Player givingUp =
+                new Player(
+                        working.nodes()
+                                .madeBy(around -> {
+                                    throw new SimulationAbortedException(around.id(), "cannot be simulated", null);
+                                }),
+                        working.patience());
         SwarmSearch search = SwarmSearch.of(official, givingUp, CostModel.IN_JVM);
         try (SimulationPool pool = new SimulationPool(1, () -> givingUp)) {
-            SwarmResult result = search.playEarlyRuns(ENOUGH_RUNS, pool, (_, _) -> { });
+            SwarmResult result = search.playEarlyRuns(ENOUGH_RUNS, pool, (_, _) -> {});
             assertEquals(List.of(1, 1), List.of(result.played(), result.unjudged()));
         }
     }
@@ -115,16 +155,17 @@ class RunTableTest {
     void aWrongNodeOfEachLevelBeyondIsConvicted(int index, String level) throws InterruptedException {
         String wrong = WRONG.get(index);
         TestOptions official = Scripts.parse(Catalogue.named(level).orElseThrow().options(), 1);
-        SwarmSearch search = SwarmSearch.of(official, scripts.player(wrong),
-                CostModel.IN_JVM);
+        SwarmSearch search = SwarmSearch.of(official, scripts.player(wrong), CostModel.IN_JVM);
         try (SimulationPool pool = pool(1, wrong)) {
             assertTrue(playUntil(search, ENOUGH_RUNS, pool).showsBug(), wrong);
         }
     }
 
     @ParameterizedTest
-    @CsvSource({"txn_stamped_in_milliseconds, 6c, diverged-replicas",
-            "kafka_skips_a_commit_while_saving, 5a, lost-commit"})
+    @CsvSource({
+        "txn_stamped_in_milliseconds, 6c, diverged-replicas",
+        "kafka_skips_a_commit_while_saving, 5a, lost-commit"
+    })
     void singleUseKeysShowALossThatLaterWritesWouldCover(String node, String level, String anomaly)
             throws InterruptedException {
         TestOptions official = Catalogue.require(level).test().withSeed(1).withLatestSimVersion();
@@ -138,6 +179,6 @@ class RunTableTest {
 
     private static SwarmResult playUntil(SwarmSearch search, int runs, SimulationPool pool)
             throws InterruptedException {
-        return search.play(OptionalInt.of(runs), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> { });
+        return search.play(OptionalInt.of(runs), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
     }
 }

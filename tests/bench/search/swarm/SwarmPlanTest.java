@@ -35,10 +35,16 @@ class SwarmPlanTest {
         TestOptions official = Catalogue.require("3a").test().withSeed(1).withLatestSimVersion();
         for (CostModel costs : CostModel.values()) {
             SwarmPlan plan = SwarmSearch.of(official, null, costs).plan();
-            List<TestOptions> crowded = IntStream.range(0, plan.size()).filter(i -> !plan.kind(i).isLarger())
-                    .mapToObj(plan::run).filter(run -> run.settings().ownClients() > 1).toList();
-            assertEquals(Map.of(CostModel.THREADED_JVM, 60, CostModel.THREADED_JVM_WITH_LIBRARIES, 28)
-                    .getOrDefault(costs, 0), crowded.size());
+            List<TestOptions> crowded =
+                    IntStream.range(0, plan.size())
+                            .filter(i -> !plan.kind(i).isLarger())
+                            .mapToObj(plan::run)
+                            .filter(run -> run.settings().ownClients() > 1)
+                            .toList();
+            assertEquals(
+                    Map.of(CostModel.THREADED_JVM, 60, CostModel.THREADED_JVM_WITH_LIBRARIES, 28)
+                            .getOrDefault(costs, 0),
+                    crowded.size());
             assertTrue(crowded.stream().allMatch(run -> run.rules().stress().stallsThreads()));
         }
     }
@@ -46,8 +52,13 @@ class SwarmPlanTest {
     @Test
     void runsVaryAroundTheirTest() {
         TestOptions official = official("6c");
-        SwarmPlan plan = new SwarmPlan(official, List.of(new SwarmPlan.PlannedRun(
-                RunKind.near("tiny", official.stressed(1, 10, 1), official), 0)), 0);
+        SwarmPlan plan =
+                new SwarmPlan(
+                        official,
+                        List.of(
+                                new SwarmPlan.PlannedRun(
+                                        RunKind.near("tiny", official.stressed(1, 10, 1), official), 0)),
+                        0);
         List<TestOptions> runs = IntStream.range(0, 1_000).mapToObj(plan::run).toList();
         assertEquals(List.of(0.7, 1.3), rangeOf(runs, run -> run.rate() / 10));
         assertEquals(List.of(0.7, 1.5), rangeOf(runs, TestOptions::nemesisIntervalSeconds));

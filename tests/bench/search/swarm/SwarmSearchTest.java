@@ -22,16 +22,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A valid run is followed by others, and does not count if one of them fails. */
 class SwarmSearchTest {
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     /** Loses a value if it gets two within 5 ms, which hardly ever happens at the rate of this test. */
     private static final String LUCKY = "tests/broken/broadcast_remembers_the_latest.java";
-    private static final List<String> CALM = List.of("-w", "broadcast", "--node-count", "5", "--time-limit", "60",
-            "--rate", "0.2");
+
+    private static final List<String> CALM =
+            List.of("-w", "broadcast", "--node-count", "5", "--time-limit", "60", "--rate", "0.2");
 
     /** Broadcast on one node, which ends if the topology does not come at once. */
-    private static final String HASTY = """
+    private static final String HASTY =
+            """
             import json, sys, time
             values = []
             for line in sys.stdin:
@@ -72,8 +73,14 @@ class SwarmSearchTest {
     @Tag("slow")
     @Test
     void aScriptInThisJvmFailsBeforeALongOfficialRun(@TempDir Path folder) {
-        JsonResult result = JsonResult.run(folder, "challenge", "6b",
-                Shell.home().resolve("tests/broken/txn_alone.java").toString(), "--time-limit", "21");
+        JsonResult result =
+                JsonResult.run(
+                        folder,
+                        "challenge",
+                        "6b",
+                        Shell.home().resolve("tests/broken/txn_alone.java").toString(),
+                        "--time-limit",
+                        "21");
         assertEquals(1, result.status(), result::toString);
         assertEquals(1, result.json().required("randomized-runs").asInt(), result::toString);
         assertFalse(result.output().out().contains("\nMessages "), "there was no official run to measure");
@@ -85,10 +92,24 @@ class SwarmSearchTest {
         Set<String> outputs = new HashSet<>();
         for (int cores : List.of(1, 3)) {
             Path own = Files.createDirectory(folder.resolve("" + cores));
-            Shell.Result result = MaelstromCommand.run(Shell.in(own), cores, Context.NodeLimits.DEFAULT,
-                    Stream.concat(Stream.of("test", "--bin", Shell.home().resolve(LUCKY).toString(), "--search-seed",
-                            "42", "--other-runs", "200", "--json", "result.json"), CALM.stream())
-                            .toArray(String[]::new));
+            Shell.Result result =
+                    MaelstromCommand.run(
+                            Shell.in(own),
+                            cores,
+                            Context.NodeLimits.DEFAULT,
+                            Stream.concat(
+                                            Stream.of(
+                                                    "test",
+                                                    "--bin",
+                                                    Shell.home().resolve(LUCKY).toString(),
+                                                    "--search-seed",
+                                                    "42",
+                                                    "--other-runs",
+                                                    "200",
+                                                    "--json",
+                                                    "result.json"),
+                                            CALM.stream())
+                                    .toArray(String[]::new));
             assertEquals(1, result.status(), result.out());
             assertTrue(result.out().contains("--search-seed 42v5;"), result.out());
             assertTrue(Files.readString(own.resolve("result.json")).contains("\"search-seed\" : 42,"));
@@ -103,8 +124,22 @@ class SwarmSearchTest {
     void aRunThatBreaksBeforeItsFirstOperationIsShownAsItIs() throws IOException {
         Python.assumeSimulated();
         Files.writeString(WORKPLACE.folder().resolve("hasty.py"), HASTY);
-        JsonResult result = JsonResult.run(WORKPLACE.folder(), "test", "-w", "broadcast", "--node-count", "1",
-                "--time-limit", "5", "--rate", "10", "--bin", "python3 hasty.py", "--other-runs", "50");
+        JsonResult result =
+                JsonResult.run(
+                        WORKPLACE.folder(),
+                        "test",
+                        "-w",
+                        "broadcast",
+                        "--node-count",
+                        "1",
+                        "--time-limit",
+                        "5",
+                        "--rate",
+                        "10",
+                        "--bin",
+                        "python3 hasty.py",
+                        "--other-runs",
+                        "50");
         assertEquals(255, result.status(), result::toString);
         assertTrue(result.finding("crash").toString().matches(".*n0.*status 3.*"), result::toString);
         assertFalse(result.output().out().contains("shrunk"), result::toString);
@@ -113,8 +148,12 @@ class SwarmSearchTest {
     @Tag("slow")
     @Test
     void aRightNodeIsValidInAllRunsOfThePlan() {
-        JsonResult result = JsonResult.run(Shell.in(WORKPLACE.folder()).with("MAELSTROM_OTHER_RUNS", ""),
-                "test", "--bin", Shell.home().resolve("echo.java").toString());
+        JsonResult result =
+                JsonResult.run(
+                        Shell.in(WORKPLACE.folder()).with("MAELSTROM_OTHER_RUNS", ""),
+                        "test",
+                        "--bin",
+                        Shell.home().resolve("echo.java").toString());
         assertEquals(0, result.status(), result::toString);
         assertTrue(result.json().required("randomized-runs").asInt() > 1, result::toString);
         assertTrue(result.output().out().matches("(?s).*✓ [^\n]*\n\nEverything looks good!.*"), result::toString);
@@ -129,20 +168,25 @@ class SwarmSearchTest {
     @CsvSource({"1v5, 2", "1v1, 10"})
     void aNodeThatSendsMuchGetsFewerRunsAndTheSameOnAnyNumberOfCores(String seed, int minRuns, @TempDir Path folder)
             throws Exception {
-        Scripts scripts = Scripts.compile("bulky", """
-                record Echo(Object echo) {}
-                record EchoOk(Object echo, String padding) {}
-                void main() {
-                    Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 19))));
-                }""", folder);
-        TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2",
-                "--seed", seed), 1);
+        Scripts scripts =
+                Scripts.compile(
+                        "bulky",
+                        """
+                        record Echo(Object echo) {}
+                        record EchoOk(Object echo, String padding) {}
+                        void main() {
+                            Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 19))));
+                        }\
+                        """,
+                        folder);
+        TestOptions official =
+                Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2", "--seed", seed), 1);
         Set<Integer> counts = new HashSet<>();
         for (int cores : List.of(1, 3)) {
             SwarmSearch search = Searches.of(official, CostModel.IN_JVM, official.stressed(1, 20, 1));
             try (SimulationPool pool = new SimulationPool(cores, () -> scripts.player("bulky"))) {
-                SwarmResult result = search.play(OptionalInt.empty(), SwarmSearch.Until.WRONG_ANSWER, pool,
-                        (_, _) -> { });
+                SwarmResult result =
+                        search.play(OptionalInt.empty(), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
                 assertTrue(result.played() >= minRuns && result.played() < search.plan().size() / 50, result::toString);
                 counts.add(result.played());
             }
@@ -152,10 +196,15 @@ class SwarmSearchTest {
 
     @Test
     void anInterruptedSearchGoesOnWithoutLosingARun(@TempDir Path folder) throws Exception {
-        Scripts scripts = Scripts.compile("plain", """
-                record Echo(Object echo) {}
-                record EchoOk(Object echo) {}
-                void main() { Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo()))); }""", folder);
+        Scripts scripts =
+                Scripts.compile(
+                        "plain",
+                        """
+                        record Echo(Object echo) {}
+                        record EchoOk(Object echo) {}
+                        void main() { Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo()))); }\
+                        """,
+                        folder);
         TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
         SwarmSearch search = Searches.of(official, CostModel.IN_JVM, official);
         try (SimulationPool pool = new SimulationPool(1, () -> scripts.player("plain"))) {
@@ -171,20 +220,33 @@ class SwarmSearchTest {
 
     @Test
     void aSearchThatHasFailedBeginsNoFurtherRun(@TempDir Path folder) throws Exception {
-        Scripts scripts = Scripts.compile("wrong", """
-                record Echo() {}
-                record EchoOk(int echo) {}
-                void main() { Maelstrom.serve(node -> node.on(Echo.class, _ -> new EchoOk(0))); }""", folder);
+        Scripts scripts =
+                Scripts.compile(
+                        "wrong",
+                        """
+                        record Echo() {}
+                        record EchoOk(int echo) {}
+                        void main() { Maelstrom.serve(node -> node.on(Echo.class, _ -> new EchoOk(0))); }\
+                        """,
+                        folder);
         TestOptions official = Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2"), 1);
         AtomicInteger begun = new AtomicInteger();
         CompletableFuture<SwarmResult> result = new CompletableFuture<>();
-        RunKind counted = new RunKind("counted", official, _ -> {
-            if (begun.incrementAndGet() > 1) {
-                result.join();
-            }
-            return official;
-        }, RunKind.Size.USUAL, OptionalInt.empty());
-        BudgetSlice slice = new BudgetSlice(BudgetSlice.Position.MAIN, BudgetSlice.Split.IN_ORDER, 1, Collections.nCopies(10, counted));
+        RunKind counted =
+                new RunKind(
+                        "counted",
+                        official,
+                        _ -> {
+                            if (begun.incrementAndGet() > 1) {
+                                result.join();
+                            }
+                            return official;
+                        },
+                        RunKind.Size.USUAL,
+                        OptionalInt.empty());
+        BudgetSlice slice =
+                new BudgetSlice(
+                        BudgetSlice.Position.MAIN, BudgetSlice.Split.IN_ORDER, 1, Collections.nCopies(10, counted));
         SwarmSearch search = new SwarmSearch(official, List.of(slice), CostModel.IN_JVM, Optional.empty());
         try (SimulationPool pool = new SimulationPool(1, () -> scripts.player("wrong"))) {
             result.complete(search.playAhead(OptionalInt.empty(), pool));
@@ -214,6 +276,6 @@ class SwarmSearchTest {
 
     private static SwarmResult playUntil(SwarmSearch search, int runs, SimulationPool pool)
             throws InterruptedException {
-        return search.play(OptionalInt.of(runs), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> { });
+        return search.play(OptionalInt.of(runs), SwarmSearch.Until.WRONG_ANSWER, pool, (_, _) -> {});
     }
 }

@@ -14,15 +14,38 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @Tag("go")
 class RaceDiagnosisTest {
 
-    @RegisterExtension
-    static final Workplace WORKPLACE = new Workplace();
+    @RegisterExtension static final Workplace WORKPLACE = new Workplace();
 
     private static final String RACY = "tests/broken/kafka_appends_in_two_steps.go";
     private static final String UNLOCKED = "tests/broken/broadcast_ranges_without_a_lock.go";
-    private static final List<String> KAFKA = List.of("-w", "kafka", "--node-count", "1", "--concurrency", "2n",
-            "--time-limit", "1", "--rate", "400", "--key-count", "1");
-    private static final List<String> BROADCAST = List.of("-w", "broadcast", "--node-count", "3", "--time-limit", "2",
-            "--rate", "50", "--nemesis", "partition", "--nemesis-interval", "1");
+    private static final List<String> KAFKA =
+            List.of(
+                    "-w",
+                    "kafka",
+                    "--node-count",
+                    "1",
+                    "--concurrency",
+                    "2n",
+                    "--time-limit",
+                    "1",
+                    "--rate",
+                    "400",
+                    "--key-count",
+                    "1");
+    private static final List<String> BROADCAST =
+            List.of(
+                    "-w",
+                    "broadcast",
+                    "--node-count",
+                    "3",
+                    "--time-limit",
+                    "2",
+                    "--rate",
+                    "50",
+                    "--nemesis",
+                    "partition",
+                    "--nemesis-interval",
+                    "1");
     private static final String TIMING = "Timing  ";
 
     @BeforeAll
@@ -31,8 +54,16 @@ class RaceDiagnosisTest {
     }
 
     private static Shell.Result test(String program, List<String> options, String... more) {
-        List<String> words = new ArrayList<>(List.of("test", "--bin", Shell.home().resolve(program).toString(),
-                "--engine", "sim", "--seeds", "1..12v5"));
+        List<String> words =
+                new ArrayList<>(
+                        List.of(
+                                "test",
+                                "--bin",
+                                Shell.home().resolve(program).toString(),
+                                "--engine",
+                                "sim",
+                                "--seeds",
+                                "1..12v5"));
         words.addAll(options);
         words.addAll(List.of(more));
         return MaelstromCommand.run(WORKPLACE.folder(), words.toArray(String[]::new));
@@ -44,7 +75,8 @@ class RaceDiagnosisTest {
         assertEquals(0, calm.status(), calm::out);
         Shell.Result stressed = test(RACY, KAFKA, "--stress", "--shrink");
         assertEquals(1, stressed.status(), stressed::out);
-        assertTrue(stressed.out().lines().anyMatch(line -> line.startsWith(TIMING) && line.contains("goroutines")),
+        assertTrue(
+                stressed.out().lines().anyMatch(line -> line.startsWith(TIMING) && line.contains("goroutines")),
                 stressed::out);
         String note = stressed.out().substring(stressed.out().indexOf(TIMING), stressed.out().indexOf("Replay  "));
         assertFalse(note.contains(" lock") || note.contains(" mutex"), note);
@@ -57,7 +89,8 @@ class RaceDiagnosisTest {
         assertEquals(0, calm.status(), calm::out);
         Shell.Result stressed = test(UNLOCKED, BROADCAST, "--stress");
         assertEquals(255, stressed.status(), stressed::out);
-        assertTrue(stressed.out().matches("(?s).*\nReason .*\n {4}\\| \\S+ s {2}fatal error: concurrent map .*"),
+        assertTrue(
+                stressed.out().matches("(?s).*\nReason .*\n {4}\\| \\S+ s {2}fatal error: concurrent map .*"),
                 stressed::out);
         String repeat = stressed.out().lines().filter(line -> line.startsWith("Repeat")).findFirst().orElseThrow();
         List<String> command = ShellWords.split(repeat);

@@ -28,56 +28,58 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PlannerTest {
 
     private static final String ECHO = Shell.home().resolve("echo.java").toString();
-    private static final Map<Step.Kind, String> SHORT_NAMES = Map.of(Step.Kind.EARLY_QUIET_RUN, "Quiet",
-            Step.Kind.REAL_TIME_RUN, "restart");
+    private static final Map<Step.Kind, String> SHORT_NAMES =
+            Map.of(Step.Kind.EARLY_QUIET_RUN, "Quiet", Step.Kind.REAL_TIME_RUN, "restart");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     /** The columns are the command, its engine, whether upstream Maelstrom is installed, and the plan. */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            test                    |        | no   | remembered early official search summary (quiet)
-            test                    |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
-            test                    | sim    | both | remembered early official search summary (quiet)
-            test                    | live   | both | official@live
-            test                    | jepsen | both | (remembered) (search) (summary) (quiet) official@jepsen
-            test --once             |        | no   | official
-            test --once             |        | yes  | official@jepsen
-            test --seed             |        | both | official
-            test --watch            |        | both | remembered early official search summary (quiet)
-            test --seeds            | sim    | both | official
-            test --exhaustive       | sim    | both | official
-            test --shrink           | sim    | both | official
-            test --shrink-time      |        | no   | remembered early official search summary (quiet)
-            test --shrink-time      |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
-            test --require          | sim    | both | official quiet
-            test --without          |        | both | official
-            why                     | sim    | both | official
-            challenge               |        | no   | Quiet remembered early official search summary quiet
-            challenge               |        | yes  | Quiet remembered early official search summary quiet \
-            official@jepsen
-            challenge               | sim    | both | Quiet remembered early official search summary quiet
-            challenge               | live   | both | Quiet@live official@live quiet@live
-            challenge               | jepsen | both | (Quiet) (remembered) (search) (summary) (quiet) official@jepsen
-            challenge --once        |        | no   | Quiet official quiet
-            challenge --once        |        | yes  | Quiet official@jepsen quiet
-            challenge --seed        |        | both | Quiet official quiet
-            challenge --search-seed |        | no   | Quiet early official search remembered summary quiet
-            challenge --seeds       | sim    | both | Quiet official quiet
-            challenge --shrink      | sim    | both | Quiet official quiet
-            watch                   |        | both | Quiet remembered early official search summary quiet
-            scorecard               |        | no   | Quiet remembered early official search summary quiet
-            scorecard               |        | yes  | Quiet remembered early official search summary quiet \
-            official@jepsen
-            scorecard CLASS         |        | no   | Quiet early official search summary quiet
-            soak                    | sim    | both | Quiet early official search summary quiet
-            Levels                  | sim    | both | Quiet early official search summary quiet
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    test                    |        | no   | remembered early official search summary (quiet)
+                    test                    |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
+                    test                    | sim    | both | remembered early official search summary (quiet)
+                    test                    | live   | both | official@live
+                    test                    | jepsen | both | (remembered) (search) (summary) (quiet) official@jepsen
+                    test --once             |        | no   | official
+                    test --once             |        | yes  | official@jepsen
+                    test --seed             |        | both | official
+                    test --watch            |        | both | remembered early official search summary (quiet)
+                    test --seeds            | sim    | both | official
+                    test --exhaustive       | sim    | both | official
+                    test --shrink           | sim    | both | official
+                    test --shrink-time      |        | no   | remembered early official search summary (quiet)
+                    test --shrink-time      |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
+                    test --require          | sim    | both | official quiet
+                    test --without          |        | both | official
+                    why                     | sim    | both | official
+                    challenge               |        | no   | Quiet remembered early official search summary quiet
+                    challenge               |        | yes  | Quiet remembered early official search summary quiet \
+                    official@jepsen
+                    challenge               | sim    | both | Quiet remembered early official search summary quiet
+                    challenge               | live   | both | Quiet@live official@live quiet@live
+                    challenge               | jepsen | both | (Quiet) (remembered) (search) (summary) (quiet) official@jepsen
+                    challenge --once        |        | no   | Quiet official quiet
+                    challenge --once        |        | yes  | Quiet official@jepsen quiet
+                    challenge --seed        |        | both | Quiet official quiet
+                    challenge --search-seed |        | no   | Quiet early official search remembered summary quiet
+                    challenge --seeds       | sim    | both | Quiet official quiet
+                    challenge --shrink      | sim    | both | Quiet official quiet
+                    watch                   |        | both | Quiet remembered early official search summary quiet
+                    scorecard               |        | no   | Quiet remembered early official search summary quiet
+                    scorecard               |        | yes  | Quiet remembered early official search summary quiet \
+                    official@jepsen
+                    scorecard CLASS         |        | no   | Quiet early official search summary quiet
+                    soak                    | sim    | both | Quiet early official search summary quiet
+                    Levels                  | sim    | both | Quiet early official search summary quiet
+                    """)
     void hasThesePlans(String command, String engine, String upstream, String plan) throws IOException {
         for (String installed : upstream.equals("both") ? List.of("no", "yes") : List.of(upstream)) {
-            assertEquals(plan, describe(transitions(command, engine, installed).plan().steps()),
-                    "installed: " + installed);
+            assertEquals(
+                    plan, describe(transitions(command, engine, installed).plan().steps()), "installed: " + installed);
         }
     }
 
@@ -86,47 +88,50 @@ class PlannerTest {
      * last of them.
      */
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            challenge        |        | yes | Quiet FOUND, counterexample FAILED        |
-            challenge        |        | yes | Quiet STOPPED                             | traffic
-            challenge        |        | yes | remembered FOUND, counterexample FAILED   |
-            challenge        |        | yes | early FOUND, counterexample FAILED        |
-            challenge        |        | yes | early DISTURBED                           |
-            challenge        |        | yes | official FAILED                           | summary
-            challenge        |        | yes | official FOUND, counterexample FAILED     |
-            challenge        |        | yes | search FAILED                             | summary
-            challenge        |        | yes | search FOUND, counterexample STOPPED      | traffic
-            challenge        |        | yes | quiet FOUND, counterexample FAILED        |
-            test --once      |        | no  | official FOUND                            | counterexample
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    challenge        |        | yes | Quiet FOUND, counterexample FAILED        |
+                    challenge        |        | yes | Quiet STOPPED                             | traffic
+                    challenge        |        | yes | remembered FOUND, counterexample FAILED   |
+                    challenge        |        | yes | early FOUND, counterexample FAILED        |
+                    challenge        |        | yes | early DISTURBED                           |
+                    challenge        |        | yes | official FAILED                           | summary
+                    challenge        |        | yes | official FOUND, counterexample FAILED     |
+                    challenge        |        | yes | search FAILED                             | summary
+                    challenge        |        | yes | search FOUND, counterexample STOPPED      | traffic
+                    challenge        |        | yes | quiet FOUND, counterexample FAILED        |
+                    test --once      |        | no  | official FOUND                            | counterexample
 
-            challenge        |        | yes | official OVER_LIMITS                      | search summary quiet
-            challenge        |        | yes | search FOUND, counterexample OVER_LIMITS  | search summary quiet
-            challenge        |        | yes | remembered FOUND, counterexample OVER_LIMITS | early official search \
-            summary quiet
-            challenge --search-seed | | no  | remembered FOUND, counterexample OVER_LIMITS | quiet
-            challenge --seed |        | no  | official OVER_LIMITS                      | quiet
-            test             |        | no  | official OVER_LIMITS                      | search summary
+                    challenge        |        | yes | official OVER_LIMITS                      | search summary quiet
+                    challenge        |        | yes | search FOUND, counterexample OVER_LIMITS  | search summary quiet
+                    challenge        |        | yes | remembered FOUND, counterexample OVER_LIMITS | early official search \
+                    summary quiet
+                    challenge --search-seed | | no  | remembered FOUND, counterexample OVER_LIMITS | quiet
+                    challenge --seed |        | no  | official OVER_LIMITS                      | quiet
+                    test             |        | no  | official OVER_LIMITS                      | search summary
 
-            challenge        |        | no  | official STOPPED                          | summary traffic
-            challenge        |        | no  | official STOPPED, traffic FAILED          |
-            challenge        |        | no  | official STOPPED, traffic STOPPED         | restart@live
-            challenge        |        | yes | official STOPPED, traffic STOPPED         | restart@jepsen
-            challenge        | sim    | no  | official STOPPED, traffic STOPPED         |
-            challenge --seed |        | no  | official STOPPED, traffic STOPPED         |
-            challenge        |        | no  | official STOPPED, traffic STOPPED, restart STOPPED, traffic STOPPED |
+                    challenge        |        | no  | official STOPPED                          | summary traffic
+                    challenge        |        | no  | official STOPPED, traffic FAILED          |
+                    challenge        |        | no  | official STOPPED, traffic STOPPED         | restart@live
+                    challenge        |        | yes | official STOPPED, traffic STOPPED         | restart@jepsen
+                    challenge        | sim    | no  | official STOPPED, traffic STOPPED         |
+                    challenge --seed |        | no  | official STOPPED, traffic STOPPED         |
+                    challenge        |        | no  | official STOPPED, traffic STOPPED, restart STOPPED, traffic STOPPED |
 
-            challenge --once |        | yes | official REFUSED                          | official
-            challenge --once | jepsen | yes | official REFUSED                          |
-            test --once      |        | yes | official REFUSED                          |
-            challenge        |        | yes | official STOPPED, traffic STOPPED, restart REFUSED | official@live
+                    challenge --once |        | yes | official REFUSED                          | official
+                    challenge --once | jepsen | yes | official REFUSED                          |
+                    test --once      |        | yes | official REFUSED                          |
+                    challenge        |        | yes | official STOPPED, traffic STOPPED, restart REFUSED | official@live
 
-            test             |        | yes | search FAILED                             | (summary) official@jepsen
-            test             |        | yes | search FOUND, counterexample FAILED       | official@jepsen
-            test             |        | yes | search FOUND, counterexample STOPPED      | official@jepsen
-            test             |        | yes | search FOUND, counterexample OVER_LIMITS  | (search) (summary) \
-            official@jepsen
-            challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | official@jepsen
-            """)
+                    test             |        | yes | search FAILED                             | (summary) official@jepsen
+                    test             |        | yes | search FOUND, counterexample FAILED       | official@jepsen
+                    test             |        | yes | search FOUND, counterexample STOPPED      | official@jepsen
+                    test             |        | yes | search FOUND, counterexample OVER_LIMITS  | (search) (summary) \
+                    official@jepsen
+                    challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | official@jepsen
+                    """)
     void goesOnLikeThis(String command, String engine, String upstream, String outcomes, String remaining)
             throws IOException {
         Transitions transitions = transitions(command, engine, upstream);
@@ -136,20 +141,23 @@ class PlannerTest {
             while (!name(steps.getFirst()).equals(nameAndOutcome[0])) {
                 steps = transitions.next(steps.getFirst(), Outcome.PASSED, steps.subList(1, steps.size()));
             }
-            steps = transitions.next(steps.getFirst(), Outcome.valueOf(nameAndOutcome[1]),
-                    steps.subList(1, steps.size()));
+            steps =
+                    transitions.next(
+                            steps.getFirst(), Outcome.valueOf(nameAndOutcome[1]), steps.subList(1, steps.size()));
         }
         assertEquals(Objects.requireNonNullElse(remaining, ""), describe(steps));
     }
 
     @Test
     void aRememberedOfficialRunComesFirstWithItsSeed() throws IOException {
-        Files.writeString(folder.resolve("node.java"), Files.readString(Path.of(ECHO))
-                .replace("lib/", Shell.home() + "/lib/"));
-        Files.writeString(Files.createDirectories(folder.resolve(".maelstrom-failures/node.java")).resolve("1.command"),
+        Files.writeString(
+                folder.resolve("node.java"), Files.readString(Path.of(ECHO)).replace("lib/", Shell.home() + "/lib/"));
+        Files.writeString(
+                Files.createDirectories(folder.resolve(".maelstrom-failures/node.java")).resolve("1.command"),
                 "test -w echo --node-count 1 --time-limit 10 --seed 77v" + SimVersion.LATEST);
-        TestPlan plan = new TestService(Contexts.in(folder))
-                .prepare(Catalogue.require("1").spec("node.java").avoidingUpstream());
+        TestPlan plan =
+                new TestService(Contexts.in(folder))
+                        .prepare(Catalogue.require("1").spec("node.java").avoidingUpstream());
         assertEquals("Quiet official remembered search summary quiet", describe(plan.steps()));
         assertEquals(77, plan.request().options().seed());
     }
@@ -157,10 +165,11 @@ class PlannerTest {
     private Transitions transitions(String command, String engine, String upstream) throws IOException {
         Context context = withUpstreamsTools();
         Optional<Path> maelstrom = Optional.of(folder.resolve("maelstrom")).filter(_ -> upstream.equals("yes"));
-        Engines engines = new Engines(new TestService(context).engines().builder(), maelstrom, () -> { });
+        Engines engines = new Engines(new TestService(context).engines().builder(), maelstrom, () -> {});
         TestSpec spec = spec(command, context);
-        return new Transitions(new TestService(engines)
-                .prepare(engine == null ? spec : spec.withEngine(EngineKind.named(engine))), engines.live());
+        return new Transitions(
+                new TestService(engines).prepare(engine == null ? spec : spec.withEngine(EngineKind.named(engine))),
+                engines.live());
     }
 
     private Context withUpstreamsTools() throws IOException {
@@ -173,8 +182,10 @@ class PlannerTest {
     /** What each command asks of the service. */
     private static TestSpec spec(String command, Context context) throws IOException {
         Catalogue.Challenge level = Catalogue.require("1");
-        TestSpec spec = command.matches("test.*|why")
-                ? TestSpec.of(ECHO, TestOptions.builder("echo").build().withLatestSimVersion()) : level.spec(ECHO);
+        TestSpec spec =
+                command.matches("test.*|why")
+                        ? TestSpec.of(ECHO, TestOptions.builder("echo").build().withLatestSimVersion())
+                        : level.spec(ECHO);
         return switch (command.replaceFirst("^(test|challenge) ?", "")) {
             case "" -> spec;
             case "--once", "--seeds", "--exhaustive" -> spec.with(Policy.ONCE);
@@ -182,16 +193,29 @@ class PlannerTest {
             case "--shrink", "why" -> spec.with(Policy.ONCE).askingForShrink();
             case "--shrink-time" -> spec.withShrinkTime(Duration.ofSeconds(1));
             case "--require" -> spec.with(Policy.ONCE).withOptions(level.test().withLatestSimVersion());
-            case "--without" -> spec.with(Policy.ONCE).withOptions(CommandReader.parse(
-                    List.of("-w lin-kv --concurrency 2n --without cas --require liveness".split(" ")))
-                    .withLatestSimVersion());
+            case "--without" ->
+                    spec.with(Policy.ONCE)
+                            .withOptions(
+                                    CommandReader.parse(
+                                                    List.of(
+                                                            "-w lin-kv --concurrency 2n --without cas --require liveness"
+                                                                    .split(" ")))
+                                            .withLatestSimVersion());
             case "--search-seed" -> spec.with(Policy.REPEAT);
             case "--watch" -> spec.avoidingUpstream();
             case "watch" -> level.benchSpec(context, ECHO, 1);
             case "scorecard" -> spec.thorough();
             case "scorecard CLASS", "Levels" -> spec.with(Policy.STATELESS);
-            case "soak" -> new LevelSoak(level, Optional.of(ECHO), Optional.of(""), Optional.of("1"), SimVersion.LATEST,
-                    false, false).spec(context);
+            case "soak" ->
+                    new LevelSoak(
+                                    level,
+                                    Optional.of(ECHO),
+                                    Optional.of(""),
+                                    Optional.of("1"),
+                                    SimVersion.LATEST,
+                                    false,
+                                    false)
+                            .spec(context);
             default -> throw new IllegalArgumentException(command);
         };
     }
@@ -202,10 +226,12 @@ class PlannerTest {
     }
 
     private static String describe(List<Step> steps) {
-        return steps.stream().map(step -> {
-            String engine = step.engine().name();
-            String name = name(step) + (engine.equals("sim") ? "" : "@" + engine);
-            return step.decides() ? name : "(" + name + ")";
-        }).collect(Collectors.joining(" "));
+        return steps.stream()
+                .map(step -> {
+                    String engine = step.engine().name();
+                    String name = name(step) + (engine.equals("sim") ? "" : "@" + engine);
+                    return step.decides() ? name : "(" + name + ")";
+                })
+                .collect(Collectors.joining(" "));
     }
 }

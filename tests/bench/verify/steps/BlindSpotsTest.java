@@ -13,7 +13,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Tag("slow")
 class BlindSpotsTest {
 
-    private static final String ECHO = """
+    private static final String ECHO =
+            """
             import json, sys, threading
             def answer(message):
                 body = message["body"]
@@ -30,8 +31,7 @@ class BlindSpotsTest {
                 thread.start() if sys.argv[1] == "threads" else thread.run()
             """;
 
-    @TempDir
-    Path folder;
+    @TempDir Path folder;
 
     private Shell.Result run(String command, String habit) throws IOException {
         Python.assumeSimulated();
@@ -40,41 +40,62 @@ class BlindSpotsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            challenge 1 --other-runs 2,                                   plain,   0, ''
-            challenge 1 --once,                                           plain,   0, no-search
-            challenge 1 --seed 3v5,                                       threads, 0, no-search threads
-            challenge 1 --once,                                           tires,   1, failed-requests
-            test -w echo --time-limit 1 --nodes n0 --seed 1v5,            tires,   0, no-search
-            test -w echo --time-limit 1 --nodes n0 --seed 1v5 --require liveness, tires, 1, failed-requests
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    challenge 1 --other-runs 2,                                   plain,   0, ''
+                    challenge 1 --once,                                           plain,   0, no-search
+                    challenge 1 --seed 3v5,                                       threads, 0, no-search threads
+                    challenge 1 --once,                                           tires,   1, failed-requests
+                    test -w echo --time-limit 1 --nodes n0 --seed 1v5,            tires,   0, no-search
+                    test -w echo --time-limit 1 --nodes n0 --seed 1v5 --require liveness, tires, 1, failed-requests
+                    """)
     void theFindingsOfACommand(String command, String habit, int status, String codes) throws IOException {
         Shell.Result run = run(command, habit);
         assertEquals(status, run.status(), run.out() + run.err());
-        List<String> found = JsonMapper.shared().readTree(folder.resolve("out.json")).path("findings").valueStream()
-                .map(finding -> finding.path("code").asString()).toList();
+        List<String> found =
+                JsonMapper.shared()
+                        .readTree(folder.resolve("out.json"))
+                        .path("findings")
+                        .valueStream()
+                        .map(finding -> finding.path("code").asString())
+                        .toList();
         assertEquals(codes, status == 0 ? String.join(" ", found) : found.getFirst());
     }
 
     /** An older version is one such option. */
     @ParameterizedTest
-    @CsvSource(textBlock = """
-            unique_ids, --added-clients 1,        --added-clients
-            unique_ids, --service-latency 2,      --service-latency
-            unique_ids, --writes 20 --allow-slow, --writes and --allow-slow
-            unique_ids, --sim-version 1,          --sim-version 1
-            unique_ids, --rate 0,                 --rate 0
-            unique_ids, --added-clients 0,
-            echo,       --added-clients 1,
-            """)
+    @CsvSource(
+            textBlock =
+                    """
+                    unique_ids, --added-clients 1,        --added-clients
+                    unique_ids, --service-latency 2,      --service-latency
+                    unique_ids, --writes 20 --allow-slow, --writes and --allow-slow
+                    unique_ids, --sim-version 1,          --sim-version 1
+                    unique_ids, --rate 0,                 --rate 0
+                    unique_ids, --added-clients 0,
+                    echo,       --added-clients 1,
+                    """)
     void aPassNamesTheOptionsThatTurnOffLargerRuns(String script, String options, String named) throws IOException {
-        String command = "test -w %s --nodes n0 --time-limit 2 --search-seed 1 --other-runs 2 %s --bin"
-                .formatted(script.replace('_', '-'), options);
-        Shell.Result run = MaelstromCommand.run(folder, Stream.concat(Stream.of(command.split(" ")),
-                Stream.of(Shell.home().resolve(script + ".java").toString())).toArray(String[]::new));
+        String command =
+                "test -w %s --nodes n0 --time-limit 2 --search-seed 1 --other-runs 2 %s --bin"
+                        .formatted(script.replace('_', '-'), options);
+        Shell.Result run =
+                MaelstromCommand.run(
+                        folder,
+                        Stream.concat(
+                                        Stream.of(command.split(" ")),
+                                        Stream.of(Shell.home().resolve(script + ".java").toString()))
+                                .toArray(String[]::new));
         assertEquals(0, run.status(), run::toString);
-        assertEquals(Optional.ofNullable(named), Pattern.compile("Unchecked +larger runs, .* with ([^;\\n]*)")
-                .matcher(run.out()).results().map(line -> line.group(1)).findFirst(), run::toString);
+        assertEquals(
+                Optional.ofNullable(named),
+                Pattern.compile("Unchecked +larger runs, .* with ([^;\\n]*)")
+                        .matcher(run.out())
+                        .results()
+                        .map(line -> line.group(1))
+                        .findFirst(),
+                run::toString);
     }
 
     @Test

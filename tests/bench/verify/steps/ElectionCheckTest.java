@@ -19,8 +19,7 @@ class ElectionCheckTest {
     private static final String TODO = " if (true) throw new Maelstrom.RpcError(Maelstrom.Code.NOT_SUPPORTED, \"\");";
     private static final Pattern ITEM = Pattern.compile("(?m)^  ([✓✗-]) (A candidate|It|No rule) ");
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     static Stream<Arguments> stages() {
         return Stream.of(
@@ -30,13 +29,15 @@ class ElectionCheckTest {
                 arguments("✗----", "No candidate gets a majority", ">= lastIndex() :", "> lastIndex() :"),
                 arguments("✓✓✗--", "reset the election timer", PlainRaft.RESET_BY_HEARTBEAT, ""),
                 arguments("✓✓✗--", "without a heartbeat", "HEARTBEAT_MILLIS = 100", "HEARTBEAT_MILLIS = 900"),
-                arguments("✓✓✓✗-", "No other node asks for votes", PlainRaft.RESET_BY_HEARTBEAT,
+                arguments(
+                        "✓✓✓✗-",
+                        "No other node asks for votes",
+                        PlainRaft.RESET_BY_HEARTBEAT,
                         "electionTimer.cancel();"),
                 arguments("✓✓✓✗-", "sends no heartbeat", "count > node.nodes().size() / 2", "count == 3"),
                 arguments("✓✓✓✓✗", "one vote per term", "|| !isFree", ""),
                 arguments("✓✓✓✓✗", "majority of votes", " && currentTerm == request.term()", ""),
-                arguments("✓✓✓✓-", "exited with status 3", "currentTerm++;",
-                        "if (++currentTerm > 3) System.exit(3);"));
+                arguments("✓✓✓✓-", "exited with status 3", "currentTerm++;", "if (++currentTerm > 3) System.exit(3);"));
     }
 
     @ParameterizedTest
@@ -65,9 +66,11 @@ class ElectionCheckTest {
     @MethodSource("failedItems")
     void whyGivesTheCommandThatJudgesAFailedItem(String level, String right, String wrong) throws IOException {
         Files.writeString(folder.resolve("raft.java"), PlainRaft.edited(SERVE, SERVE + TODO, right, wrong));
-        String failure = MaelstromCommand.run(folder, "challenge", level, "raft.java", "--invariants", "raft", "--",
-                "word").out();
-        assertTrue(failure.matches("(?s).*failed-election.*Repeat +maelstrom challenge " + level + " .* -- word\n"),
+        String failure =
+                MaelstromCommand.run(folder, "challenge", level, "raft.java", "--invariants", "raft", "--", "word")
+                        .out();
+        assertTrue(
+                failure.matches("(?s).*failed-election.*Repeat +maelstrom challenge " + level + " .* -- word\n"),
                 failure);
 
         String why = MaelstromCommand.run(folder, "why").out();

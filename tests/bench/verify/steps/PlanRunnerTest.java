@@ -13,11 +13,11 @@ import tools.jackson.databind.JsonNode;
 class PlanRunnerTest {
 
     /** No broadcast meets this limit. The official run is too slow for two requests to overlap. */
-    private static final String OVER_LIMIT = "test -w broadcast --node-count 3 --rate 2 --time-limit 5 --engine sim "
-            + "--max-msgs-per-op 0 --search-seed 1 --other-runs 20 --json out.json --bin ";
+    private static final String OVER_LIMIT =
+            "test -w broadcast --node-count 3 --rate 2 --time-limit 5 --engine sim "
+                    + "--max-msgs-per-op 0 --search-seed 1 --other-runs 20 --json out.json --bin ";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private Shell.Result run(int status, String command) {
         Shell.Result result = MaelstromCommand.run(folder, command.split(" "));
@@ -34,7 +34,8 @@ class PlanRunnerTest {
     }
 
     private static void assertInOrder(String out, String... parts) {
-        assertTrue(out.matches(Stream.of(parts).map(Pattern::quote).collect(Collectors.joining(".*", "(?s).*", ".*"))),
+        assertTrue(
+                out.matches(Stream.of(parts).map(Pattern::quote).collect(Collectors.joining(".*", "(?s).*", ".*"))),
                 out);
     }
 
@@ -57,13 +58,19 @@ class PlanRunnerTest {
     @Tag("slow")
     @Test
     void aRememberedRunOverALimitFailsTheLevel() throws IOException {
-        Files.writeString(folder.resolve("node.java"), Files.readString(Shell.home().resolve("broadcast.java"))
-                .replace("lib/", Shell.home() + "/lib/"));
+        Files.writeString(
+                folder.resolve("node.java"),
+                Files.readString(Shell.home().resolve("broadcast.java")).replace("lib/", Shell.home() + "/lib/"));
         Path command = Files.createDirectories(folder.resolve(".maelstrom-failures/node.java")).resolve("3b.command");
         Files.writeString(command, "test -w broadcast --node-count 5 --time-limit 5 --max-msgs-per-op 0 --seed 1v5");
         String out = run(1, "challenge 3b node.java --engine sim --other-runs 2 --json out.json").out();
-        assertInOrder(out, "a remembered failure", "no wrong", " 2 randomized runs",
-                CodeText.of(Code.REMEMBERED_RUN_FAILS), "what became");
+        assertInOrder(
+                out,
+                "a remembered failure",
+                "no wrong",
+                " 2 randomized runs",
+                CodeText.of(Code.REMEMBERED_RUN_FAILS),
+                "what became");
         assertTrue(story().contains("limit") && Files.exists(command), story());
     }
 
@@ -71,7 +78,9 @@ class PlanRunnerTest {
     @Tag("slow")
     @Test
     void aRandomizedRunOverALimitDoesNotEndTheSearch() throws IOException {
-        Files.writeString(folder.resolve("moody.java"), """
+        Files.writeString(
+                folder.resolve("moody.java"),
+                """
                 //JAVA 25+
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 //SOURCES %s/lib/Maelstrom.java
@@ -88,19 +97,33 @@ class PlanRunnerTest {
                         }
                     });
                 }
-                """.formatted(Shell.home()));
-        String out = IntStream.rangeClosed(1, 20).mapToObj(seed -> MaelstromCommand.run(folder, ("test -w broadcast "
-                + "--node-count 2 --rate 10 --time-limit 5 --engine sim --max-latency 300 --other-runs 40 "
-                + "--bin moody.java --search-seed " + seed).split(" ")).out())
-                .filter(each -> each.contains("✗ Invalid: limits (randomized run")).findFirst().orElseThrow();
+                """
+                        .formatted(Shell.home()));
+        String out =
+                IntStream.rangeClosed(1, 20)
+                        .mapToObj(seed ->
+                                MaelstromCommand.run(
+                                                folder,
+                                                ("test -w broadcast "
+                                                                + "--node-count 2 --rate 10 --time-limit 5 --engine sim --max-latency 300 --other-runs 40 "
+                                                                + "--bin moody.java --search-seed "
+                                                                + seed)
+                                                        .split(" "))
+                                        .out())
+                        .filter(each -> each.contains("✗ Invalid: limits (randomized run"))
+                        .findFirst()
+                        .orElseThrow();
         assertInOrder(out, "no wrong", " 40 randomized runs", "Analysis invalid", "limit is 300 ms");
     }
 
     @Test
     void theJsonOfAFailedOfficialRunDescribesThatRunAndHasAKeyForTheShrunkOne() throws IOException {
         String node = Shell.home().resolve("lib/examples/flooding.java").toString();
-        run(1, "test -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition --require "
-                + "liveness,safety --seed 1v5 --json out.json --bin " + node);
+        run(
+                1,
+                "test -w broadcast --node-count 5 --time-limit 20 --rate 10 --nemesis partition --require "
+                        + "liveness,safety --seed 1v5 --json out.json --bin "
+                        + node);
         JsonNode named = json();
         assertFalse(named.has("shrunk"));
 
@@ -120,7 +143,9 @@ class PlanRunnerTest {
     @Tag("slow")
     @Test
     void seedsMakeNoQuietRunOfATestThatLeavesOutAnOperation() throws IOException {
-        Files.writeString(folder.resolve("node.java"), """
+        Files.writeString(
+                folder.resolve("node.java"),
+                """
                 //JAVA 25+
                 //DEPS tools.jackson.core:jackson-databind:3.2.4
                 //SOURCES %s/lib/Maelstrom.java
@@ -129,9 +154,11 @@ class PlanRunnerTest {
                 void main() {
                     Maelstrom.serve(node -> node.on(Write.class, _ -> new WriteOk()));
                 }
-                """.formatted(Shell.home()));
-        String test = "test -w lin-kv --node-count 1 --concurrency 2n --time-limit 2 --rate 20 --without cas,read "
-                + "--require liveness --bin node.java ";
+                """
+                        .formatted(Shell.home()));
+        String test =
+                "test -w lin-kv --node-count 1 --concurrency 2n --time-limit 2 --rate 20 --without cas,read "
+                        + "--require liveness --bin node.java ";
         assertTrue(run(0, test + "--seeds 1..2v5").out().contains("2 valid"));
         assertTrue(run(0, test + "--seed 1v5").out().matches("(?s).*Unchecked [^\n]*quiet run.*"));
     }

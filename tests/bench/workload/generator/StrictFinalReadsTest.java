@@ -11,14 +11,16 @@ class StrictFinalReadsTest {
 
     /** Its values do not reach the ends of a line, so the nodes have different numbers of them. */
     private static final String WRONG = "broadcast_to_neighbours_only";
-    private static final List<String> TEST = List.of("-w", "broadcast", "--node-count", "3", "--topology", "line",
-            "--time-limit", "2", "--rate", "50");
+
+    private static final List<String> TEST =
+            List.of("-w", "broadcast", "--node-count", "3", "--topology", "line", "--time-limit", "2", "--rate", "50");
     private static final int SEEDS = 12;
 
     private static List<Scripts.Run> runs(String script, String... more) {
         List<String> options = Stream.concat(TEST.stream(), Stream.of(more)).toList();
-        return IntStream.rangeClosed(1, SEEDS).mapToObj(seed ->
-                Specimen.compiled().run(script, Scripts.parse(options, seed), Journal.NOBODY)).toList();
+        return IntStream.rangeClosed(1, SEEDS)
+                .mapToObj(seed -> Specimen.compiled().run(script, Scripts.parse(options, seed), Journal.NOBODY))
+                .toList();
     }
 
     private static long convictions(List<Scripts.Run> runs) {

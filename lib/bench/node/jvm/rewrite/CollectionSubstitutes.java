@@ -8,8 +8,7 @@ import module java.base;
  */
 public final class CollectionSubstitutes {
 
-    private CollectionSubstitutes() {
-    }
+    private CollectionSubstitutes() {}
 
     @Replaces(Set.class)
     public static Set<Object> of(Object... elements) {

@@ -8,27 +8,42 @@ import module java.base;
  */
 final class FileCalls {
 
-    private static final String STREAM = "(java\\.io|java\\.util\\.zip)\\.(?!String|CharArray|ByteArray)"
-            + "(\\w*(OutputStream|Writer|Output)|PrintStream|RandomAccessFile)";
+    private static final String STREAM =
+            "(java\\.io|java\\.util\\.zip)\\.(?!String|CharArray|ByteArray)"
+                    + "(\\w*(OutputStream|Writer|Output)|PrintStream|RandomAccessFile)";
     private static final String CHANNEL = "java\\.nio\\.channels\\.(File|\\w*Byte)Channel";
     private static final String FILES = "java\\.nio\\.file\\.Files";
+
     /** Jackson is shared between nodes, and not rewritten. */
     private static final String MAPPER = ".*\\.jackson\\.databind\\..*(Mapper|Writer)";
 
     private static final Pattern OWNER = Pattern.compile("Ljava/(io|nio|util/zip)/|.*/jackson/databind/");
+
     /** Calls that change their receiver. A sync has a substitute instead. */
-    private static final Pattern ON_RECEIVER = Pattern.compile(String.join("|",
-            STREAM + "#(write\\w*|print\\w*|append|format|newLine|flush|close|setLength)",
-            CHANNEL + "#(write|truncate|transferFrom)",
-            "java\\.io\\.File#(createNewFile|delete|renameTo|mkdirs?)"));
+    private static final Pattern ON_RECEIVER =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            STREAM + "#(write\\w*|print\\w*|append|format|newLine|flush|close|setLength)",
+                            CHANNEL + "#(write|truncate|transferFrom)",
+                            "java\\.io\\.File#(createNewFile|delete|renameTo|mkdirs?)"));
+
     /** Calls that change, open or wrap the first file among their arguments. */
-    private static final Pattern ON_ARGUMENT = Pattern.compile(String.join("|",
-            FILES + "#(create\\w+|delete\\w*|move|copy|newOutputStream|newBufferedWriter|newByteChannel)",
-            STREAM + "#<init>", CHANNEL + "#open", "java\\.nio\\.channels\\.Channels#new(OutputStream|Writer)"));
+    private static final Pattern ON_ARGUMENT =
+            Pattern.compile(
+                    String.join(
+                            "|",
+                            FILES
+                                    + "#(create\\w+|delete\\w*|move|copy|newOutputStream|newBufferedWriter|newByteChannel)",
+                            STREAM + "#<init>",
+                            CHANNEL + "#open",
+                            "java\\.nio\\.channels\\.Channels#new(OutputStream|Writer)"));
+
     /** Calls that open and truncate the file that is their first argument, and then write to it. */
     private static final Pattern REWRITES = Pattern.compile(FILES + "#write(String)?|" + MAPPER + "#writeValue");
-    private static final Pattern FILE = Pattern.compile(
-            "java\\.nio\\.file\\.Path|java\\.io\\.File|" + STREAM + "|" + CHANNEL);
+
+    private static final Pattern FILE =
+            Pattern.compile("java\\.nio\\.file\\.Path|java\\.io\\.File|" + STREAM + "|" + CHANNEL);
 
     private static final ClassDesc HOOKS = Redirects.describe(KillHooks.class);
     private static final ClassDesc OPTIONS = Redirects.describe(OpenOption[].class);
@@ -40,6 +55,7 @@ final class FileCalls {
     private final String name;
     private final MethodTypeDesc type;
     private final Consumer<CodeBuilder> original;
+
     /** The call as a scenario names it. */
     private final String shown;
 
@@ -51,8 +67,8 @@ final class FileCalls {
     }
 
     /** The instructions that make this call with its hooks, if it needs any. They have no branches. */
-    static Optional<Consumer<CodeBuilder>> hooked(ClassDesc owner, String name, MethodTypeDesc type,
-                                                  Consumer<CodeBuilder> original) {
+    static Optional<Consumer<CodeBuilder>> hooked(
+            ClassDesc owner, String name, MethodTypeDesc type, Consumer<CodeBuilder> original) {
         if (!OWNER.matcher(owner.descriptorString()).lookingAt()) {
             return Optional.empty();
         }
@@ -76,9 +92,12 @@ final class FileCalls {
 
     /** A constructor may take the name of a file. */
     private Optional<Integer> fileArgument() {
-        return IntStream.range(0, type.parameterCount()).boxed()
-                .filter(index -> FILE.matcher(nameOf(type.parameterType(index))).matches()
-                        || isConstructor() && type.parameterType(index).equals(ConstantDescs.CD_String)).findFirst();
+        return IntStream.range(0, type.parameterCount())
+                .boxed()
+                .filter(index ->
+                        FILE.matcher(nameOf(type.parameterType(index))).matches()
+                                || isConstructor() && type.parameterType(index).equals(ConstantDescs.CD_String))
+                .findFirst();
     }
 
     private boolean isConstructor() {
@@ -146,7 +165,9 @@ final class FileCalls {
     private void copying(CodeBuilder code) {
         Operands arguments = Operands.take(code, type.parameterList());
         arguments.loadAll();
-        code.invokestatic(HOOKS, "beforeCopy",
+        code.invokestatic(
+                HOOKS,
+                "beforeCopy",
                 type.changeParameterType(0, ConstantDescs.CD_Object).changeReturnType(ConstantDescs.CD_void));
         arguments.loadAll();
         original.accept(code);
@@ -159,7 +180,9 @@ final class FileCalls {
             if (isMode || options.equals(OPTIONS) || options.equals(ConstantDescs.CD_Set)) {
                 arguments.load(0);
                 arguments.load(index);
-                code.invokestatic(Redirects.describe(SyncSubstitutes.class), "withoutSync",
+                code.invokestatic(
+                        Redirects.describe(SyncSubstitutes.class),
+                        "withoutSync",
                         MethodTypeDesc.of(options, ConstantDescs.CD_Object, options));
                 arguments.store(index);
             }

@@ -27,10 +27,16 @@ public record InitializerProbe(ClassModel type) implements CodeTransform {
 
     /** A class whose static variables all begin with their default values has no initializer yet. */
     void addIfMissing(ClassBuilder builder) {
-        boolean hasVariables = type.fields().stream().anyMatch(field -> field.flags().has(AccessFlag.STATIC)
-                && field.findAttribute(Attributes.constantValue()).isEmpty());
+        boolean hasVariables =
+                type.fields().stream()
+                        .anyMatch(field ->
+                                field.flags().has(AccessFlag.STATIC)
+                                        && field.findAttribute(Attributes.constantValue()).isEmpty());
         if (hasVariables && type.methods().stream().noneMatch(InitializerProbe::isInitializer)) {
-            builder.withMethodBody(ConstantDescs.CLASS_INIT_NAME, ConstantDescs.MTD_void, ClassFile.ACC_STATIC,
+            builder.withMethodBody(
+                    ConstantDescs.CLASS_INIT_NAME,
+                    ConstantDescs.MTD_void,
+                    ClassFile.ACC_STATIC,
                     code -> accept(code, ReturnInstruction.of(TypeKind.VOID)));
         }
     }

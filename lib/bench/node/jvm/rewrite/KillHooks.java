@@ -11,8 +11,7 @@ import bench.history.KillPoint;
  */
 public final class KillHooks {
 
-    private KillHooks() {
-    }
+    private KillHooks() {}
 
     /** @param file a path, a name, a stream or a channel */
     public static void before(Object file, String call) {
@@ -30,7 +29,8 @@ public final class KillHooks {
 
     public static void after(Object file, String call) {
         Machine machine = Machine.current();
-        if (machine.hasKillPoints() && named(file).filter(KillHooks::isEmptyOrMissing).isPresent()
+        if (machine.hasKillPoints()
+                && named(file).filter(KillHooks::isEmptyOrMissing).isPresent()
                 && machine.diesAt(KillPoint.AFTER + call)) {
             machine.halt();
         }
@@ -40,8 +40,10 @@ public final class KillHooks {
     public static void beforeRewrite(Object file, String call, OpenOption[] options) {
         before(file, call);
         Machine machine = Machine.current();
-        if (machine.hasKillPoints() && named(file).orElse(null) instanceof File target
-                && (truncates(options) || !target.exists()) && machine.diesAt(KillPoint.INSIDE + call)) {
+        if (machine.hasKillPoints()
+                && named(file).orElse(null) instanceof File target
+                && (truncates(options) || !target.exists())
+                && machine.diesAt(KillPoint.INSIDE + call)) {
             try {
                 Files.newOutputStream(target.toPath(), options).close();
             } catch (IOException | RuntimeException _) {
@@ -55,7 +57,8 @@ public final class KillHooks {
     public static void beforeCopy(Object source, Path target, CopyOption[] options) {
         before(target, "Files.copy");
         Machine machine = Machine.current();
-        if (machine.hasKillPoints() && mayCreateFile(source, target, options)
+        if (machine.hasKillPoints()
+                && mayCreateFile(source, target, options)
                 && machine.diesAt(KillPoint.INSIDE + "Files.copy")) {
             try {
                 copyWithoutContent(source, target, options);
@@ -67,9 +70,11 @@ public final class KillHooks {
     }
 
     private static boolean mayCreateFile(Object source, Path target, CopyOption[] options) {
-        boolean hasContent = source instanceof InputStream
-                || named(source).filter(File::isFile).isPresent() && !source.equals(target);
-        return hasContent && named(target).isPresent()
+        boolean hasContent =
+                source instanceof InputStream
+                        || named(source).filter(File::isFile).isPresent() && !source.equals(target);
+        return hasContent
+                && named(target).isPresent()
                 && (Arrays.asList(options).contains(StandardCopyOption.REPLACE_EXISTING) || !Files.exists(target));
     }
 
@@ -97,7 +102,8 @@ public final class KillHooks {
     /** Without {@code ATOMIC_MOVE}, the JDK deletes the file that it replaces, and only then renames the source. */
     public static void insideMove(Path source, Path target, CopyOption[] options) {
         Machine machine = Machine.current();
-        if (machine.hasKillPoints() && deletesTarget(source, target, Arrays.asList(options))
+        if (machine.hasKillPoints()
+                && deletesTarget(source, target, Arrays.asList(options))
                 && machine.diesAt(KillPoint.INSIDE_MOVE)) {
             target.toFile().delete(); // if this fails, so would the move
             machine.halt();
@@ -107,8 +113,11 @@ public final class KillHooks {
     private static boolean deletesTarget(Path source, Path target, List<CopyOption> options) {
         try {
             return options.contains(StandardCopyOption.REPLACE_EXISTING)
-                    && !options.contains(StandardCopyOption.ATOMIC_MOVE) && named(target).isPresent()
-                    && Files.exists(source) && Files.exists(target) && !Files.isSameFile(source, target);
+                    && !options.contains(StandardCopyOption.ATOMIC_MOVE)
+                    && named(target).isPresent()
+                    && Files.exists(source)
+                    && Files.exists(target)
+                    && !Files.isSameFile(source, target);
         } catch (IOException _) {
             return false; // the move fails, too
         }
@@ -130,7 +139,8 @@ public final class KillHooks {
     }
 
     private static boolean isFile(Object file, Machine machine) {
-        return isStream(file) ? machine.fileStreams.contains(file)
+        return isStream(file)
+                ? machine.fileStreams.contains(file)
                 : file instanceof FileChannel || file instanceof RandomAccessFile || named(file).isPresent();
     }
 

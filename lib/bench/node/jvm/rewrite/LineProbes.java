@@ -21,16 +21,21 @@ public final class LineProbes implements CodeTransform {
     private final String file;
     private final Set<Label> handlers;
     private final Set<Integer> loopHeads;
+
     /** A constructor begins with the line of its head, or of its class if the compiler has added it. */
     private boolean isAtHead;
+
     private int line;
     private boolean beginsLine;
     private boolean beginsHandler;
 
     LineProbes(String file, CodeAttribute original) {
         this.file = file;
-        this.handlers = original.exceptionHandlers().stream().filter(handler -> handler.catchType().isPresent())
-                .map(ExceptionCatch::handler).collect(Collectors.toSet());
+        this.handlers =
+                original.exceptionHandlers().stream()
+                        .filter(handler -> handler.catchType().isPresent())
+                        .map(ExceptionCatch::handler)
+                        .collect(Collectors.toSet());
         this.loopHeads = loopHeads(original);
         this.isAtHead = original.parent().orElseThrow().methodName().equalsString(ConstantDescs.INIT_NAME);
     }
@@ -59,11 +64,16 @@ public final class LineProbes implements CodeTransform {
         } else if (isScalaAccessor(type, method)) {
             return false;
         }
-        boolean mayBeImplicit = type.findAttribute(Attributes.record()).filter(record ->
-                Set.of(ConstantDescs.INIT_NAME, "equals", "hashCode", "toString").contains(name)
-                        || record.components().stream().anyMatch(part -> part.name().equalsString(name))).isPresent();
-        return !mayBeImplicit || method.code().stream().flatMap(CodeModel::elementStream)
-                .filter(LineNumber.class::isInstance).count() > 1;
+        boolean mayBeImplicit =
+                type.findAttribute(Attributes.record())
+                        .filter(record ->
+                                Set.of(ConstantDescs.INIT_NAME, "equals", "hashCode", "toString").contains(name)
+                                        || record.components().stream()
+                                                .anyMatch(part -> part.name().equalsString(name)))
+                        .isPresent();
+        return !mayBeImplicit
+                || method.code().stream().flatMap(CodeModel::elementStream).filter(LineNumber.class::isInstance).count()
+                        > 1;
     }
 
     /** Scala reads a field {@code x} through a method {@code x}, and assigns it through {@code x_$eq}. */
@@ -74,7 +84,8 @@ public final class LineProbes implements CodeTransform {
         }
         String name = method.methodName().stringValue();
         boolean mayBeGetter = method.methodTypeSymbol().parameterCount() == 0;
-        return type.fields().stream().map(field -> field.fieldName().stringValue())
+        return type.fields().stream()
+                .map(field -> field.fieldName().stringValue())
                 .anyMatch(field -> name.equals(mayBeGetter ? field : field + "_$eq"));
     }
 
@@ -142,17 +153,20 @@ public final class LineProbes implements CodeTransform {
     }
 
     private static boolean isChoice(CodeElement instruction) {
-        return instruction instanceof BranchInstruction jump && jump.opcode() != Opcode.GOTO
-                && jump.opcode() != Opcode.GOTO_W
-                || instruction instanceof TableSwitchInstruction || instruction instanceof LookupSwitchInstruction;
+        return instruction instanceof BranchInstruction jump
+                        && jump.opcode() != Opcode.GOTO
+                        && jump.opcode() != Opcode.GOTO_W
+                || instruction instanceof TableSwitchInstruction
+                || instruction instanceof LookupSwitchInstruction;
     }
 
     private static boolean mayChangeState(CodeElement instruction) {
-        return instruction instanceof InvokeInstruction call && !call.owner().matches(ConstantDescs.CD_Object)
-                && !call.owner().asInternalName().startsWith("bench/node/") // an earlier pass has added that
+        return instruction instanceof InvokeInstruction call
+                        && !call.owner().matches(ConstantDescs.CD_Object)
+                        && !call.owner().asInternalName().startsWith("bench/node/") // an earlier pass has added that
                 || instruction instanceof ArrayStoreInstruction
                 || instruction instanceof FieldInstruction field
-                && (field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC);
+                        && (field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC);
     }
 
     private void probe(CodeBuilder code, String name) {

@@ -20,8 +20,7 @@ public final class LoggingSubstitutes {
         }
     }
 
-    private LoggingSubstitutes() {
-    }
+    private LoggingSubstitutes() {}
 
     private static NodeLoggers loggers() {
         return Machine.current().loggers.get();

@@ -15,8 +15,10 @@ public final class LoopCounter implements CodeTransform {
 
     private final CodeAttribute original;
     private int slot;
+
     /** The line of each label that has been passed. */
     private final Map<Label, Integer> lines = new HashMap<>();
+
     private final List<Label> labelsOfNextInstruction = new ArrayList<>();
     private int line;
 
@@ -52,18 +54,23 @@ public final class LoopCounter implements CodeTransform {
             labelsOfNextInstruction.clear();
         }
         if (element instanceof BranchInstruction jump && lines.containsKey(jump.target())) {
-            code.iload(slot).loadConstant(lines.get(jump.target()))
+            code.iload(slot)
+                    .loadConstant(lines.get(jump.target()))
                     .invokestatic(Redirects.describe(LoopCounter.class), "count", MethodTypeDesc.ofDescriptor("(II)I"))
                     .istore(slot);
         }
-        code.with(element instanceof StackMapTableAttribute table
-                ? StackMapTableAttribute.of(table.entries().stream().map(this::withCount).toList()) : element);
+        code.with(
+                element instanceof StackMapTableAttribute table
+                        ? StackMapTableAttribute.of(table.entries().stream().map(this::withCount).toList())
+                        : element);
     }
 
     private StackMapFrameInfo withCount(StackMapFrameInfo frame) {
         List<VerificationTypeInfo> locals = new ArrayList<>(frame.locals());
-        int usedSlots = locals.size() + Collections.frequency(locals, SimpleVerificationTypeInfo.LONG)
-                + Collections.frequency(locals, SimpleVerificationTypeInfo.DOUBLE);
+        int usedSlots =
+                locals.size()
+                        + Collections.frequency(locals, SimpleVerificationTypeInfo.LONG)
+                        + Collections.frequency(locals, SimpleVerificationTypeInfo.DOUBLE);
         locals.addAll(Collections.nCopies(slot - usedSlots, SimpleVerificationTypeInfo.TOP));
         locals.add(SimpleVerificationTypeInfo.INTEGER);
         return StackMapFrameInfo.of(frame.target(), locals, frame.stack());

@@ -11,11 +11,11 @@ public class Machine {
     private static final InheritableThreadLocal<Binding> BINDING = new InheritableThreadLocal<>();
 
     final Supplier<NodeLoggers> loggers = new Lazy<>(NodeLoggers::new);
+
     /** The streams and writers that end in a file, if the machine has kill points. */
     final Set<Object> fileStreams = Collections.newSetFromMap(new WeakHashMap<>());
 
-    private record Binding(Thread thread, Supplier<Machine> machine) {
-    }
+    private record Binding(Thread thread, Supplier<Machine> machine) {}
 
     /** The helper's threads are virtual. A platform thread that a library starts runs outside the simulation. */
     static Machine current() {

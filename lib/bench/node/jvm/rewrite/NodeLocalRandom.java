@@ -7,8 +7,7 @@ public final class NodeLocalRandom extends Random {
 
     private static final NodeLocalRandom INSTANCE = new NodeLocalRandom();
 
-    private NodeLocalRandom() {
-    }
+    private NodeLocalRandom() {}
 
     public static NodeLocalRandom current() {
         return INSTANCE;

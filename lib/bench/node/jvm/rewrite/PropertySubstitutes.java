@@ -5,8 +5,7 @@ import module java.base;
 /** The JDK's system properties, on the current {@link Machine}. */
 public final class PropertySubstitutes {
 
-    private PropertySubstitutes() {
-    }
+    private PropertySubstitutes() {}
 
     @Replaces(System.class)
     public static Properties getProperties() {

@@ -5,8 +5,7 @@ import module java.base;
 /** The JDK's sources of randomness, on the current {@link Machine}. */
 public final class RandomSubstitutes {
 
-    private RandomSubstitutes() {
-    }
+    private RandomSubstitutes() {}
 
     @Replaces({Math.class, StrictMath.class})
     public static double random() {
@@ -64,8 +63,10 @@ public final class RandomSubstitutes {
 
     /** Of the JDK's algorithms, only SHA1PRNG repeats its numbers for a seed. The others mix in entropy. */
     private static SecureRandom onNode(SecureRandom original) {
-        NodeSecureRandom random = original.getAlgorithm().equalsIgnoreCase("SHA1PRNG")
-                ? new NodeSecureRandom(new Seedable(original), original.getProvider()) : new NodeSecureRandom();
+        NodeSecureRandom random =
+                original.getAlgorithm().equalsIgnoreCase("SHA1PRNG")
+                        ? new NodeSecureRandom(new Seedable(original), original.getProvider())
+                        : new NodeSecureRandom();
         random.original = original;
         return random;
     }
@@ -134,11 +135,11 @@ public final class RandomSubstitutes {
     public static class NodeSecureRandom extends SecureRandom {
 
         private boolean hasOwnAlgorithm;
+
         /** The generator that the script has asked for by name, or null. It answers all but requests for numbers. */
         private SecureRandom original;
 
-        public NodeSecureRandom() {
-        }
+        public NodeSecureRandom() {}
 
         public NodeSecureRandom(byte[] seed) {
             super(seed);

@@ -6,7 +6,7 @@ import module java.base;
 public interface Redirector {
 
     /** Time, randomness, the order of immutable collections, system properties, and loggers. */
-    Redirector OF_MACHINE = new Redirector() { };
+    Redirector OF_MACHINE = new Redirector() {};
 
     /** The instructions that replace a call. They have the same effect on the operand stack, and no branches. */
     default Optional<Consumer<CodeBuilder>> find(ClassDesc owner, String name, MethodTypeDesc type) {

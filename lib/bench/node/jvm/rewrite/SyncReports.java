@@ -8,9 +8,12 @@ import bench.node.LossyDisk;
 public final class SyncReports {
 
     /** The options of these calls do not pass through {@link SyncSubstitutes}, and nor do their syncs. */
-    private static final Pattern UNFOLLOWED = Pattern.compile("java\\.nio\\.(channels\\.AsynchronousFileChannel#open"
-            + "|file\\.(spi\\.FileSystemProvider|SecureDirectoryStream)#new\\w*(Channel|OutputStream))"
-            + "|java\\.lang\\.foreign\\.Linker#downcallHandle");
+    private static final Pattern UNFOLLOWED =
+            Pattern.compile(
+                    "java\\.nio\\.(channels\\.AsynchronousFileChannel#open"
+                            + "|file\\.(spi\\.FileSystemProvider|SecureDirectoryStream)#new\\w*(Channel|OutputStream))"
+                            + "|java\\.lang\\.foreign\\.Linker#downcallHandle");
+
     private static final Pattern REFLECTS =
             Pattern.compile("java\\.lang\\.(reflect\\.Method#invoke|invoke\\.MethodHandle#invoke\\w*)");
     private static final List<Class<?>> SYNCABLE =
@@ -18,8 +21,10 @@ public final class SyncReports {
     private static final ClassDesc SELF = Redirects.describe(SyncReports.class);
 
     private final LossyDisk disk;
+
     /** By channel or descriptor. Empty for a folder, or for a file that cannot get onto the disk. */
     private final Map<Object, Optional<Path>> openFiles = new WeakHashMap<>();
+
     /** The file that the current call opens with SYNC or DSYNC, as the program has named it. */
     private Optional<Object> syncsEachWrite = Optional.empty();
 
@@ -36,12 +41,17 @@ public final class SyncReports {
         if (UNFOLLOWED.matcher(member).matches()) {
             return Optional.of(code -> code.invokestatic(SELF, "distrust", ConstantDescs.MTD_void));
         }
-        return !REFLECTS.matcher(member).matches() ? Optional.empty() : Optional.of(code -> {
-            Operands arguments = Operands.take(code, type.parameterList());
-            code.dup().invokestatic(SELF, "reflects",
-                    MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object));
-            arguments.loadAll();
-        });
+        return !REFLECTS.matcher(member).matches()
+                ? Optional.empty()
+                : Optional.of(code -> {
+                    Operands arguments = Operands.take(code, type.parameterList());
+                    code.dup()
+                            .invokestatic(
+                                    SELF,
+                                    "reflects",
+                                    MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object));
+                    arguments.loadAll();
+                });
     }
 
     public static void distrust() {
@@ -76,12 +86,13 @@ public final class SyncReports {
     private void noteOpen(Object result, Object file) throws IOException {
         boolean isSyncing = syncsEachWrite.equals(Optional.ofNullable(file));
         syncsEachWrite = Optional.empty();
-        List<Object> handles = switch (result) {
-            case FileOutputStream stream -> List.of(stream.getFD(), stream.getChannel());
-            case RandomAccessFile access -> List.of(access.getFD(), access.getChannel());
-            case FileChannel channel -> List.of(channel);
-            case null, default -> List.of();
-        };
+        List<Object> handles =
+                switch (result) {
+                    case FileOutputStream stream -> List.of(stream.getFD(), stream.getChannel());
+                    case RandomAccessFile access -> List.of(access.getFD(), access.getChannel());
+                    case FileChannel channel -> List.of(channel);
+                    case null, default -> List.of();
+                };
         Optional<File> named = KillHooks.named(file);
         if (named.isPresent() && (isSyncing || !handles.isEmpty())) {
             Optional<Path> pin = disk.find(named.get().toPath());
@@ -98,12 +109,13 @@ public final class SyncReports {
      */
     static void sync(Object handle, String call) {
         Machine machine = Machine.current();
-        machine.syncs().ifPresent(reports -> {
-            if (machine.hasKillPoints() && machine.diesAt(KillPoint.BEFORE + call)) {
-                machine.halt();
-            }
-            reports.noteSync(handle);
-        });
+        machine.syncs()
+                .ifPresent(reports -> {
+                    if (machine.hasKillPoints() && machine.diesAt(KillPoint.BEFORE + call)) {
+                        machine.halt();
+                    }
+                    reports.noteSync(handle);
+                });
     }
 
     private void noteSync(Object handle) {

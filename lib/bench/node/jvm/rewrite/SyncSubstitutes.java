@@ -12,8 +12,7 @@ public final class SyncSubstitutes {
     private static final Set<FileDescriptor> STANDARD_STREAMS =
             Set.of(FileDescriptor.in, FileDescriptor.out, FileDescriptor.err);
 
-    private SyncSubstitutes() {
-    }
+    private SyncSubstitutes() {}
 
     @Replaces(FileChannel.class)
     public static void force(FileChannel channel, boolean withMetadata) throws IOException {

@@ -18,8 +18,7 @@ public final class TimeSubstitutes {
         }
     }
 
-    private TimeSubstitutes() {
-    }
+    private TimeSubstitutes() {}
 
     @Replaces(System.class)
     public static long nanoTime() {

@@ -17,8 +17,8 @@ public record TypeRenamer(UnaryOperator<String> constants) {
         String name = from.getName().replace('.', '/');
         String descriptor = from.descriptorString();
         String newDescriptor = to.descriptorString();
-        return new TypeRenamer(text ->
-                text.equals(name) ? to.getName().replace('.', '/') : text.replace(descriptor, newDescriptor));
+        return new TypeRenamer(
+                text -> text.equals(name) ? to.getName().replace('.', '/') : text.replace(descriptor, newDescriptor));
     }
 
     public byte[] rename(byte[] classFile) {

@@ -14,6 +14,7 @@ final class JavaScriptHook extends StackHook {
 
     private static final String MODULE = "stack_hook.cjs";
     private static final Pattern RUNTIME = Pattern.compile("(?:.*/)?node(?:js)?");
+
     /** A frame as V8 prints it, with or without the name of its function. The file of an ES module is a URL. */
     private static final Pattern FRAME = Pattern.compile("[ (](file://)?(/.*):(\\d{1,9}):\\d+\\)?$");
 
@@ -29,7 +30,9 @@ final class JavaScriptHook extends StackHook {
 
     @Override
     void install(Map<String, String> environment) {
-        environment.merge("NODE_OPTIONS", "--require " + Json.write(folder().resolve(MODULE).toString()),
+        environment.merge(
+                "NODE_OPTIONS",
+                "--require " + Json.write(folder().resolve(MODULE).toString()),
                 (given, ours) -> given + " " + ours);
     }
 
@@ -39,8 +42,10 @@ final class JavaScriptHook extends StackHook {
     }
 
     private static Frame frame(MatchResult match) {
-        String file = match.group(1) == null ? match.group(2)
-                : URLDecoder.decode(match.group(2).replace("+", "%2B"), StandardCharsets.UTF_8);
+        String file =
+                match.group(1) == null
+                        ? match.group(2)
+                        : URLDecoder.decode(match.group(2).replace("+", "%2B"), StandardCharsets.UTF_8);
         return new Frame(file, Integer.parseInt(match.group(3)));
     }
 }

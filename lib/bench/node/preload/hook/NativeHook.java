@@ -31,9 +31,12 @@ final class NativeHook extends StackHook {
     }
 
     static NativeHook of(LaunchSpec launch, Context context, Cache cache) throws IOException {
-        Path addr2line = context.onPath("addr2line")
-                .orElseThrow(() -> new IOException("addr2line is missing (install binutils)"));
-        return new NativeHook(context, program(launch),
+        Path addr2line =
+                context.onPath("addr2line")
+                        .orElseThrow(() -> new IOException("addr2line is missing (install binutils)"));
+        return new NativeHook(
+                context,
+                program(launch),
                 new ShimBuild(context, cache).companion(Resource.text("bench/node/preload/hook/stack_hook.c")),
                 addr2line);
     }
@@ -48,7 +51,8 @@ final class NativeHook extends StackHook {
      */
     static boolean suits(LaunchSpec launch) {
         List<String> sections = ElfFile.sectionNames(program(launch));
-        return sections.contains(".debug_line") && !sections.contains(".go.buildinfo")
+        return sections.contains(".debug_line")
+                && !sections.contains(".go.buildinfo")
                 && launch.words().stream().skip(1).noneMatch(word -> word.matches(".*\\.(?:[cm]?[jt]s|jar|rb|pl|lua)"));
     }
 
@@ -63,19 +67,34 @@ final class NativeHook extends StackHook {
         for (Trace trace : traces()) {
             writes.put(trace, trace.writes());
         }
-        Map<String, List<Frame>> frames = resolve(writes.values().stream().flatMap(List::stream)
-                .flatMap(write -> write.stack().stream()).distinct().toList());
-        writes.forEach((trace, all) -> all.forEach(write -> trace.listener().wrote(write.text(),
-                write.stack().stream().flatMap(address -> frames.get(address).stream()).toList(), List.of())));
+        Map<String, List<Frame>> frames =
+                resolve(
+                        writes.values().stream()
+                                .flatMap(List::stream)
+                                .flatMap(write -> write.stack().stream())
+                                .distinct()
+                                .toList());
+        writes.forEach((trace, all) ->
+                all.forEach(write ->
+                        trace.listener()
+                                .wrote(
+                                        write.text(),
+                                        write.stack().stream()
+                                                .flatMap(address -> frames.get(address).stream())
+                                                .toList(),
+                                        List.of())));
     }
 
     /** The frames at each address. There are several where functions were inlined. */
     private Map<String, List<Frame>> resolve(List<String> addresses) throws IOException {
         Path input = Files.write(folder().resolve("addresses"), addresses);
         Path output = folder().resolve("locations");
-        Process process = Children.start(context.process(List.of(addr2line.toString(), "-a", "-i", "-e",
-                program.toString())).redirectInput(input.toFile()).redirectOutput(output.toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD));
+        Process process =
+                Children.start(
+                        context.process(List.of(addr2line.toString(), "-a", "-i", "-e", program.toString()))
+                                .redirectInput(input.toFile())
+                                .redirectOutput(output.toFile())
+                                .redirectError(ProcessBuilder.Redirect.DISCARD));
         process.onExit().join();
         Children.killAlone(process);
         List<List<Frame>> frames = new ArrayList<>();

@@ -19,7 +19,9 @@ final class PythonHook extends StackHook {
 
     /** A frame, as Python's faulthandler and our module write it. */
     private static final Pattern FRAME = Pattern.compile("File \"(.+)\", line (\\d{1,9}) in (\\S+)");
+
     private static final Pattern THREAD = Pattern.compile("(?m)^(?:Current thread|Thread) 0x.*$");
+
     /** How faulthandler writes a character that is not printable ASCII. */
     private static final Pattern ESCAPE =
             Pattern.compile("\\\\(?:x\\p{XDigit}{2}|u\\p{XDigit}{4}|U00(?:0\\p{XDigit}|10)\\p{XDigit}{4})");
@@ -31,16 +33,20 @@ final class PythonHook extends StackHook {
      * What a thread does, by its innermost frames and the text of its current line. Python's stacks do not show calls
      * of built-in functions. The first match counts.
      */
-    private static final List<Map.Entry<Pattern, Kind>> KINDS = List.of(
-            Map.entry(Pattern.compile("/queue\\.py\", line \\d+ in put\\b"), Kind.PUT),
-            Map.entry(Pattern.compile("/queue\\.py\", line \\d+ in get\\b"), Kind.TAKE),
-            Map.entry(Pattern.compile("^\\s*File \"[^\"]*/(?:threading|selectors|futures/thread)\\.py"), Kind.WAIT),
-            Map.entry(Pattern.compile("(?m)^code:.*\\bsleep\\("), Kind.SLEEP),
-            Map.entry(Pattern.compile("(?m)^code:.*(?:\\bstdin\\b|\\binput\\(|\\breadline\\()"), Kind.INPUT),
-            Map.entry(Pattern.compile("(?m)^code:\\s*(?:with [\\w.\\[\\]]+:|.*\\.acquire\\()"), Kind.LOCK));
+    private static final List<Map.Entry<Pattern, Kind>> KINDS =
+            List.of(
+                    Map.entry(Pattern.compile("/queue\\.py\", line \\d+ in put\\b"), Kind.PUT),
+                    Map.entry(Pattern.compile("/queue\\.py\", line \\d+ in get\\b"), Kind.TAKE),
+                    Map.entry(
+                            Pattern.compile("^\\s*File \"[^\"]*/(?:threading|selectors|futures/thread)\\.py"),
+                            Kind.WAIT),
+                    Map.entry(Pattern.compile("(?m)^code:.*\\bsleep\\("), Kind.SLEEP),
+                    Map.entry(Pattern.compile("(?m)^code:.*(?:\\bstdin\\b|\\binput\\(|\\breadline\\()"), Kind.INPUT),
+                    Map.entry(Pattern.compile("(?m)^code:\\s*(?:with [\\w.\\[\\]]+:|.*\\.acquire\\()"), Kind.LOCK));
 
     /** A line of the file with the executed lines. */
     private static final Pattern EXECUTED = Pattern.compile("(\\d{1,9}) (.+)");
+
     /** That file begins with the length of the rest. */
     private static final int HEADER_BYTES = Integer.BYTES;
 
@@ -63,8 +69,11 @@ final class PythonHook extends StackHook {
     }
 
     private static List<Frame> frames(List<String> lines) {
-        return lines.stream().map(FRAME::matcher).filter(Matcher::find)
-                .map(frame -> new Frame(frame.group(1), Integer.parseInt(frame.group(2)))).toList();
+        return lines.stream()
+                .map(FRAME::matcher)
+                .filter(Matcher::find)
+                .map(frame -> new Frame(frame.group(1), Integer.parseInt(frame.group(2))))
+                .toList();
     }
 
     /** The process waits meanwhile. Setting the length to 0 lets it begin again, and report each line once more. */
@@ -79,8 +88,12 @@ final class PythonHook extends StackHook {
             file.readFully(text);
             file.seek(0);
             file.writeInt(0);
-            return new String(text, StandardCharsets.UTF_8).lines().map(EXECUTED::matcher).filter(Matcher::matches)
-                    .map(line -> new Frame(line.group(2), Integer.parseInt(line.group(1)))).toList();
+            return new String(text, StandardCharsets.UTF_8)
+                    .lines()
+                    .map(EXECUTED::matcher)
+                    .filter(Matcher::matches)
+                    .map(line -> new Frame(line.group(2), Integer.parseInt(line.group(1))))
+                    .toList();
         }
     }
 
@@ -108,14 +121,19 @@ final class PythonHook extends StackHook {
     }
 
     private static String unescape(String dump) {
-        return ESCAPE.matcher(dump).replaceAll(escape ->
-                Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group().substring(2), 16))));
+        return ESCAPE.matcher(dump)
+                .replaceAll(escape ->
+                        Matcher.quoteReplacement(
+                                Character.toString(Integer.parseInt(escape.group().substring(2), 16))));
     }
 
     private static Kind kind(String frames, Frame innermost, boolean isRunning) {
         String evidence = frames + "\ncode:" + code(innermost);
-        return KINDS.stream().filter(kind -> kind.getKey().matcher(evidence).find()).map(Map.Entry::getValue)
-                .findFirst().orElse(isRunning ? Kind.RUNNING : Kind.WAIT);
+        return KINDS.stream()
+                .filter(kind -> kind.getKey().matcher(evidence).find())
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(isRunning ? Kind.RUNNING : Kind.WAIT);
     }
 
     private static String code(Frame frame) {

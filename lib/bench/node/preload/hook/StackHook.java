@@ -78,11 +78,9 @@ public abstract sealed class StackHook implements AutoCloseable permits PythonHo
     }
 
     /** A record of a trace. Its frames are in the notation of the hook. */
-    record Write(byte[] text, List<String> stack, List<String> origin, List<String> wokeAt) {
-    }
+    record Write(byte[] text, List<String> stack, List<String> origin, List<String> wokeAt) {}
 
-    StackHook() throws IOException {
-    }
+    StackHook() throws IOException {}
 
     /** Whether there is a hook for this kind of program. */
     public static boolean existsFor(LaunchSpec launch) {
@@ -91,7 +89,8 @@ public abstract sealed class StackHook implements AutoCloseable permits PythonHo
 
     /** The hook for a program for which one {@linkplain #existsFor exists}. */
     public static StackHook open(LaunchSpec launch, Context context, Cache cache) throws IOException {
-        return PythonHook.suits(launch) ? new PythonHook()
+        return PythonHook.suits(launch)
+                ? new PythonHook()
                 : JavaScriptHook.suits(launch) ? new JavaScriptHook() : NativeHook.of(launch, context, cache);
     }
 

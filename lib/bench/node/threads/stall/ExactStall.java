@@ -12,8 +12,7 @@ public record ExactStall(Step step, long nanos) {
     private static final int NANO_DIGITS = 6;
 
     /** @param number counts the steps of all threads on this line since the start of the node, from 1 */
-    public record Step(String line, String node, int number) {
-    }
+    public record Step(String line, String node, int number) {}
 
     /** Empty if the text has another form. */
     public static Optional<ExactStall> parse(String text) {
@@ -21,8 +20,10 @@ public record ExactStall(Step step, long nanos) {
         if (!parts.matches()) {
             return Optional.empty();
         }
-        return Optional.of(new ExactStall(new Step(parts.group(1), parts.group(2), Integer.parseInt(parts.group(3))),
-                new BigDecimal(parts.group(4)).movePointRight(NANO_DIGITS).longValue()));
+        return Optional.of(
+                new ExactStall(
+                        new Step(parts.group(1), parts.group(2), Integer.parseInt(parts.group(3))),
+                        new BigDecimal(parts.group(4)).movePointRight(NANO_DIGITS).longValue()));
     }
 
     /** The line in a value of {@code --stall-at}, whichever form that has. */
@@ -32,7 +33,13 @@ public record ExactStall(Step step, long nanos) {
 
     @Override
     public String toString() {
-        return step.line + "@" + step.node + "/" + step.number + "+"
-                + BigDecimal.valueOf(nanos, NANO_DIGITS).stripTrailingZeros().toPlainString() + "ms";
+        return step.line
+                + "@"
+                + step.node
+                + "/"
+                + step.number
+                + "+"
+                + BigDecimal.valueOf(nanos, NANO_DIGITS).stripTrailingZeros().toPlainString()
+                + "ms";
     }
 }

@@ -21,23 +21,31 @@ import bench.node.threads.ThreadedNode;
 final class PctStrategy implements StallStrategy {
     /** The mean number of change points in the work for a message. A run draws one. */
     private static final List<Integer> CHANGE_POINTS = List.of(2, 3, 4);
+
     /** The estimate of k before any work has ended. A handler that only parses and replies takes about this many. */
     private static final int MIN_STEPS = 32;
+
     /** Many races lie between two critical sections, where a thread may make only one step. */
     private static final double WEIGHT_AFTER_UNLOCK = 8;
+
     /** A race in lazy initialization has one chance in a run. So one site in this many stalls on its first use. */
     private static final List<Integer> FIRST_USE_SPARSENESS = List.of(2, 3, 16);
+
     /** The usual stalls of a run are up to this long. Requests of a burst come about half a millisecond apart. */
     private static final List<Long> SHORT_NANOS = List.of(1_000_000L, 2_000_000L, 3_000_000L);
+
     /** A timer and a request rarely come at the same time, so the stall in which one waits for the other is long. */
     private static final long LONG_NANOS = 20_000_000;
+
     /** Of the stalls for a message, one in this many lasts until the node's next timer has run. */
     private static final int TIMER_SPARSENESS = 3;
+
     /**
      * The points are drawn again after this time, and shrinking rarely moves a request as far. Some runs keep theirs,
      * because a race that only loses a reply must repeat before it fails a run.
      */
     private static final List<Long> EPOCH_NANOS = List.of(4_000_000L, 4_000_000L, Long.MAX_VALUE);
+
     /** Threads that come to a site this far apart stall for different times, so that either may go on first. */
     private static final long MOMENT_NANOS = 100_000;
 

@@ -14,8 +14,7 @@ public final class StallPlaces {
     /** Each stall of a thread that is slow everywhere. A cold JVM takes this long to load a few classes. */
     private static final long SLOW_THREAD_NANOS = 20_000_000;
 
-    private StallPlaces() {
-    }
+    private StallPlaces() {}
 
     /** The seed chooses them, and the listener gets each stall. */
     public static StallStrategy.Factory watched(Consumer<ExactStall> listener) {
@@ -24,22 +23,27 @@ public final class StallPlaces {
 
     /** At every place, but only the threads with these numbers. That needs no stress. */
     public static StallStrategy.Factory inThreads(IntPredicate numbers) {
-        return (_, _) -> (fiber, site) ->
-                numbers.test(fiber.number) && fiber.progress.countPass(site) == 1 ? SLOW_THREAD_NANOS : 0;
+        return (_, _) ->
+                (fiber, site) ->
+                        numbers.test(fiber.number) && fiber.progress.countPass(site) == 1 ? SLOW_THREAD_NANOS : 0;
     }
 
     /** What the values of {@code --stall-at} ask for. Either all of them are exact stalls, or all are lines. */
     public static StallStrategy.Factory of(List<String> values) {
-        Map<ExactStall.Step, Long> exact = values.stream().flatMap(value -> ExactStall.parse(value).stream())
-                .collect(Collectors.toMap(ExactStall::step, ExactStall::nanos, Math::max));
+        Map<ExactStall.Step, Long> exact =
+                values.stream()
+                        .flatMap(value -> ExactStall.parse(value).stream())
+                        .collect(Collectors.toMap(ExactStall::step, ExactStall::nanos, Math::max));
         if (!exact.isEmpty()) {
             return underStress(node -> {
                 StepCounter steps = new StepCounter(node);
                 return (fiber, site) -> steps.count(fiber, site).map(exact::get).orElse(0L);
             });
         }
-        return underStress(node -> node.follows(Rule.STALL_ANYWHERE) ? drawnOnLines(node, values::contains, _ -> { })
-                : new FixedSitesStrategy(node, values));
+        return underStress(node ->
+                node.follows(Rule.STALL_ANYWHERE)
+                        ? drawnOnLines(node, values::contains, _ -> {})
+                        : new FixedSitesStrategy(node, values));
     }
 
     private static StallStrategy.Factory underStress(Function<ThreadedNode, StallStrategy> strategy) {

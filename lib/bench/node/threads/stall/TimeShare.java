@@ -6,6 +6,7 @@ final class TimeShare {
 
     private final long burstNanos;
     private long lastEndNanos;
+
     /** The stalls so far have used their share of the time up to here. */
     private long paidUntilNanos;
 

@@ -50,14 +50,16 @@ public final class CrashExplainer implements Journal {
 
     /** @param log the last lines of the node's log */
     public static Explanation tell(NodeFailure broken, Run run, List<String> log) {
-        return broken.isAboutTraffic() ? RunawayExplainer.explain(broken, run)
+        return broken.isAboutTraffic()
+                ? RunawayExplainer.explain(broken, run)
                 : new CrashExplainer(broken, run).tell(log);
     }
 
     /** Shows the code at which a node has crashed, in place of the hint that names it. */
     public static Explanation withCode(Explanation story, List<SourceExcerpt> code) {
-        return story.withSource(code).withHint(
-                story.hint().stream().filter(hint -> code.isEmpty() || !hint.startsWith(BEGIN_WITH)).toList());
+        return story.withSource(code)
+                .withHint(
+                        story.hint().stream().filter(hint -> code.isEmpty() || !hint.startsWith(BEGIN_WITH)).toList());
     }
 
     /** Returns when a node threw or exited, if that is what a finding reports. */
@@ -76,8 +78,8 @@ public final class CrashExplainer implements Journal {
     private Optional<Crash> crash() {
         Optional<Crash> logged = thrown.map(printed -> new Crash(broken.node(), printed.nanos(), true));
         if (broken.exit().isEmpty()) {
-            boolean hasThrown = printedInstead().isPresent()
-                    || broken.mistake().type() == NodeError.Type.THREW_BEFORE_ANSWER;
+            boolean hasThrown =
+                    printedInstead().isPresent() || broken.mistake().type() == NodeError.Type.THREW_BEFORE_ANSWER;
             return hasThrown ? logged : Optional.empty();
         }
         boolean isExplainedByLog = logged.isPresent() && broken.exit().get().cause().isEmpty();
@@ -120,24 +122,30 @@ public final class CrashExplainer implements Journal {
                     others.add(node);
                 }
             }
-            default -> { }
+            default -> {}
         }
     }
 
     /** A node that has ended, or logged its exception, still gets messages until its end is noticed. */
     private boolean isBefore(long nanos) {
-        return ended.isEmpty() && nanos <= broken.exit().map(Exit::nanos).orElse(Long.MAX_VALUE)
+        return ended.isEmpty()
+                && nanos <= broken.exit().map(Exit::nanos).orElse(Long.MAX_VALUE)
                 && (thrown.isEmpty() || nanos <= thrown.get().nanos());
     }
 
     private static Optional<String> errorIn(List<String> log) {
-        return log.reversed().stream().map(ERROR::matcher).filter(Matcher::matches).findFirst()
+        return log.reversed().stream()
+                .map(ERROR::matcher)
+                .filter(Matcher::matches)
+                .findFirst()
                 .map(error -> Phrases.plain(error.group(1)));
     }
 
     /** What Go's {@code log.Fatal} and a shell print before they exit looks like any other line. */
     private static Optional<String> lastLine(List<String> log) {
-        return log.reversed().stream().findFirst().map(line -> TIMES.matcher(line).replaceFirst(""))
+        return log.reversed().stream()
+                .findFirst()
+                .map(line -> TIMES.matcher(line).replaceFirst(""))
                 .filter(line -> line.matches("\\S.*") && !LogReader.COPIED_MESSAGE.matcher(line).lookingAt())
                 .map(Phrases::plain);
     }
@@ -148,8 +156,11 @@ public final class CrashExplainer implements Journal {
         if (type != NodeError.Type.NO_ANSWER && type != NodeError.Type.NO_ANSWER_AFTER_REQUEST) {
             return Optional.empty();
         }
-        return thrown.map(printed -> printed.exception().get()).filter(exception -> last == null
-                ? exception.fate() == Thrown.Fate.ENDED_THREAD : Header.of(last.body()).type().equals(unanswered()));
+        return thrown.map(printed -> printed.exception().get())
+                .filter(exception ->
+                        last == null
+                                ? exception.fate() == Thrown.Fate.ENDED_THREAD
+                                : Header.of(last.body()).type().equals(unanswered()));
     }
 
     private Object unanswered() {
@@ -161,47 +172,59 @@ public final class CrashExplainer implements Journal {
         if (broken.mistake().values().stream().findFirst().orElse(null) instanceof Thrown.Origin(List<Frame> stack)) {
             return stack;
         }
-        Optional<Thrown> cause = hasExited(broken) ? thrown.map(printed -> printed.exception().get())
-                : printedInstead();
+        Optional<Thrown> cause =
+                hasExited(broken) ? thrown.map(printed -> printed.exception().get()) : printedInstead();
         return cause.map(Thrown::stack).orElse(List.of());
     }
 
     private Explanation tell(List<String> log) {
-        Optional<String> cause = broken.exit().flatMap(Exit::cause)
-                .or(() -> thrown.map(exception -> Phrases.plain(exception.text().strip()))).or(() -> errorIn(log));
+        Optional<String> cause =
+                broken.exit()
+                        .flatMap(Exit::cause)
+                        .or(() -> thrown.map(exception -> Phrases.plain(exception.text().strip())))
+                        .or(() -> errorIn(log));
         List<String> lines = new ArrayList<>();
         boolean hasCrashed = ended.isPresent() && hasExited(broken);
         if (hasCrashed && cause.isPresent()) {
             lines.add("%s crashed: %s".formatted(broken.node(), cause.get()));
             lines.add(describeExit());
         } else if (printedInstead().orElse(null) instanceof Thrown exception) {
-            lines.add("%s threw an exception, and did not answer %s: %s".formatted(broken.node(), unanswered(),
-                    Phrases.plain(exception.text())));
+            lines.add(
+                    "%s threw an exception, and did not answer %s: %s"
+                            .formatted(broken.node(), unanswered(), Phrases.plain(exception.text())));
             if (exception.fate() == Thrown.Fate.PRINTED && broken.mistake().type() == NodeError.Type.NO_ANSWER) {
                 lines.add("If it has recovered from that, its answer may still be in an output buffer.");
             }
         } else if (broken.mistake().type() == NodeError.Type.THREW_BEFORE_ANSWER) {
             lines.add(broken.node() + " " + broken.reason());
         } else {
-            Optional<String> said = broken.exit().filter(Exit::isUnexplained).isPresent() ? lastLine(log)
-                    : Optional.empty();
+            Optional<String> said =
+                    broken.exit().filter(Exit::isUnexplained).isPresent() ? lastLine(log) : Optional.empty();
             lines.add(broken.node() + " " + broken.reason() + said.map(" after it logged: "::concat).orElse(""));
             cause.ifPresent(exception -> lines.add("It had logged: " + exception));
         }
         if (last != null) {
-            lines.add("%s came from %s at %s: %s".formatted(
-                    hasCrashed ? "The last message before the crash" : "The last message that it received",
-                    Message.isClient(last.src()) ? "a client" : last.src(), Times.seconds(lastNanos),
-                    Phrases.plain(last.body())));
+            lines.add(
+                    "%s came from %s at %s: %s"
+                            .formatted(
+                                    hasCrashed
+                                            ? "The last message before the crash"
+                                            : "The last message that it received",
+                                    Message.isClient(last.src()) ? "a client" : last.src(),
+                                    Times.seconds(lastNanos),
+                                    Phrases.plain(last.body())));
         }
         if (hasCrashed && !others.isEmpty()) {
             lines.add("%s crashed, too.".formatted(Nouns.list(others, 2)));
         }
         String whole = String.join("\n", log);
         List<String> hint = new ArrayList<>(LoggedNodeErrors.cause(whole).stream().toList());
-        SourceLocation.in(whole).or(() -> SourceLocation.in(broken.reason()))
-                .ifPresent(place -> hint.add(BEGIN_WITH + "%d of %s: that is where it failed."
-                        .formatted(place.line(), place.file())));
+        SourceLocation.in(whole)
+                .or(() -> SourceLocation.in(broken.reason()))
+                .ifPresent(place ->
+                        hint.add(
+                                BEGIN_WITH
+                                        + "%d of %s: that is where it failed.".formatted(place.line(), place.file())));
         Finding finding = broken.toFinding().withStack(stack());
         return new Explanation(finding, lines.getFirst(), lines, hint, "", log, List.of(), Trace.NONE)
                 .withMessages(last == null ? List.of() : List.of(last.id()));

@@ -21,40 +21,44 @@ final class RunawayExplainer implements Journal {
 
     /** The example of a type is late enough to be typical, and early enough for the replay that records stacks. */
     private static final int EXAMPLE_NUMBER = 20;
+
     /** A correct node may forward a body again after a retry, but not this often to the same peer. */
     private static final int MAX_FORWARDS = 10;
 
     private final NodeFailure failure;
     private final MessageGraph graph;
+
     /** By the number of a message to the node, the hash of its body without ids. Bodies may not fit into memory. */
     private final Map<Long, Integer> incoming = new HashMap<>();
+
     private final Map<String, Integer> countsByType = new TreeMap<>();
     private final Map<Origin, Integer> countsByOrigin = new LinkedHashMap<>();
     private final Map<Origin, Event.Send> examples = new HashMap<>();
     private final Map<Forward, Integer> forwards = new LinkedHashMap<>();
     private final Map<Answer, Integer> countsByAnswer = new LinkedHashMap<>();
     private final Map<Answer, Event.Send> exampleReplies = new HashMap<>();
+
     /** Whether the node has passed each body back to where it came from. */
     private boolean onlyBounces = true;
+
     /** The requests that the node sent to itself because of a message from itself. */
     private int selfLoops;
+
     /** The messages that it sent because of anything but a message from itself. */
     private int causedByOthers;
+
     private int repliesToReplies;
     private int sent;
     private long endNanos;
 
     /** A body, without its ids, that the node passed on because it had received it. */
-    private record Forward(String dest, String body) {
-    }
+    private record Forward(String dest, String body) {}
 
     /** Timers and the handlers of different causes often send the same type of message, from different lines. */
-    private record Origin(String type, boolean isTimer, Optional<String> causeType) {
-    }
+    private record Origin(String type, boolean isTimer, Optional<String> causeType) {}
 
     /** Equal replies to one type of the node's requests. */
-    private record Answer(String requestType, int bodyHash) {
-    }
+    private record Answer(String requestType, int bodyHash) {}
 
     private RunawayExplainer(NodeFailure failure, MessageGraph graph) {
         this.graph = graph;
@@ -120,35 +124,57 @@ final class RunawayExplainer implements Journal {
 
     /** What most requests of this type got, unless it is a bare acknowledgement. */
     private Optional<Answer> usualAnswerTo(String type) {
-        return countsByAnswer.keySet().stream().filter(exampleReplies::containsKey)
+        return countsByAnswer.keySet().stream()
+                .filter(exampleReplies::containsKey)
                 .filter(answer -> answer.requestType.equals(type))
-                .filter(answer -> countsByAnswer.get(answer) > countsByType.get(type) / 2).findFirst();
+                .filter(answer -> countsByAnswer.get(answer) > countsByType.get(type) / 2)
+                .findFirst();
     }
 
     private Optional<Event.Send> exampleOf(String type) {
-        return countsByOrigin.keySet().stream().filter(origin -> origin.type.equals(type))
-                .max(Comparator.comparing(countsByOrigin::get)).map(examples::get);
+        return countsByOrigin.keySet().stream()
+                .filter(origin -> origin.type.equals(type))
+                .max(Comparator.comparing(countsByOrigin::get))
+                .map(examples::get);
     }
 
     private Explanation story(Run run) {
         Optional<String> type = mostFrequent(countsByType);
         Optional<Forward> circulating = mostFrequent(forwards).filter(each -> forwards.get(each) > MAX_FORWARDS);
-        List<String> lines = new ArrayList<>(List.of(failure.node() + " " + failure.reason(),
-                "The run was stopped at %s.".formatted(Times.seconds(endNanos))));
-        type.ifPresent(most -> lines.add(String.format(Locale.ROOT,
-                "%,d of the %,d server messages of %s have the type %s.", countsByType.get(most), sent,
-                failure.node(), most)));
+        List<String> lines =
+                new ArrayList<>(
+                        List.of(
+                                failure.node() + " " + failure.reason(),
+                                "The run was stopped at %s.".formatted(Times.seconds(endNanos))));
+        type.ifPresent(most ->
+                lines.add(
+                        String.format(
+                                Locale.ROOT,
+                                "%,d of the %,d server messages of %s have the type %s.",
+                                countsByType.get(most),
+                                sent,
+                                failure.node(),
+                                most)));
         List<Long> example = type.flatMap(this::exampleOf).map(Event.Send::id).stream().toList();
         Optional<Answer> usual = type.flatMap(this::usualAnswerTo);
         if (circulating.isPresent()) {
             lines.add(describe(circulating.get()));
         } else if (feedsItself()) {
-            lines.add(String.format(Locale.ROOT, "%s sent a message to itself %,d times, each time because of an "
-                    + "earlier one from itself.", failure.node(), selfLoops));
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            "%s sent a message to itself %,d times, each time because of an "
+                                    + "earlier one from itself.",
+                            failure.node(),
+                            selfLoops));
         } else if (usual.isPresent()) {
             Event.Send reply = exampleReplies.get(usual.get());
-            lines.add(String.format(Locale.ROOT, "%,d of them got the same reply: %s", countsByAnswer.get(usual.get()),
-                    Printable.brief(Message.withoutIds(reply.body()))));
+            lines.add(
+                    String.format(
+                            Locale.ROOT,
+                            "%,d of them got the same reply: %s",
+                            countsByAnswer.get(usual.get()),
+                            Printable.brief(Message.withoutIds(reply.body()))));
             long request = graph.get(reply.id()).request().orElseThrow();
             run.replay((_, event) -> {
                 if (event instanceof Event.Send send && send.id() == request) {
@@ -157,8 +183,8 @@ final class RunawayExplainer implements Journal {
             });
             example = List.of(request);
         }
-        return new Explanation(failure.toFinding(), lines.getFirst(), lines,
-                List.of(hint(circulating.isPresent()))).withMessages(example);
+        return new Explanation(failure.toFinding(), lines.getFirst(), lines, List.of(hint(circulating.isPresent())))
+                .withMessages(example);
     }
 
     private String describe(Forward forward) {
@@ -168,7 +194,12 @@ final class RunawayExplainer implements Journal {
         } else if (onlyBounces) {
             format = "The same body went back and forth between %s and %s %,d times: %s";
         }
-        return String.format(Locale.ROOT, format, failure.node(), forward.dest, forwards.get(forward),
+        return String.format(
+                Locale.ROOT,
+                format,
+                failure.node(),
+                forward.dest,
+                forwards.get(forward),
                 Printable.brief(forward.body));
     }
 

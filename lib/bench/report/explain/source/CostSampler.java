@@ -29,8 +29,9 @@ public final class CostSampler {
         this.files = files;
         for (Sent message : messages.all()) {
             quoteFirst(messages.specificFrames(message)).ifPresent(line -> sample.sentAt().put(message.id(), line));
-            quoteFirst(message.timer()).ifPresent(line ->
-                    sample.wakers().put(message.id(), new Route.Waker(Route.Waker.TIMER, Optional.of(line))));
+            quoteFirst(message.timer())
+                    .ifPresent(line ->
+                            sample.wakers().put(message.id(), new Route.Waker(Route.Waker.TIMER, Optional.of(line))));
         }
         for (Turn turn : Turn.joined(turns, Turn::cause)) {
             if (turn.message().isPresent()) {
@@ -39,9 +40,12 @@ public final class CostSampler {
         }
         Map<Map.Entry<String, Long>, Route.Waker> byTask = new HashMap<>();
         for (Turn turn : turns) {
-            Optional<Route.Waker> waker = turn.followsStall()
-                    ? Optional.ofNullable(byTask.get(Map.entry(turn.node(), turn.task().number())))
-                    : wakerOf(turn, Optional.ofNullable(byTask.get(Map.entry(turn.node(), turn.task().parent()))));
+            Optional<Route.Waker> waker =
+                    turn.followsStall()
+                            ? Optional.ofNullable(byTask.get(Map.entry(turn.node(), turn.task().number())))
+                            : wakerOf(
+                                    turn,
+                                    Optional.ofNullable(byTask.get(Map.entry(turn.node(), turn.task().parent()))));
             byTask.compute(Map.entry(turn.node(), turn.task().number()), (_, _) -> waker.orElse(null));
             waker.ifPresent(known -> turn.sent().forEach(id -> sample.wakers().put(id, known)));
         }
@@ -57,8 +61,8 @@ public final class CostSampler {
         if (examples.isEmpty() || engine.context().isDebugged() || replayer.refusal().isPresent()) {
             return Sample.NONE;
         }
-        ReplayPlan plan = new ReplayPlan(run::replay, examples, ReplayPlan.Scope.SAMPLE, Optional.empty(),
-                replayer.costs());
+        ReplayPlan plan =
+                new ReplayPlan(run::replay, examples, ReplayPlan.Scope.SAMPLE, Optional.empty(), replayer.costs());
         plan.limitStateReading();
         RecordedStacks stacks;
         try {
@@ -71,16 +75,20 @@ public final class CostSampler {
         }
         SourceFiles files = replayer.files();
         boolean hasTasks = replayer.costs() == CostModel.IN_JVM || replayer.costs().hasSimulatedThreads();
-        return new CostSampler(new MessageIndex(plan::events, run.graph, stacks, files), files,
-                hasTasks ? stacks.turns() : List.of()).sample;
+        return new CostSampler(
+                        new MessageIndex(plan::events, run.graph, stacks, files),
+                        files,
+                        hasTasks ? stacks.turns() : List.of())
+                .sample;
     }
 
     /** @param ofParent what has last woken the task that made this one. It counts if this one was to run at once */
     private Optional<Route.Waker> wakerOf(Turn turn, Optional<Route.Waker> ofParent) {
         if (turn.trigger().endedWait().orElse(null) instanceof Wait wait) {
             boolean isTimeout = turn.cause() == Cause.TIMER && wait.target() instanceof Wait.Reply;
-            return Optional.of(new Route.Waker((isTimeout ? "the timeout of " : "") + wait.call(),
-                    quoteFirst(files.own(wait.stack()))));
+            return Optional.of(
+                    new Route.Waker(
+                            (isTimeout ? "the timeout of " : "") + wait.call(), quoteFirst(files.own(wait.stack()))));
         } else if (!turn.task().setAt().isEmpty()) {
             return Optional.of(new Route.Waker(Route.Waker.TIMER, quoteFirst(files.own(turn.task().setAt()))));
         }
@@ -93,8 +101,8 @@ public final class CostSampler {
 
     private SourceLine quote(SourceFiles.Line line) {
         String file = files.frame(line).file();
-        files.around(line).forEach(near ->
-                sample.listing().add(new SourceLine(file, near.number(), files.printable(near))));
+        files.around(line)
+                .forEach(near -> sample.listing().add(new SourceLine(file, near.number(), files.printable(near))));
         return new SourceLine(file, line.number(), files.printable(line).strip());
     }
 
@@ -104,15 +112,20 @@ public final class CostSampler {
             sample.isTimedOut().put(message.id(), turn.lines().isEmpty() && turn.sent().isEmpty());
         }
         if (turn.change() != Turn.Change.UNKNOWN && !(isReply && message.isBare())) {
-            sample.isUseless().put(message.id(), turn.change() == Turn.Change.NONE
-                    && turn.sent().stream().flatMap(id -> messages.message(id).stream())
-                            .allMatch(next -> tellsNothingNew(next, message)));
+            sample.isUseless()
+                    .put(
+                            message.id(),
+                            turn.change() == Turn.Change.NONE
+                                    && turn.sent().stream()
+                                            .flatMap(id -> messages.message(id).stream())
+                                            .allMatch(next -> tellsNothingNew(next, message)));
         }
     }
 
     /** An acknowledgement, or more of the same type, as in a flood. Anything else may be the answer to a question. */
     private boolean tellsNothingNew(Sent next, Sent received) {
-        return next.isReply() ? next.isBare() && next.isToNode()
+        return next.isReply()
+                ? next.isBare() && next.isToNode()
                 : next.type().equals(received.type()) && messages.replyTo(next).filter(it -> !it.isBare()).isEmpty();
     }
 }

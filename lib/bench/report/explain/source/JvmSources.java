@@ -13,13 +13,22 @@ final class JvmSources {
     private static final Pattern COMMENT = Pattern.compile("//.*|(?s:/\\*.*?\\*/)");
     private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\p{javaJavaIdentifierPart}.]+)");
     private static final Pattern NO_CODE = Pattern.compile("\\s*(//.*|(import|package) .*)?");
-    private static final List<String> PROJECT_FILES = List.of("src", ".git", "pom.xml", "build.gradle",
-            "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
+    private static final List<String> PROJECT_FILES =
+            List.of(
+                    "src",
+                    ".git",
+                    "pom.xml",
+                    "build.gradle",
+                    "build.gradle.kts",
+                    "settings.gradle",
+                    "settings.gradle.kts");
 
     /** Enough to get from {@code nodes/app/build/install/app/lib/app.jar} to its project. */
     private static final int MAX_LEVELS_UP = 8;
+
     /** A program may lie in the home folder, which takes too long to search. */
     private static final int MAX_FILES = 20_000;
+
     /** Far more than a source file has. */
     private static final int MAX_BYTES = 1 << 22;
 
@@ -29,8 +38,7 @@ final class JvmSources {
     private final Map<Path, List<Path>> filesByFolder = new HashMap<>();
 
     /** A class file, and the jar or folder that has it. */
-    private record Compiled(Path entry, ClassModel model) {
-    }
+    private record Compiled(Path entry, ClassModel model) {}
 
     /**
      * @param named     files that are known to belong to the program
@@ -52,12 +60,18 @@ final class JvmSources {
         }
         Optional<Compiled> compiled = compiled(wanted);
         boolean mayLackPackage = wanted.getParent() == null && compiled.isEmpty();
-        List<Path> folders = Stream.of(compiled.map(Compiled::entry).stream(), classpath.stream().limit(1),
-                places.stream()).flatMap(some -> some).flatMap(JvmSources::foldersAround).distinct().toList();
+        List<Path> folders =
+                Stream.of(compiled.map(Compiled::entry).stream(), classpath.stream().limit(1), places.stream())
+                        .flatMap(some -> some)
+                        .flatMap(JvmSources::foldersAround)
+                        .distinct()
+                        .toList();
         for (Path folder : folders) {
-            List<Path> found = filesByFolder.computeIfAbsent(folder, JvmSources::filesIn).stream()
-                    .filter(file -> file.endsWith(wanted.getFileName()) && matches(file, wanted, mayLackPackage))
-                    .toList();
+            List<Path> found =
+                    filesByFolder.computeIfAbsent(folder, JvmSources::filesIn).stream()
+                            .filter(file ->
+                                    file.endsWith(wanted.getFileName()) && matches(file, wanted, mayLackPackage))
+                            .toList();
             if (!found.isEmpty()) {
                 return found.getFirst().getParent().equals(folder) ? Optional.of(found.getFirst()) : theOnly(found);
             }
@@ -75,16 +89,21 @@ final class JvmSources {
 
     /** Copies count as one file. */
     private static Optional<Path> theOnly(List<Path> files) {
-        return files.stream().map(JvmSources::text).distinct().count() == 1 ? Optional.of(files.getFirst())
+        return files.stream().map(JvmSources::text).distinct().count() == 1
+                ? Optional.of(files.getFirst())
                 : Optional.empty();
     }
 
     /** The folder of a place, and the modules and projects above it in the same repository, nearest first. */
     private static Stream<Path> foldersAround(Path place) {
         Path own = Files.isDirectory(place) ? place : place.getParent();
-        Stream<Path> projects = Stream.iterate(own, folder -> folder != null && folder.getParent() != null,
-                        folder -> Files.exists(folder.resolve(".git")) ? null : folder.getParent()).limit(MAX_LEVELS_UP)
-                .filter(folder -> PROJECT_FILES.stream().map(folder::resolve).anyMatch(Files::exists));
+        Stream<Path> projects =
+                Stream.iterate(
+                                own,
+                                folder -> folder != null && folder.getParent() != null,
+                                folder -> Files.exists(folder.resolve(".git")) ? null : folder.getParent())
+                        .limit(MAX_LEVELS_UP)
+                        .filter(folder -> PROJECT_FILES.stream().map(folder::resolve).anyMatch(Files::exists));
         return Stream.concat(Stream.of(own), projects);
     }
 
@@ -93,7 +112,8 @@ final class JvmSources {
         List<Path> files = new ArrayList<>(FileTree.children(folder).sorted().toList());
         for (int i = 0; i < files.size() && files.size() < MAX_FILES; i++) {
             Path file = files.get(i);
-            if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS) && !file.getFileName().toString().startsWith(".")
+            if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
+                    && !file.getFileName().toString().startsWith(".")
                     && !Files.isSymbolicLink(file.resolve("latest"))) {
                 FileTree.children(file).sorted().forEach(files::add);
             }
@@ -125,10 +145,14 @@ final class JvmSources {
     /** Many projects have an {@code org.example.Main}, but only its own source has code on each line of its methods. */
     private static boolean hasLinesOf(ClassModel type, Path file) {
         List<String> lines = text(file).lines().toList();
-        return type.methods().stream().filter(method -> !method.flags().has(AccessFlag.SYNTHETIC)
-                        && !method.methodName().equalsString(ConstantDescs.INIT_NAME))
-                .flatMap(method -> method.code().stream()).flatMap(CodeModel::elementStream)
-                .filter(LineNumber.class::isInstance).map(element -> ((LineNumber) element).line())
+        return type.methods().stream()
+                .filter(method ->
+                        !method.flags().has(AccessFlag.SYNTHETIC)
+                                && !method.methodName().equalsString(ConstantDescs.INIT_NAME))
+                .flatMap(method -> method.code().stream())
+                .flatMap(CodeModel::elementStream)
+                .filter(LineNumber.class::isInstance)
+                .map(element -> ((LineNumber) element).line())
                 .filter(line -> line > 1) // compilers put what they generate on line 1
                 .allMatch(line -> line <= lines.size() && !NO_CODE.matcher(lines.get(line - 1)).matches());
     }

@@ -27,8 +27,10 @@ final class MessageIndex implements Journal {
     private final Map<Line, Set<String>> typesByLine = new HashMap<>();
     private final Map<Call, Set<String>> typesByCall = new HashMap<>();
     private final Map<String, Long> killedNanos = new HashMap<>();
+
     /** By deaf node, the stack of the line that made it so. */
     private final Map<String, List<Line>> refused = new LinkedHashMap<>();
+
     private long endNanos;
 
     /**
@@ -38,8 +40,17 @@ final class MessageIndex implements Journal {
      * @param stack  the user's frames that sent it, innermost first
      * @param timer  if a timer has woken a process to send it: where that was set, or waited for
      */
-    record Sent(long id, long nanos, String src, String dest, String type, boolean isTimeout, boolean isBare,
-                List<Line> stack, List<Line> timer, boolean isReply) {
+    record Sent(
+            long id,
+            long nanos,
+            String src,
+            String dest,
+            String type,
+            boolean isTimeout,
+            boolean isBare,
+            List<Line> stack,
+            List<Line> timer,
+            boolean isReply) {
 
         String describeType() {
             return type.isEmpty() ? "the message" : "\"" + Printable.brief(type) + "\"";
@@ -56,8 +67,7 @@ final class MessageIndex implements Journal {
     }
 
     /** One line can hold several calls, such as a request, and the reply in its callback. */
-    private record Call(Line line, Optional<Line> callee) {
-    }
+    private record Call(Line line, Optional<Line> callee) {}
 
     MessageIndex(Consumer<Journal> events, MessageGraph graph, RecordedStacks stacks, SourceFiles files) {
         this.graph = graph;
@@ -76,7 +86,7 @@ final class MessageIndex implements Journal {
                     killedNanos.put(node, nanos);
             case Event.NodeChange(String node, Event.State state, String why) when state == Event.State.DEAF ->
                     refused.putIfAbsent(node, files.own(stacks.ofRefusedLine(node, why)));
-            default -> { }
+            default -> {}
         }
     }
 
@@ -84,9 +94,18 @@ final class MessageIndex implements Journal {
         LinkedMessage linked = graph.get(send.id());
         RecordedStacks.Write write = stacks.take(send);
         List<Line> timer = linked.attribution().cause() == Cause.TIMER ? files.own(write.wokeAt()) : List.of();
-        Sent sent = new Sent(send.id(), nanos, send.src(), send.dest(), linked.type(),
-                linked.header().code().equals("0"), Header.NAMES.containsAll(Json.tree(send.body()).propertyNames()),
-                files.own(write.stack()), timer, linked.request().isPresent());
+        Sent sent =
+                new Sent(
+                        send.id(),
+                        nanos,
+                        send.src(),
+                        send.dest(),
+                        linked.type(),
+                        linked.header().code().equals("0"),
+                        Header.NAMES.containsAll(Json.tree(send.body()).propertyNames()),
+                        files.own(write.stack()),
+                        timer,
+                        linked.request().isPresent());
         messages.put(sent.id, sent);
         if (!sent.type.equals("error")) { // any handler may answer with one
             sent.stack.forEach(line -> typesByLine.computeIfAbsent(line, _ -> new HashSet<>()).add(sent.type));
@@ -113,9 +132,12 @@ final class MessageIndex implements Journal {
     /** By deaf node, the line that printed what made it so. A function that replies, too, is shared, and skipped. */
     Map<String, Line> refusedOutput() {
         Map<String, Line> lines = new LinkedHashMap<>();
-        refused.forEach((node, stack) -> stack.stream()
-                .filter(line -> typesByLine.getOrDefault(line, Set.of()).stream().noneMatch(it -> it.endsWith("_ok")))
-                .findFirst().ifPresent(line -> lines.put(node, line)));
+        refused.forEach((node, stack) ->
+                stack.stream()
+                        .filter(line ->
+                                typesByLine.getOrDefault(line, Set.of()).stream().noneMatch(it -> it.endsWith("_ok")))
+                        .findFirst()
+                        .ifPresent(line -> lines.put(node, line)));
         return lines;
     }
 
@@ -134,12 +156,22 @@ final class MessageIndex implements Journal {
      */
     List<Line> specificFrames(Sent message) {
         // A request may share its line with the reply in its callback, so there the callee counts, too.
-        Function<Call, Set<String>> types = call -> !message.isReply ? typesByCall.getOrDefault(call, Set.of())
-                : typesByLine.getOrDefault(call.line, Set.of());
-        Optional<Call> sender = message.calls().min(Comparator.comparingInt(call -> types.apply(call).size()))
-                .filter(call -> !message.isReply || !types.apply(call).contains(INIT_OK));
-        return sender.isEmpty() ? List.of() : message.stack.stream().dropWhile(line -> !line.equals(sender.get().line))
-                .distinct().filter(line -> line.equals(sender.get().line)
-                        || typesByLine.getOrDefault(line, Set.of()).size() <= 1).toList();
+        Function<Call, Set<String>> types =
+                call ->
+                        !message.isReply
+                                ? typesByCall.getOrDefault(call, Set.of())
+                                : typesByLine.getOrDefault(call.line, Set.of());
+        Optional<Call> sender =
+                message.calls()
+                        .min(Comparator.comparingInt(call -> types.apply(call).size()))
+                        .filter(call -> !message.isReply || !types.apply(call).contains(INIT_OK));
+        return sender.isEmpty()
+                ? List.of()
+                : message.stack.stream()
+                        .dropWhile(line -> !line.equals(sender.get().line))
+                        .distinct()
+                        .filter(line ->
+                                line.equals(sender.get().line) || typesByLine.getOrDefault(line, Set.of()).size() <= 1)
+                        .toList();
     }
 }

@@ -17,6 +17,7 @@ final class OwnLines implements Replay {
     private final List<Turn> turns;
     private final List<Stall> stalls;
     private final boolean hasOwnLoop;
+
     /** By the frames that were handed out. */
     private final Map<Frame, Line> lines = new HashMap<>();
 
@@ -25,8 +26,14 @@ final class OwnLines implements Replay {
         this.files = files;
         this.hasOwnLoop = stacks.hasOwnLoop();
         Map<Frame, Optional<Frame>> known = new HashMap<>();
-        this.turns = stacks.turns().stream().map(turn -> turn.withLines(recorded -> known.computeIfAbsent(recorded,
-                _ -> shown(files.own(List.of(recorded))).stream().findFirst()))).toList();
+        this.turns =
+                stacks.turns().stream()
+                        .map(turn ->
+                                turn.withLines(recorded ->
+                                        known.computeIfAbsent(
+                                                recorded,
+                                                _ -> shown(files.own(List.of(recorded))).stream().findFirst())))
+                        .toList();
         this.stalls = stacks.stalls().stream().map(stall -> stall.with(shown(files.own(stall.stack())))).toList();
     }
 
@@ -63,6 +70,7 @@ final class OwnLines implements Replay {
     @Override
     public List<Trace.Code> code(Collection<Frame> executed) {
         return files.listing(executed.stream().distinct().map(lines::get).toList()).stream()
-                .sorted(Comparator.comparing(Trace.Code::file).thenComparingInt(Trace.Code::line)).toList();
+                .sorted(Comparator.comparing(Trace.Code::file).thenComparingInt(Trace.Code::line))
+                .toList();
     }
 }

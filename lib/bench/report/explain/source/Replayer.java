@@ -23,12 +23,12 @@ record Replayer(SimEngine engine, Request request) {
 
     /** The original run has shown that a node loops, so the replay stops it after this much processor time. */
     private static final Duration LOOP_PATIENCE = Duration.ofMillis(200);
+
     /** In this JVM, a long turn gets this many times its usual time, so that the work budget ends it, and no clock. */
     private static final int IN_JVM_PATIENCE_FACTOR = 6;
 
     /** @param isSame whether no node behaved differently */
-    record Recording(RecordedStacks stacks, boolean isSame) {
-    }
+    record Recording(RecordedStacks stacks, boolean isSame) {}
 
     CostModel costs() {
         return CostModel.of(engine, request);
@@ -50,8 +50,10 @@ record Replayer(SimEngine engine, Request request) {
         if (!(engine.runtime(request) instanceof Preloaded process) || StackHook.existsFor(process.launch())) {
             return Optional.empty();
         }
-        return Optional.of(costs() == CostModel.MANAGED ? "the nodes run as Java or .NET processes"
-                : "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)");
+        return Optional.of(
+                costs() == CostModel.MANAGED
+                        ? "the nodes run as Java or .NET processes"
+                        : "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)");
     }
 
     /** Records as much as it can for a trace. The lines of a {@link CoverageBuild} count only with equal messages. */
@@ -69,12 +71,14 @@ record Replayer(SimEngine engine, Request request) {
     private Optional<NodeFactory> coveredGo() throws IOException {
         TestOptions options = request.options();
         boolean isShort = options.hasPlan() || options.isQuietRun();
-        if (!(engine.runtime(request) instanceof PatchedGo go) || !isShort
+        if (!(engine.runtime(request) instanceof PatchedGo go)
+                || !isShort
                 || options.rules().stress().stallsThreads()) {
             return Optional.empty();
         }
         return new CoverageBuild(engine.context(), engine.programs().builder().cache(), go.source())
-                .build(options.losesPower()).map(program -> ExternalSimNode.patchedGo(go.launch().of(program)));
+                .build(options.losesPower())
+                .map(program -> ExternalSimNode.patchedGo(go.launch().of(program)));
     }
 
     /** Replays the same build that made the run. */

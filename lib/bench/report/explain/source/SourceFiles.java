@@ -22,17 +22,21 @@ import bench.report.explain.trace.print.CodeExcerpts;
 public final class SourceFiles {
 
     /** Runtimes, installed packages, and the Maelstrom libraries that people copy beside their programs. */
-    private static final Pattern LIBRARY = Pattern.compile("^/usr/(?:local/)?(?:lib|include|share)/|/lib/python\\d"
-            + "|/(?:site-packages|node_modules|vendor|pkg/mod|rustc|\\.rustup|\\.cargo|maelstrom/demo/go)/"
-            + "|/maelstrom\\.py$");
+    private static final Pattern LIBRARY =
+            Pattern.compile(
+                    "^/usr/(?:local/)?(?:lib|include|share)/|/lib/python\\d"
+                            + "|/(?:site-packages|node_modules|vendor|pkg/mod|rustc|\\.rustup|\\.cargo|maelstrom/demo/go)/"
+                            + "|/maelstrom\\.py$");
 
     /** A file that every installation of Go has below its {@code src} folder. */
     private static final String GO_RUNTIME = "runtime/proc.go";
 
     /** Longer lines are cut. It is about three times the width of a terminal. */
     private static final int MAX_COLUMNS = 300;
+
     /** Enough to get from {@code target/debug/node} to its project. */
     private static final int MAX_PROJECT_DEPTH = 4;
+
     private static final int MAX_PROJECT_FILES = 10_000;
 
     private static final String TAB = "    ";
@@ -40,16 +44,17 @@ public final class SourceFiles {
     private final List<Path> named;
     private final Path workingFolder;
     private final JvmSources jvmSources;
+
     /** Empty unless the program was given as Go source in a module. */
     private final Optional<GoModules> goModules;
+
     private final Map<String, Optional<Path>> resolved = new HashMap<>();
     private final Map<Path, List<String>> texts = new TreeMap<>();
     private final Map<String, Path> filesByShownName = new HashMap<>();
     private Optional<GoParser> goParser = Optional.empty();
 
     /** A line in one of these files, counted from 1. */
-    record Line(Path file, int number) {
-    }
+    record Line(Path file, int number) {}
 
     /** @param named the files that the command line names, or a script includes. Stacks may lead to more */
     public SourceFiles(List<Path> named, Path workingFolder) {
@@ -74,7 +79,8 @@ public final class SourceFiles {
     List<Line> own(List<Frame> stack) {
         List<Line> lines = new ArrayList<>();
         for (Frame frame : stack) {
-            resolve(frame.file()).filter(file -> frame.line() >= 1 && frame.line() <= texts.get(file).size())
+            resolve(frame.file())
+                    .filter(file -> frame.line() >= 1 && frame.line() <= texts.get(file).size())
                     .ifPresent(file -> lines.add(new Line(file, frame.line())));
         }
         return lines;
@@ -86,13 +92,15 @@ public final class SourceFiles {
     }
 
     private Optional<Path> resolve(String name) {
-        return resolved.computeIfAbsent(name, _ -> {
-            try {
-                return find(Path.of(name).normalize()).filter(file -> !isLibrary(file)).flatMap(this::load);
-            } catch (InvalidPathException e) {
-                return Optional.empty(); // a runtime may call generated code anything
-            }
-        });
+        return resolved.computeIfAbsent(
+                name,
+                _ -> {
+                    try {
+                        return find(Path.of(name).normalize()).filter(file -> !isLibrary(file)).flatMap(this::load);
+                    } catch (InvalidPathException e) {
+                        return Optional.empty(); // a runtime may call generated code anything
+                    }
+                });
     }
 
     private Optional<Path> find(Path path) {
@@ -106,9 +114,13 @@ public final class SourceFiles {
 
     /** The end of a path counts if the nearest {@code src} folder above the program has exactly one such file. */
     private Optional<Path> inProject(Path name) {
-        Optional<Path> sources = Stream.concat(named.stream().limit(1), Stream.of(workingFolder))
-                .flatMap(file -> Stream.iterate(file, Objects::nonNull, Path::getParent).limit(MAX_PROJECT_DEPTH))
-                .map(folder -> folder.resolve("src")).filter(Files::isDirectory).findFirst();
+        Optional<Path> sources =
+                Stream.concat(named.stream().limit(1), Stream.of(workingFolder))
+                        .flatMap(file ->
+                                Stream.iterate(file, Objects::nonNull, Path::getParent).limit(MAX_PROJECT_DEPTH))
+                        .map(folder -> folder.resolve("src"))
+                        .filter(Files::isDirectory)
+                        .findFirst();
         try (Stream<Path> files = sources.isEmpty() ? Stream.empty() : Files.walk(sources.get())) {
             List<Path> found = files.limit(MAX_PROJECT_FILES).filter(file -> file.endsWith(name)).toList();
             return found.stream().filter(_ -> found.size() == 1).findFirst();
@@ -123,7 +135,8 @@ public final class SourceFiles {
                 return true;
             }
         }
-        return LIBRARY.matcher(file.toString()).find() || HelperClasses.containsFile(file.toFile().getName())
+        return LIBRARY.matcher(file.toString()).find()
+                || HelperClasses.containsFile(file.toFile().getName())
                 || goModules.isPresent() && !goModules.get().contains(file);
     }
 
@@ -162,14 +175,19 @@ public final class SourceFiles {
     List<Trace.Code> listing(List<Line> executed) {
         List<Path> files = executed.stream().map(Line::file).distinct().toList();
         Map<Line, LineOutline> outlines = new HashMap<>();
-        goParser.ifPresent(parser -> parser.outlines(files).forEach((file, ofLines) -> {
-            for (int i = 0; i < Math.min(ofLines.size(), texts.get(file).size()); i++) {
-                outlines.put(new Line(file, i + 1), ofLines.get(i));
-            }
-        }));
-        return Stream.concat(executed.stream().flatMap(this::around), outlines.keySet().stream()).distinct()
-                .map(line -> new Trace.Code(name(line.file), line.number, printable(line),
-                        Optional.ofNullable(outlines.get(line)))).toList();
+        goParser.ifPresent(parser ->
+                parser.outlines(files)
+                        .forEach((file, ofLines) -> {
+                            for (int i = 0; i < Math.min(ofLines.size(), texts.get(file).size()); i++) {
+                                outlines.put(new Line(file, i + 1), ofLines.get(i));
+                            }
+                        }));
+        return Stream.concat(executed.stream().flatMap(this::around), outlines.keySet().stream())
+                .distinct()
+                .map(line ->
+                        new Trace.Code(
+                                name(line.file), line.number, printable(line), Optional.ofNullable(outlines.get(line))))
+                .toList();
     }
 
     /** The line with the name under which its file is shown. */
@@ -199,8 +217,13 @@ public final class SourceFiles {
         while (last > line.number && all.get(last - 1).isBlank()) {
             last--;
         }
-        List<String> code = String.join("\n", all.subList(first - 1, last)).replace("\t", TAB).stripIndent().lines()
-                .map(SourceFiles::printable).toList();
+        List<String> code =
+                String.join("\n", all.subList(first - 1, last))
+                        .replace("\t", TAB)
+                        .stripIndent()
+                        .lines()
+                        .map(SourceFiles::printable)
+                        .toList();
         return new SourceExcerpt(sentence, name(line.file), line.number, first, code, messages, List.of());
     }
 
@@ -211,7 +234,9 @@ public final class SourceFiles {
 
     /** The files of a test's program, which may be a shell script that starts Java. */
     public static SourceFiles of(Request request, Context context) {
-        return of(request.program(), request.build().isEmpty() ? request.javaCommand(context) : Optional.empty(),
+        return of(
+                request.program(),
+                request.build().isEmpty() ? request.javaCommand(context) : Optional.empty(),
                 context);
     }
 
@@ -220,13 +245,22 @@ public final class SourceFiles {
         if (program instanceof Program.JavaFile) {
             return new SourceFiles(Sources.mentionedBy(program.file(), context), folder);
         }
-        List<Path> named = program.files().stream().map(folder::resolve).filter(file -> !JavaCommand.isJava(file))
-                .toList();
-        List<Path> places = Stream.concat(named.stream().filter(file -> !WatchedFiles.isInstalled(file, context)),
-                Stream.of(folder)).toList();
-        Optional<GoModules> goModules = named.stream().filter(file -> file.toString().endsWith(".go")).findFirst()
-                .flatMap(file -> GoModules.around(file, context));
-        return new SourceFiles(named, folder,
-                new JvmSources(named, java.map(JavaCommand::classpath).orElse(List.of()), places), goModules);
+        List<Path> named =
+                program.files().stream().map(folder::resolve).filter(file -> !JavaCommand.isJava(file)).toList();
+        List<Path> places =
+                Stream.concat(
+                                named.stream().filter(file -> !WatchedFiles.isInstalled(file, context)),
+                                Stream.of(folder))
+                        .toList();
+        Optional<GoModules> goModules =
+                named.stream()
+                        .filter(file -> file.toString().endsWith(".go"))
+                        .findFirst()
+                        .flatMap(file -> GoModules.around(file, context));
+        return new SourceFiles(
+                named,
+                folder,
+                new JvmSources(named, java.map(JavaCommand::classpath).orElse(List.of()), places),
+                goModules);
     }
 }

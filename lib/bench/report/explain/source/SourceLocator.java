@@ -32,8 +32,12 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
     private static final String LARGE_STATE = "in a run of this size, fields are read only for the main steps";
     private static final String DIFFERED = "the replay that records stacks differed from this run";
     private static final String NO_SOURCES = "the source files of this build were not found near the program";
-    private static final Finding OVER_BUDGET = Finding.of(Code.NO_SOURCE_LINES).with("reason", "the replay that "
-            + "records lines and fields ran out of its work budget. A node may spin on the clock, or compute a lot");
+    private static final Finding OVER_BUDGET =
+            Finding.of(Code.NO_SOURCE_LINES)
+                    .with(
+                            "reason",
+                            "the replay that "
+                                    + "records lines and fields ran out of its work budget. A node may spin on the clock, or compute a lot");
 
     /** Adds source lines and fields to the leading explanation of a run. A deadlock leads if it can be the cause. */
     public Explanations locate(Explanations all, RunResult run) {
@@ -50,15 +54,14 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         } else {
             return all;
         }
-        Explanations result = new Explanations(
-                Stream.concat(located.stories.stream(), all.ranked().stream().skip(1)).toList());
+        Explanations result =
+                new Explanations(Stream.concat(located.stories.stream(), all.ranked().stream().skip(1)).toList());
         boolean needsNote = located.isOverBudget() || run.failure().isEmpty() && leading.source().isEmpty();
         return needsNote ? result.and(Explanations.of(located.note.stream().toList())) : result;
     }
 
     /** @param notes says why the trace has no lines, if the replay ran out of its budget */
-    public record Annotated(Explanation traced, Explanations notes) {
-    }
+    public record Annotated(Explanation traced, Explanations notes) {}
 
     /** Adds source lines and fields to the trace of a pass, or of a run that is not stored. */
     public Annotated annotate(Explanation traced, Consumer<Journal> events) {
@@ -74,8 +77,11 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         Explanation annotated = annotator.annotate(leading);
         for (Trace.Step step : annotated.trace().steps()) {
             if (step.kind() == Trace.Kind.DEADLOCK && step.role().isProof() && step.execution().source().isPresent()) {
-                Explanation cycle = FindingText.of(Finding.of(Code.DEADLOCK)
-                        .with("cycle", step.execution().source().get().text()).with(leading.finding().severity()));
+                Explanation cycle =
+                        FindingText.of(
+                                Finding.of(Code.DEADLOCK)
+                                        .with("cycle", step.execution().source().get().text())
+                                        .with(leading.finding().severity()));
                 return List.of(cycle.with(annotated.trace()), leading.with(Trace.NONE));
             }
         }
@@ -85,11 +91,17 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         }
         SourceExcerpt line = annotator.deadlock().get();
         boolean leads = violation.get().mayFollowFromStop();
-        Explanation deadlock = FindingText.of(Finding.of(Code.DEADLOCK).with("wait", line.text())
-                .with(leads ? leading.finding().severity() : Finding.Severity.WARNING)).withSource(List.of(line));
-        return leads ? List.of(deadlock.with(annotated.trace()), leading.with(Trace.NONE))
-                : leading.finding().severity() == Finding.Severity.ERROR ? List.of(annotated, deadlock)
-                : List.of(annotated);
+        Explanation deadlock =
+                FindingText.of(
+                                Finding.of(Code.DEADLOCK)
+                                        .with("wait", line.text())
+                                        .with(leads ? leading.finding().severity() : Finding.Severity.WARNING))
+                        .withSource(List.of(line));
+        return leads
+                ? List.of(deadlock.with(annotated.trace()), leading.with(Trace.NONE))
+                : leading.finding().severity() == Finding.Severity.ERROR
+                        ? List.of(annotated, deadlock)
+                        : List.of(annotated);
     }
 
     /** @param note why the explanations have no source lines */
@@ -113,18 +125,28 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         if (CrashExplainer.hasExited(broken)) {
             return broken.exit().isEmpty() ? Located.unchanged(stories) : annotated(story, events, Optional.empty());
         } else if (broken.kind().isRunaway() || broken.kind() == NodeFailure.Kind.OVERLOAD) {
-            return locate(stories, events, Optional.of(broken), annotator -> {
-                Explanation annotated = annotator.annotate(story);
-                return List.of(annotated.withSource(annotated.source().stream()
-                        .filter(excerpt -> !excerpt.messages().isEmpty()).limit(1).toList()));
-            });
+            return locate(
+                    stories,
+                    events,
+                    Optional.of(broken),
+                    annotator -> {
+                        Explanation annotated = annotator.annotate(story);
+                        return List.of(
+                                annotated.withSource(
+                                        annotated.source().stream()
+                                                .filter(excerpt -> !excerpt.messages().isEmpty())
+                                                .limit(1)
+                                                .toList()));
+                    });
         }
         NodeRuntime runtime = engine.runtime(request);
-        if (broken.loopingTurn().isPresent() ? runtime instanceof Preloaded
+        if (broken.loopingTurn().isPresent()
+                ? runtime instanceof Preloaded
                 : !(runtime instanceof NodeRuntime.SharedJvm) && explainer.run.wentDeaf(broken.node())) {
             return annotated(story, events, Optional.of(broken));
         }
-        return broken.kind() == NodeFailure.Kind.PROTOCOL ? annotated(story, events, Optional.empty())
+        return broken.kind() == NodeFailure.Kind.PROTOCOL
+                ? annotated(story, events, Optional.empty())
                 : Located.unchanged(stories);
     }
 
@@ -132,8 +154,11 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         return locate(List.of(story), events, broken, annotator -> List.of(annotator.annotate(story)));
     }
 
-    private Located locate(List<Explanation> stories, Consumer<Journal> events, Optional<NodeFailure> broken,
-                           Function<SourceAnnotator, List<Explanation>> annotation) {
+    private Located locate(
+            List<Explanation> stories,
+            Consumer<Journal> events,
+            Optional<NodeFailure> broken,
+            Function<SourceAnnotator, List<Explanation>> annotation) {
         Located first = replay(stories, events, broken, annotation);
         Trace found = first.stories.getFirst().trace();
         if (first.note.isEmpty() || found.extent() != Trace.Extent.SELECTION || !found.namesStoringSteps()) {
@@ -143,8 +168,11 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         return replay(List.of(stories.getFirst().with(found)), events, broken, annotation);
     }
 
-    private Located replay(List<Explanation> stories, Consumer<Journal> events, Optional<NodeFailure> broken,
-                           Function<SourceAnnotator, List<Explanation>> annotation) {
+    private Located replay(
+            List<Explanation> stories,
+            Consumer<Journal> events,
+            Optional<NodeFailure> broken,
+            Function<SourceAnnotator, List<Explanation>> annotation) {
         Replayer replayer = new Replayer(engine, request);
         if (engine.context().isDebugged()) {
             return Located.unchanged(stories);
@@ -169,20 +197,24 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
         RecordedStacks stacks = recording.stacks();
         boolean isSame = recording.isSame();
         SourceFiles files = replayer.files();
-        SourceAnnotator annotator = new SourceAnnotator(plan::events, explainer.run.graph, stacks, files,
-                replay -> explainer.trace(leading.finding(), replay));
+        SourceAnnotator annotator =
+                new SourceAnnotator(
+                        plan::events,
+                        explainer.run.graph,
+                        stacks,
+                        files,
+                        replay -> explainer.trace(leading.finding(), replay));
         List<Explanation> annotated = annotation.apply(annotator);
         if (engine.sharesJvm(request) && request.build().isEmpty() && !files.hasFoundAny()) {
             return without(annotated, NO_SOURCES); // a jar still shows its fields
         }
         if (hasLines(annotated)) {
             String reason = !isSame ? DIFFERED : withAdvice(coversTrace ? LARGE_STATE : PARTIAL);
-            return isSame && coversTrace && !plan.stateBudget().hasRefused() ? Located.unchanged(annotated)
+            return isSame && coversTrace && !plan.stateBudget().hasRefused()
+                    ? Located.unchanged(annotated)
                     : new Located(annotated, Optional.of(Finding.of(Code.SOURCE_LINES_MISSING).with("reason", reason)));
         }
-        return without(stories, !isSame ? DIFFERED
-                : !coversTrace ? withAdvice(PARTIAL)
-                : annotator.whyNoLines());
+        return without(stories, !isSame ? DIFFERED : !coversTrace ? withAdvice(PARTIAL) : annotator.whyNoLines());
     }
 
     /** A scenario has been shrunk already, or is the user's own. */
@@ -191,8 +223,10 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
     }
 
     private ReplayPlan plan(Trace trace, Consumer<Journal> events, Optional<String> culprit, CostModel costs) {
-        Scope scope = trace.extent() != Trace.Extent.SELECTION ? Scope.WHOLE
-                : trace.trail().isPresent() ? Scope.TRAIL : Scope.SELECTION;
+        Scope scope =
+                trace.extent() != Trace.Extent.SELECTION
+                        ? Scope.WHOLE
+                        : trace.trail().isPresent() ? Scope.TRAIL : Scope.SELECTION;
         ReplayPlan plan = new ReplayPlan(events, trace.messages(), scope, culprit, costs);
         trace.trail().ifPresent(trail -> plan.followWriteFrom(trail.beginNanos()));
         if (trace.steps().stream().anyMatch(step -> step.role() == Trace.Role.FAILURE)) {
@@ -206,7 +240,8 @@ public record SourceLocator(SimEngine engine, Request request, RunExplainer expl
 
     private static boolean hasLines(List<Explanation> annotated) {
         return annotated.stream().anyMatch(each -> !each.source().isEmpty())
-                || annotated.getFirst().trace().steps().stream().map(Trace.Step::execution)
+                || annotated.getFirst().trace().steps().stream()
+                        .map(Trace.Step::execution)
                         .anyMatch(step -> !step.fields().isEmpty() || step.source().isPresent());
     }
 

@@ -10,16 +10,23 @@ import module java.base;
  * @param sentBefore the number of the step above which the arrow of its message begins; 0 for a level arrow
  * @param isFault    whether the step is a fault, a crash or an exception
  */
-public record Flow(List<String> from, List<String> to, Fate fate, int sentBefore, boolean isFault,
-                   List<Remark> remarks) {
+public record Flow(
+        List<String> from, List<String> to, Fate fate, int sentBefore, boolean isFault, List<Remark> remarks) {
 
     /** In a cluster of five, this shows which peer a node has left out. */
     private static final int MAX_NAMED_NODES = 3;
 
-    public enum Fate { NO_MESSAGE, DELIVERED, LATE, DUPLICATED, LOST, IN_FLIGHT }
+    public enum Fate {
+        NO_MESSAGE,
+        DELIVERED,
+        LATE,
+        DUPLICATED,
+        LOST,
+        IN_FLIGHT
+    }
 
     /** @param isFault whether it tells of something that would not happen in an undisturbed run */
-    public record Remark(String text, boolean isFault) { }
+    public record Remark(String text, boolean isFault) {}
 
     /** Such as {@code n0 → n1,n2} or {@code bench → 5 nodes}. */
     public String describeParties(int nodeCount) {
@@ -27,7 +34,8 @@ public record Flow(List<String> from, List<String> to, Fate fate, int sentBefore
     }
 
     private static String describe(List<String> names, int nodeCount) {
-        return names.size() > (names.size() == nodeCount ? 2 : MAX_NAMED_NODES) ? names.size() + " nodes"
+        return names.size() > (names.size() == nodeCount ? 2 : MAX_NAMED_NODES)
+                ? names.size() + " nodes"
                 : String.join(",", names);
     }
 

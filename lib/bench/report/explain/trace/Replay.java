@@ -9,7 +9,7 @@ import bench.report.explain.SourceExcerpt;
 /** What a replay of a run has recorded for its trace. All lines are in the user's own files. */
 public interface Replay {
     /** For a run that cannot be replayed. */
-    Replay NONE = new Replay() { };
+    Replay NONE = new Replay() {};
 
     /** In the order of time. */
     default List<Turn> turns() {

@@ -20,11 +20,18 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
  * @param raft         with {@code --invariants raft}, the state of the nodes after each step
  * @param crashStep    if the finding is a {@link Crash}, the index of the step in which that happened
  */
-public record Trace(List<Step> steps, long messageCount, Extent extent, List<Code> listing,
-                    Map<Integer, String> clients, Coverage coverage, Optional<Trail> trail,
-                    @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RaftTable> raft,
-                    @JsonInclude(JsonInclude.Include.NON_ABSENT) OptionalInt crashStep) {
+public record Trace(
+        List<Step> steps,
+        long messageCount,
+        Extent extent,
+        List<Code> listing,
+        Map<Integer, String> clients,
+        Coverage coverage,
+        Optional<Trail> trail,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RaftTable> raft,
+        @JsonInclude(JsonInclude.Include.NON_ABSENT) OptionalInt crashStep) {
     public static final Trace NONE = new Trace(List.of(), 0, Extent.SELECTION, List.of(), Map.of(), Coverage.SENDS);
+
     /** The most steps of a {@link Extent#WHOLE} trace. Enough for a few operations of a quorum protocol. */
     public static final int MAX_WHOLE_STEPS = 80;
 
@@ -38,10 +45,14 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
         crashStep = Objects.requireNonNullElse(crashStep, OptionalInt.empty());
     }
 
-    public Trace(List<Step> steps, long messageCount, Extent extent, List<Code> listing, Map<Integer, String> clients,
-                 Coverage coverage) {
-        this(steps, messageCount, extent, listing, clients, coverage, Optional.empty(), List.of(),
-                OptionalInt.empty());
+    public Trace(
+            List<Step> steps,
+            long messageCount,
+            Extent extent,
+            List<Code> listing,
+            Map<Integer, String> clients,
+            Coverage coverage) {
+        this(steps, messageCount, extent, listing, clients, coverage, Optional.empty(), List.of(), OptionalInt.empty());
     }
 
     Trace with(List<RaftTable> tables) {
@@ -52,7 +63,7 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
      * @param beginNanos when the write was requested
      * @param sentences  in which steps its value was stored and lost; none if the steps are few, or have no fields
      */
-    public record Trail(long beginNanos, List<String> sentences) { }
+    public record Trail(long beginNanos, List<String> sentences) {}
 
     /** Which lines of a program its language lets a replay record. */
     public enum Coverage {
@@ -116,8 +127,11 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
      *
      * @param outline present if Go's parser has read its file when the trace was recorded
      */
-    public record Code(String file, int line, String text,
-                       @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LineOutline> outline) {
+    public record Code(
+            String file,
+            int line,
+            String text,
+            @JsonInclude(JsonInclude.Include.NON_ABSENT) Optional<LineOutline> outline) {
 
         public Code {
             outline = Objects.requireNonNullElse(outline, Optional.empty());
@@ -132,13 +146,14 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
     public static final class Rank {
         /** The first step of its shape in the context ranks like a cause that has this many equals before it. */
         public static final int PER_ROLE = 4;
+
         /** That of a step which the sentences of a {@link Trail} name. */
         public static final int TRAIL = of(Role.PROOF) - 1;
+
         /** A trace needs its steps up to this rank, which is that of the nearest fault. */
         public static final int ESSENTIAL = of(Role.PROOF) + 1;
 
-        private Rank() {
-        }
+        private Rank() {}
 
         /** That of an ordinary step with this role. */
         public static int of(Role role) {
@@ -153,8 +168,14 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
      * @param rank see {@link Rank}
      * @param flow empty in the traces of releases up to 11, which have only the actors and the outcome
      */
-    public record Step(@JsonUnwrapped Place place, Kind kind, Role role, int rank, @JsonUnwrapped Wording wording,
-                       @JsonUnwrapped Execution execution, Optional<Flow> flow) {
+    public record Step(
+            @JsonUnwrapped Place place,
+            Kind kind,
+            Role role,
+            int rank,
+            @JsonUnwrapped Wording wording,
+            @JsonUnwrapped Execution execution,
+            Optional<Flow> flow) {
 
         public Step {
             kind = Objects.requireNonNullElse(kind, Kind.MESSAGE);
@@ -163,7 +184,8 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
 
         /** The lines that a table names beside it. */
         public Stream<Frame> namedLines() {
-            return Stream.concat(execution.changes.stream().map(execution.changedAt::get).filter(Objects::nonNull),
+            return Stream.concat(
+                    execution.changes.stream().map(execution.changedAt::get).filter(Objects::nonNull),
                     execution.source.stream().map(SourceExcerpt::frame));
         }
 
@@ -194,7 +216,7 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
      * @param reply   empty unless it is folded into this step
      * @param outcome the remarks of its flow, such as {@code dropped by the partition}; may be empty
      */
-    public record Wording(String actors, String text, String reply, String outcome) { }
+    public record Wording(String actors, String text, String reply, String outcome) {}
 
     /**
      * What the program did in a step, as far as a replay has recorded it.
@@ -205,8 +227,12 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
      * @param lines     all lines that it executed
      * @param fields    by node and name, all fields of the nodes that took part, after the step
      */
-    public record Execution(Optional<SourceExcerpt> source, List<String> changes, Map<String, Frame> changedAt,
-                            List<Frame> lines, Map<String, Map<String, String>> fields) {
+    public record Execution(
+            Optional<SourceExcerpt> source,
+            List<String> changes,
+            Map<String, Frame> changedAt,
+            List<Frame> lines,
+            Map<String, Map<String, String>> fields) {
 
         public Execution {
             changedAt = Objects.requireNonNullElse(changedAt, Map.of());
@@ -226,7 +252,9 @@ public record Trace(List<Step> steps, long messageCount, Extent extent, List<Cod
 
     /** The numbers of its messages, the most important first, and those of a series last. */
     public List<Long> messages() {
-        return byRank().stream().sorted(Comparator.comparing(step -> step.kind == Kind.SERIES))
-                .flatMap(step -> step.place.messages.stream()).toList();
+        return byRank().stream()
+                .sorted(Comparator.comparing(step -> step.kind == Kind.SERIES))
+                .flatMap(step -> step.place.messages.stream())
+                .toList();
     }
 }

@@ -51,15 +51,24 @@ public final class Tracer {
         List<Fold> folds = Folding.of(choice);
         Ranking ranking = new Ranking(choice, folds);
         List<Fold> kept = ranking.best();
-        Extent extent = !slice.isComplete ? Extent.SELECTION
-                : kept.size() <= Trace.MAX_WHOLE_STEPS ? Extent.WHOLE : Extent.LONG;
+        Extent extent =
+                !slice.isComplete
+                        ? Extent.SELECTION
+                        : kept.size() <= Trace.MAX_WHOLE_STEPS ? Extent.WHOLE : Extent.LONG;
 
         StepBuilder builder = new StepBuilder(choice, kept, nodes, replay);
         List<Trace.Step> steps = kept.stream().map(fold -> builder.step(fold, ranking.rankOf(fold))).toList();
         List<Trace.Code> listing = replay.code(steps.stream().flatMap(Trace.Step::allLines).toList());
         OptionalInt crashStep = crash.isPresent() ? crash.get().indexAmong(kept) : OptionalInt.empty();
-        return new Trace(steps, timeline.messageCount(), extent, listing, builder.clientNames(),
-                coverage(choice, replay), choice.trail.map(trail -> describe(trail, kept, extent)), List.of(),
+        return new Trace(
+                steps,
+                timeline.messageCount(),
+                extent,
+                listing,
+                builder.clientNames(),
+                coverage(choice, replay),
+                choice.trail.map(trail -> describe(trail, kept, extent)),
+                List.of(),
                 crashStep);
     }
 
@@ -72,9 +81,11 @@ public final class Tracer {
 
     /** In a few plain steps, a reader finds the write without being told where it is. */
     private static Trace.Trail describe(WriteTrail trail, List<Fold> steps, Extent extent) {
-        boolean isPlain = extent == Extent.WHOLE && steps.size() <= Folding.FEW_STEPS
-                && steps.stream().noneMatch(fold -> fold.form == Fold.Form.PERIODIC);
-        return new Trace.Trail(trail.beginNanos(),
-                isPlain ? List.of() : trail.sentences(steps.stream().map(Fold::effects).toList()));
+        boolean isPlain =
+                extent == Extent.WHOLE
+                        && steps.size() <= Folding.FEW_STEPS
+                        && steps.stream().noneMatch(fold -> fold.form == Fold.Form.PERIODIC);
+        return new Trace.Trail(
+                trail.beginNanos(), isPlain ? List.of() : trail.sentences(steps.stream().map(Fold::effects).toList()));
     }
 }

@@ -21,8 +21,7 @@ class CrashExplainerTest {
 
     /** n1 gets a message at 1 ms, and another one before anybody sees that it has ended. */
     private static Explanation story(NodeFailure failure, String... logged) {
-        return new Explainer(Histories.of(), journal -> play(journal, logged))
-                .tell(failure, LOG);
+        return new Explainer(Histories.of(), journal -> play(journal, logged)).tell(failure, LOG);
     }
 
     private static NodeFailure exit(int status, String... cause) {
@@ -47,12 +46,19 @@ class CrashExplainerTest {
 
     @Test
     void theExceptionIsTheTitleAndTheLastMessageBeforeItIsMarked() {
-        Explanation story = story(exit(1), "Traceback (most recent call last):",
-                "  File \"node.py\", line 20, in <module>", "KeyError: 'value'");
-        assertEquals(List.of("n1 crashed: KeyError: 'value'",
-                "It logged that at 0.002 s, and exited with status 1 at 0.005 s.",
-                "The last message before the crash came from n0 at 0.001 s: {\"type\":\"news\"}",
-                "n2 crashed, too."), story.text());
+        Explanation story =
+                story(
+                        exit(1),
+                        "Traceback (most recent call last):",
+                        "  File \"node.py\", line 20, in <module>",
+                        "KeyError: 'value'");
+        assertEquals(
+                List.of(
+                        "n1 crashed: KeyError: 'value'",
+                        "It logged that at 0.002 s, and exited with status 1 at 0.005 s.",
+                        "The last message before the crash came from n0 at 0.001 s: {\"type\":\"news\"}",
+                        "n2 crashed, too."),
+                story.text());
         assertEquals(List.of(0L), story.finding().messages());
         assertEquals(LOG, story.log());
     }
@@ -60,24 +66,30 @@ class CrashExplainerTest {
     @Test
     void anExceptionAfterTheRequestReplacesTheQuestionAboutFlushing() {
         String[] logged = {"Traceback (most recent call last):", "  File \"node.py\", line 20, in f", "KeyError: 1"};
-        assertEquals("n1 threw an exception, and did not answer news: KeyError: 1", story(
-                new NodeFailure(Kind.PROTOCOL, "n1", Type.NO_ANSWER.with("news", 10, "protocol")), logged).title());
+        assertEquals(
+                "n1 threw an exception, and did not answer news: KeyError: 1",
+                story(new NodeFailure(Kind.PROTOCOL, "n1", Type.NO_ANSWER.with("news", 10, "protocol")), logged)
+                        .title());
         NodeFailure later = new NodeFailure(Kind.PROTOCOL, "n1", Type.NO_ANSWER.with("read", 10, "protocol"));
         assertEquals("n1 " + later.reason(), story(later, logged).title());
     }
 
     @Test
     void aReasonThatHasTheExceptionIsToldInTheSameWay() {
-        assertEquals(List.of("n1 crashed: IllegalStateException: boom at node.java:9",
-                "It exited with status 1 at 0.005 s."),
-                story(exit(1, "IllegalStateException: boom at node.java:9"))
-                        .text().subList(0, 2));
+        assertEquals(
+                List.of(
+                        "n1 crashed: IllegalStateException: boom at node.java:9",
+                        "It exited with status 1 at 0.005 s."),
+                story(exit(1, "IllegalStateException: boom at node.java:9")).text().subList(0, 2));
     }
 
     @Test
     void anEarlierExceptionDoesNotDateAnExitThatHasItsOwnCause() {
-        Explanation story = story(exit(1, "IllegalStateException: boom"), "Traceback (most recent call last):",
-                "KeyError: 'value'");
+        Explanation story =
+                story(
+                        exit(1, "IllegalStateException: boom"),
+                        "Traceback (most recent call last):",
+                        "KeyError: 'value'");
         assertEquals("It exited with status 1 at 0.005 s.", story.text().get(1));
     }
 
@@ -85,52 +97,65 @@ class CrashExplainerTest {
     void withoutAnExceptionTheLastLineOfTheLogIsInTheTitle() {
         Explainer stories = new Explainer(Histories.of(), CrashExplainerTest::play);
         NodeFailure exit = exit(1);
-        assertEquals("n1 exited with status 1 after it logged: token too long",
+        assertEquals(
+                "n1 exited with status 1 after it logged: token too long",
                 stories.tell(exit, List.of("0.002 s  2033/05/18 03:33:50 token too long")).title());
-        assertEquals("n1 exited with status 1",
+        assertEquals(
+                "n1 exited with status 1",
                 stories.tell(exit, List.of("0.002 s  2033/05/18 03:33:50 Received {c0 n1 {}}")).title());
     }
 
     @Test
     void aNodeThatWasKilledForAFloodDidNotCrash() {
-        Explanation story = story(new NodeFailure(Kind.OVERLOAD, "n1", Type.BUSY_SECOND.with(9)),
-                "Traceback (most recent call last):", "KeyError: 'value'");
-        assertEquals(List.of("n1 " + Type.BUSY_SECOND.with(9), "It had logged: KeyError: 'value'",
-                "The last message that it received came from n0 at 0.001 s: {\"type\":\"news\"}"), story.text());
+        Explanation story =
+                story(
+                        new NodeFailure(Kind.OVERLOAD, "n1", Type.BUSY_SECOND.with(9)),
+                        "Traceback (most recent call last):",
+                        "KeyError: 'value'");
+        assertEquals(
+                List.of(
+                        "n1 " + Type.BUSY_SECOND.with(9),
+                        "It had logged: KeyError: 'value'",
+                        "The last message that it received came from n0 at 0.001 s: {\"type\":\"news\"}"),
+                story.text());
     }
 
     /** Each is what a language prints; of Python's and Ruby's places, only those of the program itself count. */
     @ParameterizedTest
-    @ValueSource(strings = {
-        "Traceback (most recent call last):\n  File \"/home/me/node.py\", line 3, in <module>\n"
-                + "  File \"/home/me/node.py\", line 20, in handle\n"
-                + "  File \"/usr/lib/python3.13/json/__init__.py\", line 346, in loads\nValueError: no",
-        "Exception in thread \"main\" java.lang.IllegalStateException: no\n\tat Maelstrom.on(Maelstrom.java:99)\n"
-                + "\tat node.handle(node.java:20)",
-        "panic: no\n\ngoroutine 1 [running]:\nmain.handle(...)\n\t/home/me/node.go:20 +0x1d",
-        "/home/me/node.js:20\n    throw new Error('no')\n    at handle (/home/me/node.js:20:11)",
-        "thread 'main' panicked at src/node.rs:20:5:\nno",
-        "/usr/lib/ruby/3.3.0/json.rb:7:in `parse': no (JSON::ParserError)\n\tfrom node.rb:20:in `handle'",
-        "Unhandled exception. System.Exception: no\n   at Node.Handle() in /home/me/node.cs:line 20",
-        "no at node.pl line 20."})
+    @ValueSource(
+            strings = {
+                "Traceback (most recent call last):\n  File \"/home/me/node.py\", line 3, in <module>\n"
+                        + "  File \"/home/me/node.py\", line 20, in handle\n"
+                        + "  File \"/usr/lib/python3.13/json/__init__.py\", line 346, in loads\nValueError: no",
+                "Exception in thread \"main\" java.lang.IllegalStateException: no\n\tat Maelstrom.on(Maelstrom.java:99)\n"
+                        + "\tat node.handle(node.java:20)",
+                "panic: no\n\ngoroutine 1 [running]:\nmain.handle(...)\n\t/home/me/node.go:20 +0x1d",
+                "/home/me/node.js:20\n    throw new Error('no')\n    at handle (/home/me/node.js:20:11)",
+                "thread 'main' panicked at src/node.rs:20:5:\nno",
+                "/usr/lib/ruby/3.3.0/json.rb:7:in `parse': no (JSON::ParserError)\n\tfrom node.rb:20:in `handle'",
+                "Unhandled exception. System.Exception: no\n   at Node.Handle() in /home/me/node.cs:line 20",
+                "no at node.pl line 20."
+            })
     void theNextStepIsTheLineThatTheLogNames(String log) {
-        Explanation story = new Explainer(Histories.of(), journal -> play(journal))
-                .tell(exit(1), log.lines().toList());
-        assertTrue(story.hint().getLast().matches("Begin with line 20 of node\\.\\S+: that is where it failed\\."),
+        Explanation story = new Explainer(Histories.of(), journal -> play(journal)).tell(exit(1), log.lines().toList());
+        assertTrue(
+                story.hint().getLast().matches("Begin with line 20 of node\\.\\S+: that is where it failed\\."),
                 story.hint().toString());
     }
 
     @Test
     void anErrorThatIsNoExceptionIsTheTitleToo() {
-        assertEquals("n1 crashed: Error: bad input",
+        assertEquals(
+                "n1 crashed: Error: bad input",
                 new Explainer(Histories.of(), journal -> play(journal))
-                .tell(exit(1),
-                        List.of("0.002 s  Error: bad input")).title());
+                        .tell(exit(1), List.of("0.002 s  Error: bad input"))
+                        .title());
     }
 
     @Test
     void aNodeThatSaysNothingIsToldByItsEnd() {
-        assertEquals("n1 exited with status 3", new Explainer(Histories.of(), CrashExplainerTest::play)
-                .tell(exit(3), List.of()).brief());
+        assertEquals(
+                "n1 exited with status 3",
+                new Explainer(Histories.of(), CrashExplainerTest::play).tell(exit(3), List.of()).brief());
     }
 }

@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("slow")
 class MissedWriteTest {
     /** Clients write to n0, which copies its whole log to n1 every 100 ms. An old copy replaces a newer one. */
-    private static final String NODE = """
+    private static final String NODE =
+            """
             //JAVA 25+
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
@@ -44,8 +45,7 @@ class MissedWriteTest {
             }
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     /** The other operations write the same value to other keys, before and after the write that gets lost. */
     private String screen(int otherOperations, String trouble) throws IOException {
@@ -54,10 +54,15 @@ class MissedWriteTest {
 
     private String screen(String seed, int otherOperations, String trouble) throws IOException {
         Files.writeString(folder.resolve("node.java"), NODE.formatted(Shell.home().resolve("lib/Maelstrom.java")));
-        String others = IntStream.range(0, otherOperations).mapToObj(i ->
-                (i % 2 == 0 ? "%d ms  n0/1 write [%d 77]\n" : "%d ms  n0/1 read [%d nil]\n")
-                        .formatted(5_001 + 15 * i, 100 + i / 2)).collect(Collectors.joining());
-        Files.writeString(folder.resolve("lost.scenario"), """
+        String others =
+                IntStream.range(0, otherOperations)
+                        .mapToObj(i ->
+                                (i % 2 == 0 ? "%d ms  n0/1 write [%d 77]\n" : "%d ms  n0/1 read [%d nil]\n")
+                                        .formatted(5_001 + 15 * i, 100 + i / 2))
+                        .collect(Collectors.joining());
+        Files.writeString(
+                folder.resolve("lost.scenario"),
+                """
                 test -w lin-kv --nodes n0,n1 --concurrency 2n --seed %s
                 ----
                 2.05 s  n0 write [5 66]
@@ -65,7 +70,10 @@ class MissedWriteTest {
                 9.05 s  cut n1 | n0
                 13.05 s  n1 read [5 nil]
                 14 s  heal
-                """.formatted(seed) + others + trouble);
+                """
+                                .formatted(seed)
+                        + others
+                        + trouble);
         Shell.Result result = MaelstromCommand.run(folder, "test", "--scenario", "lost.scenario", "--bin", "node.java");
         assertEquals(1, result.status(), result::toString);
         assertEquals(otherOperations == 0 ? Trace.Extent.WHOLE : Trace.Extent.SELECTION, trace().extent());
@@ -106,10 +114,14 @@ class MissedWriteTest {
     @Test
     void theReplayHasTheMessagesThatWaitedForTheStartOfANode() throws IOException {
         String screen = screen("2v5", 0, "10.02 s  kill n1\n10.03 s  restart\n");
-        Trace.Step first = trace().steps().stream().filter(step -> step.wording().text().startsWith("copy")).findFirst()
-                .orElseThrow();
-        assertTrue(first.wording().text().matches(".*sent_at=\\d{3}")
-                && first.place().nanos() > 1_000_000_000, first::toString);
+        Trace.Step first =
+                trace().steps().stream()
+                        .filter(step -> step.wording().text().startsWith("copy"))
+                        .findFirst()
+                        .orElseThrow();
+        assertTrue(
+                first.wording().text().matches(".*sent_at=\\d{3}") && first.place().nanos() > 1_000_000_000,
+                first::toString);
         assertEquals(Set.of("n1"), first.execution().fields().keySet(), screen);
     }
 

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A small run is shown whole, and each of its steps names a line that it has executed. */
 class RecordedStepsTest {
     /** The set-up follows, with one statement in each line. */
-    private static final String SET = """
+    private static final String SET =
+            """
             //DEPS tools.jackson.core:jackson-databind:3.2.4
             //SOURCES %s
             record Topology() {}
@@ -38,8 +39,7 @@ class RecordedStepsTest {
 
     private static final String TWO_NODES = "test -w broadcast --nodes n0,n1 --latency 10 --seed 1v5\n----\n";
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private Path program;
     private List<String> screen;
@@ -49,8 +49,10 @@ class RecordedStepsTest {
     }
 
     private void runScript(String setup, String command, String steps) throws IOException {
-        run("a_folder_with_a_long_name/a_node_with_a_long_name.java",
-                SET.formatted(Shell.home().resolve("lib/Maelstrom.java"), setup), command + steps);
+        run(
+                "a_folder_with_a_long_name/a_node_with_a_long_name.java",
+                SET.formatted(Shell.home().resolve("lib/Maelstrom.java"), setup),
+                command + steps);
     }
 
     private void run(String file, String source, String scenario) throws IOException {
@@ -58,29 +60,40 @@ class RecordedStepsTest {
         Files.createDirectories(program.getParent());
         Files.writeString(program, source).toFile().setExecutable(true);
         Files.writeString(folder.resolve("run.scenario"), scenario);
-        screen = MaelstromCommand.run(folder, "test", "--scenario", "run.scenario", "--bin", file).out().lines()
-                .toList();
+        screen =
+                MaelstromCommand.run(folder, "test", "--scenario", "run.scenario", "--bin", file)
+                        .out()
+                        .lines()
+                        .toList();
     }
 
     /** The index of the first row of the screen with this text, after some other row. */
     private int row(String text, int after) {
-        return IntStream.range(after + 1, screen.size()).filter(i -> screen.get(i).contains(text)).findFirst()
+        return IntStream.range(after + 1, screen.size())
+                .filter(i -> screen.get(i).contains(text))
+                .findFirst()
                 .orElseThrow(() -> new AssertionError(text + " is not in\n" + String.join("\n", screen)));
     }
 
     /** Asserts that the row with this text names the line with this code, and that the listing has that line. */
     private void assertNames(String text, String code) throws IOException {
         List<String> source = Files.readAllLines(program);
-        int line = 1 + IntStream.range(0, source.size()).filter(i -> source.get(i).contains(code)).findFirst()
-                .orElseThrow();
-        assertTrue(screen.get(row(text, -1)).matches(".* (\\Q" + program.getFileName() + "\\E)?:" + line),
+        int line =
+                1
+                        + IntStream.range(0, source.size())
+                                .filter(i -> source.get(i).contains(code))
+                                .findFirst()
+                                .orElseThrow();
+        assertTrue(
+                screen.get(row(text, -1)).matches(".* (\\Q" + program.getFileName() + "\\E)?:" + line),
                 String.join("\n", screen));
         assertTrue(screen.get(row(" " + line + " | ", -1)).contains(code), String.join("\n", screen));
     }
 
     @Test
     void aChangeNamesTheLineThatMadeItAlsoAfterAWait() throws IOException {
-        runScript("""
+        runScript(
+                """
                 node.on(Broadcast.class, request -> {
                     unsent.add(request.message());
                     return new BroadcastOk();
@@ -90,7 +103,9 @@ class RecordedStepsTest {
                     if (unsent.isEmpty()) return;
                     node.rpc("n1", new Copy(unsent.iterator().next()), CopyOk.class);
                     unsent.clear();
-                });""", "1.05 s  n0 broadcast 1\n1.105 s  n0 broadcast 2\n12 s  n1 read nil :final?");
+                });\
+                """,
+                "1.05 s  n0 broadcast 1\n1.105 s  n0 broadcast 2\n12 s  n1 read nil :final?");
         assertNames("n0.unsent: +1", "unsent.add");
         assertNames("n0.unsent: −1,2", "unsent.clear");
         assertNames("a timer fires, and sends nothing", "unsent.isEmpty");
@@ -99,22 +114,29 @@ class RecordedStepsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "1.1 s  n0 broadcast 1\n1.105 s  kill n1\n1.106 s  restart",
-        "1.05 s  kill n1\n1.1 s  n0 broadcast 1\n2 s  restart"})
+    @ValueSource(
+            strings = {
+                "1.1 s  n0 broadcast 1\n1.105 s  kill n1\n1.106 s  restart",
+                "1.05 s  kill n1\n1.1 s  n0 broadcast 1\n2 s  restart"
+            })
     void aMessageThatMeetsAKillIsLost(String steps) throws IOException {
-        runScript("""
+        runScript(
+                """
                 node.on(Broadcast.class, request -> {
                     node.send("n1", new Copy(request.message()));
                     return new BroadcastOk();
                 });
-                node.hear(Copy.class, (copy, _) -> seen.add(copy.value()));""", steps + "\n12 s  n1 read nil :final?");
+                node.hear(Copy.class, (copy, _) -> seen.add(copy.value()));\
+                """,
+                steps + "\n12 s  n1 read nil :final?");
         assertNames("copy value=1 (lost: the receiver is down)", "new Copy");
     }
 
     @Test
     void aCrashDoesNotExecuteTheLinesOfTheStart() throws IOException {
-        run("node.java", """
+        run(
+                "node.java",
+                """
                 int[] none = {};
                 void main() {
                     IO.readln();
@@ -122,7 +144,8 @@ class RecordedStepsTest {
                             .replace('`', '"'));
                     none[IO.readln().length()]++;
                 }
-                """, "test -w unique-ids --nodes n0 --seed 1v5\n----\n2 s  n0 generate nil");
+                """,
+                "test -w unique-ids --nodes n0 --seed 1v5\n----\n2 s  n0 generate nil");
         String field = screen.get(row("| int[] none", row("aborts the test", -1)));
         assertTrue(field.matches(" +1 +1 \\|.*"), String.join("\n", screen));
     }
@@ -131,12 +154,17 @@ class RecordedStepsTest {
     @ParameterizedTest
     @ValueSource(strings = {"8bc5668", "cb090b7"})
     void aCopyOfAnOlderHelperGetsItsLines(String release) throws IOException {
-        run("node.java", SET.formatted(Shell.home().resolve("tests/released/" + release + "/helper/Maelstrom.java"), """
-                node.on(Broadcast.class, request -> {
-                    node.rpc("n1", new Copy(request.message()), CopyOk.class);
-                    return new BroadcastOk();
-                });
-                node.on(Copy.class, copy -> { unsent.add(copy.value()); return new CopyOk(); });"""),
+        run(
+                "node.java",
+                SET.formatted(
+                        Shell.home().resolve("tests/released/" + release + "/helper/Maelstrom.java"),
+                        """
+                        node.on(Broadcast.class, request -> {
+                            node.rpc("n1", new Copy(request.message()), CopyOk.class);
+                            return new BroadcastOk();
+                        });
+                        node.on(Copy.class, copy -> { unsent.add(copy.value()); return new CopyOk(); });\
+                        """),
                 TWO_NODES + "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertNames("broadcast message=1", "node.rpc");
         assertNames("n1.unsent: +1", "unsent.add");
@@ -145,12 +173,15 @@ class RecordedStepsTest {
 
     @Test
     void aHandlerThatGetsALockKeepsItsOwnSteps() throws IOException {
-        runScript("""
+        runScript(
+                """
                 node.on(Broadcast.class, request -> node.withLock("log", () -> {
                     node.linKv().write("last", 0);
                     unsent.add(request.message());
                     return new BroadcastOk();
-                }));""", "test -w broadcast --nodes n0 --concurrency 2n --latency 10 --seed 1v5\n----\n",
+                }));\
+                """,
+                "test -w broadcast --nodes n0 --concurrency 2n --latency 10 --seed 1v5\n----\n",
                 "1.1 s  n0 broadcast 1\n1.105 s  n0/1 broadcast 2\n12 s  n0 read nil :final?");
         assertNames("B: waits for the lock \"log\"; its holder,", "withLock");
         assertTrue(screen.get(row("B: waits", -1) + 1).contains("A's handler, waits in node.rpc for lin-kv"));
@@ -159,12 +190,14 @@ class RecordedStepsTest {
 
     @Test
     void aCycleOfWaitsOverTwoNodesLeads() throws IOException {
-        runScript("""
+        runScript(
+                """
                 node.on(Broadcast.class, request -> node.withLock("set", () -> {
                     node.together(node.peers(), peer -> node.rpc(peer, new Copy(request.message()), CopyOk.class));
                     return new BroadcastOk();
                 }));
-                node.on(Copy.class, _ -> node.withLock("set", () -> new CopyOk()));""",
+                node.on(Copy.class, _ -> node.withLock("set", () -> new CopyOk()));\
+                """,
                 "1.1 s  n0 broadcast 1\n1.1 s  n1 broadcast 2");
         String headline = screen.get(row("✗ Deadlock: n1 waits for the lock \"set\"", -1));
         assertTrue(headline.matches(".*B's handler.*rpc for n0.*A's handler.*rpc for n1.*"), headline);
@@ -172,13 +205,15 @@ class RecordedStepsTest {
 
     @Test
     void aMessageTakesEffectOnlyAfterASleepThatBlocksItsNode() throws IOException {
-        runScript("""
+        runScript(
+                """
                 node.on(Broadcast.class, request -> {
                     node.send("n1", new Copy(request.message()));
                     return new BroadcastOk();
                 });
                 node.hear(Copy.class, (copy, _) -> unsent.add(copy.value()));
-                if (node.id().equals("n1")) node.after(1_050 - node.now(), () -> Thread.sleep(400));""",
+                if (node.id().equals("n1")) node.after(1_050 - node.now(), () -> Thread.sleep(400));\
+                """,
                 "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertNames("Thread.sleep blocks the whole node for 400 ms", "Thread.sleep");
         assertTrue(screen.get(row("handles the copy that came at 1.110", -1)).contains(" 1.450 "));
@@ -186,25 +221,31 @@ class RecordedStepsTest {
 
     @Test
     void aCancelledTimerIsAChange() throws IOException {
-        runScript("""
+        runScript(
+                """
                 var retry = node.every(1000, () -> node.send("n1", new Copy(1)));
                 node.on(Broadcast.class, request -> {
                     retry.cancel();
                     return new BroadcastOk();
                 });
-                node.hear(Copy.class, (_, _) -> { });""", "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
+                node.hear(Copy.class, (_, _) -> { });\
+                """,
+                "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertNames("n0 cancels the timer of line 17", "retry.cancel");
     }
 
     @Test
     void theLinesBetweenTwoSleepsBelongToTheirHandler() throws IOException {
-        runScript("""
+        runScript(
+                """
                 node.on(Broadcast.class, request -> {
                     node.sleep(10);
                     long ignored = request.message();
                     node.sleep(10);
                     return new BroadcastOk();
-                });""", "test -w broadcast --nodes n0 --seed 1v5\n----\n",
+                });\
+                """,
+                "test -w broadcast --nodes n0 --seed 1v5\n----\n",
                 "1.1 s  n0 broadcast 1\n12 s  n0 read nil :final?");
         String step = screen.get(row("A → n0", -1)).strip().split(" ")[0];
         assertTrue(screen.get(row("long ignored", -1)).strip().startsWith(step + " "), String.join("\n", screen));
@@ -212,24 +253,31 @@ class RecordedStepsTest {
 
     @Test
     void likeOperationsShareARowButNotTheOneThatDoesMore() throws IOException {
-        runScript("""
+        runScript(
+                """
                 node.on(Broadcast.class, request -> {
                     if (seen.size() == 30) {
                         seen.remove(0L);
                     }
                     seen.add(request.message());
                     return new BroadcastOk();
-                });""", "test -w broadcast --nodes n0 --seed 1v5\n----\n", IntStream.rangeClosed(0, 30)
-                .mapToObj(i -> "1.%d s  n0 broadcast %d\n".formatted(10 + i, i)).collect(Collectors.joining())
-                + "12 s  n0 read nil :final?");
+                });\
+                """,
+                "test -w broadcast --nodes n0 --seed 1v5\n----\n",
+                IntStream.rangeClosed(0, 30)
+                                .mapToObj(i -> "1.%d s  n0 broadcast %d\n".formatted(10 + i, i))
+                                .collect(Collectors.joining())
+                        + "12 s  n0 read nil :final?");
         assertTrue(row("n0.seen: −0 +30", -1) > row("28× broadcast, like those above (until 1.380)", -1));
     }
 
     @Test
     void nodesShareAFoldedStepOnlyIfItsCountIsTrueForEach() throws IOException {
-        runScript("""
+        runScript(
+                """
                 node.on(Broadcast.class, request -> new BroadcastOk());
-                node.every(node.id().equals("n0") ? 1000 : 2000, () -> { if (seen.isEmpty()) return; });""",
+                node.every(node.id().equals("n0") ? 1000 : 2000, () -> { if (seen.isEmpty()) return; });\
+                """,
                 "1.1 s  n0 broadcast 1\n11.5 s  n1 read nil :final?");
         assertTrue(screen.get(row("(10× until 11.00", -1)).contains(" n0 "), String.join("\n", screen));
         assertTrue(screen.get(row("(5× until 10.64", -1)).contains(" n1 "), String.join("\n", screen));
@@ -237,19 +285,23 @@ class RecordedStepsTest {
 
     @Test
     void aRepeatedValueIsShownOnceWithItsCount() throws IOException {
-        runScript("""
+        runScript(
+                """
                 record Share(List<Long> values) {}
                 node.hear(Share.class, (_, _) -> { });
                 node.on(Broadcast.class, request -> {
                     node.send("n1", new Share(LongStream.range(0, 106).mapToObj(i -> i % 2).toList()));
                     return new BroadcastOk();
-                });""", "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
+                });\
+                """,
+                "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertTrue(screen.get(row("n0 → n1", -1)).contains("values=[0 (53×),1 (53×)]"), String.join("\n", screen));
     }
 
     @Test
     void aMessageThatChangesNothingNamesTheBranchAndNotTheLoop() throws IOException {
-        runScript("""
+        runScript(
+                """
                 node.on(Broadcast.class, request -> {
                     node.send("n1", new Copy(request.message()));
                     return new BroadcastOk();
@@ -260,13 +312,16 @@ class RecordedStepsTest {
                             seen.add(value);
                         }
                     }
-                });""", "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
+                });\
+                """,
+                "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertNames("copy value=1 (changes nothing)", "if (value > 1)");
     }
 
     @Test
     void aTimeoutAndItsRetryStandAfterTheLossThatCausedThem() throws IOException {
-        runScript("""
+        runScript(
+                """
                 node.on(Broadcast.class, request -> {
                     node.after(0, () -> {
                         for (int tries = 0; tries < 9; tries++) {
@@ -278,7 +333,9 @@ class RecordedStepsTest {
                         }
                     });
                     return new BroadcastOk();
-                });""", "1.1 s  cut n0 | n1\n1.2 s  n0 broadcast 1\n3 s  heal\n14 s  n1 read nil :final?");
+                });\
+                """,
+                "1.1 s  cut n0 | n1\n1.2 s  n0 broadcast 1\n3 s  heal\n14 s  n1 read nil :final?");
         int timeout = row("timeout: n1 has not answered", row("copy value=1", -1));
         row("(8× until", timeout - 1);
         assertNames("timeout: ", "node.rpc");
@@ -286,31 +343,38 @@ class RecordedStepsTest {
 
     @Test
     void aFileThatShrinksIsAChange() throws IOException {
-        runScript("""
+        runScript(
+                """
                 Path file = node.disk().resolve("log");
                 Files.writeString(file, "");
                 node.on(Broadcast.class, request -> {
                     Files.writeString(file, request.message() + "\\n", StandardOpenOption.APPEND);
                     return new BroadcastOk();
-                });""", "1.1 s  n0 broadcast 1\n2 s  kill n0\n3 s  restart\n14 s  n0 read nil :final?");
+                });\
+                """,
+                "1.1 s  n0 broadcast 1\n2 s  kill n0\n3 s  restart\n14 s  n0 read nil :final?");
         assertNames("n0's file log: 2 bytes → empty", "Files.writeString(file, \"\")");
     }
 
     @Test
     void aLongListKeepsTheValueThatTheFindingIsAbout() throws IOException {
-        runScript("""
+        runScript(
+                """
                 record Many(List<Long> values) {}
                 node.on(Broadcast.class, request -> {
                     node.send("n1", new Many(LongStream.range(1_000, 1_200).boxed().toList()));
                     return new BroadcastOk();
                 });
-                node.hear(Many.class, (_, _) -> { });""", "1.1 s  n0 broadcast 1100\n12 s  n1 read nil :final?");
+                node.hear(Many.class, (_, _) -> { });\
+                """,
+                "1.1 s  n0 broadcast 1100\n12 s  n1 read nil :final?");
         row("…,1100,…", -1);
     }
 
     @Test
     void aFewRecordsAreShownWhole() throws IOException {
-        runScript("""
+        runScript(
+                """
                 record Write(long value, String origin, long timestamp) {}
                 record Writes(List<Write> writes) {}
                 node.on(Broadcast.class, request -> {
@@ -318,7 +382,9 @@ class RecordedStepsTest {
                             .mapToObj(i -> new Write(i, "n0", 700 + i)).toList()));
                     return new BroadcastOk();
                 });
-                node.hear(Writes.class, (_, _) -> { });""", "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
+                node.hear(Writes.class, (_, _) -> { });\
+                """,
+                "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         for (int timestamp = 700; timestamp < 704; timestamp++) {
             row(timestamp + "}", -1);
         }
@@ -329,7 +395,9 @@ class RecordedStepsTest {
     @EnabledOnOs(OS.LINUX)
     void pythonNamesTheLineThatOnlyOneTypeOfMessageExecutesAndNoMissingReply() throws IOException {
         Python.assumeSimulated();
-        run("node.py", """
+        run(
+                "node.py",
+                """
                 #!/usr/bin/env python3
                 import json, sys
                 for message in map(json.loads, sys.stdin):
@@ -343,7 +411,8 @@ class RecordedStepsTest {
                     if body["type"] == "read":
                         answer["messages"] = []
                     send(message["src"], type=body["type"] + "_ok", in_reply_to=body["msg_id"], **answer)
-                """, TWO_NODES + "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
+                """,
+                TWO_NODES + "1.1 s  n0 broadcast 1\n12 s  n1 read nil :final?");
         assertNames("copy value=1", "continue");
         row("type=\"copy\"", -1);
         row("ignored = body", -1);

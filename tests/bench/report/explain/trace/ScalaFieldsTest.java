@@ -13,7 +13,8 @@ class ScalaFieldsTest {
     private static final int LINE_OF_ASSIGNMENT = 6;
 
     /** What scalac makes of a private variable that a closure changes: two accessors, and a method for the closure. */
-    private static final String NODE = """
+    private static final String NODE =
+            """
             public class Ids {
                 static int org$demo$Ids$$last;
                 static int org$demo$Ids$$last() { return org$demo$Ids$$last; }
@@ -35,7 +36,10 @@ class ScalaFieldsTest {
         if (element instanceof SourceFileAttribute) {
             type.with(SourceFileAttribute.of("Ids.scala"));
         } else if (element instanceof MethodModel method && method.methodName().stringValue().startsWith("$anonfun")) {
-            type.withMethod(method.methodName(), method.methodType(), ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC,
+            type.withMethod(
+                    method.methodName(),
+                    method.methodType(),
+                    ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC,
                     copy -> copy.with(method.code().orElseThrow()));
         } else {
             type.with(element);
@@ -49,7 +53,9 @@ class ScalaFieldsTest {
         Path compiled = folder.resolve("Ids.class");
         ClassFile files = ClassFile.of();
         Files.write(compiled, files.transformClass(files.parse(compiled), ScalaFieldsTest::markAsScala));
-        Files.writeString(folder.resolve("run.scenario"), """
+        Files.writeString(
+                folder.resolve("run.scenario"),
+                """
                 test -w echo --nodes n0 --seed 1v5
                 ----
                 1.1 s  n0 echo "hello"
@@ -59,7 +65,9 @@ class ScalaFieldsTest {
         JsonResult result = JsonResult.run(folder, "test", "--scenario", "run.scenario", "--bin", "java -cp . Ids");
 
         JsonNode failing = result.json().at("/findings/0/trace/steps").valueStream().toList().getLast();
-        assertEquals(LINE_OF_ASSIGNMENT, failing.path("changed-at").path("n0.last: 1 → 2").path("line").asInt(),
+        assertEquals(
+                LINE_OF_ASSIGNMENT,
+                failing.path("changed-at").path("n0.last: 1 → 2").path("line").asInt(),
                 result.toString());
     }
 }

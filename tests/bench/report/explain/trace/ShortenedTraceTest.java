@@ -20,7 +20,8 @@ class ShortenedTraceTest {
      * After the first request, a thread calls the other nodes for four seconds. The answer of n3 is fatal. The types of
      * the messages differ, so that their steps are not folded.
      */
-    private static final String NODE = """
+    private static final String NODE =
+            """
             #!/usr/bin/env python3
             import json, os, sys, threading, time
 
@@ -52,7 +53,8 @@ class ShortenedTraceTest {
             %s
             """;
 
-    private static final String SCENARIO = """
+    private static final String SCENARIO =
+            """
             test -w unique-ids --nodes n0,n1,n2,n3,n4,n5,n6,n7 --require liveness --seed 1v5
             ----
             1.1 s  n0 generate nil
@@ -60,8 +62,7 @@ class ShortenedTraceTest {
             ----
             """;
 
-    @TempDir
-    private Path folder;
+    @TempDir private Path folder;
 
     private String run(String mainCode) throws IOException {
         Python.assumeSimulated();
@@ -71,8 +72,13 @@ class ShortenedTraceTest {
     }
 
     private static void assertShowsStepsBeforeException(String screen) {
-        for (String step : List.of("n0 → 7 nodes +.*ping_a", "n1 → n0 +.*b_got_ping_a", "n0 +logs: Traceback",
-                "⋮ +\\d+ steps left out", "✗ +\\d+ +\\d+\\.\\d+ ")) {
+        for (String step :
+                List.of(
+                        "n0 → 7 nodes +.*ping_a",
+                        "n1 → n0 +.*b_got_ping_a",
+                        "n0 +logs: Traceback",
+                        "⋮ +\\d+ steps left out",
+                        "✗ +\\d+ +\\d+\\.\\d+ ")) {
             assertTrue(Pattern.compile(step).matcher(screen).find(), step + " is not in\n" + screen);
         }
         assertFalse(screen.contains("ping_j"), screen);

@@ -32,22 +32,31 @@ class SliceTest {
     @ParameterizedTest
     @MethodSource("cases")
     void aRunHasTheseSteps(String text) throws IOException {
-        FILE.check(text, line -> {
-            run.add(line);
-            return line.endsWith(" ->") ? steps(line.split(" ")) : List.of();
-        });
+        FILE.check(
+                text,
+                line -> {
+                    run.add(line);
+                    return line.endsWith(" ->") ? steps(line.split(" ")) : List.of();
+                });
     }
 
     private List<String> steps(String[] finding) {
         History history = run.history();
         List<Op> last = List.of(history.ops().getLast());
         Violation named = new Violation("failed-requests", List.of(), last, _ -> List.of("It fails."));
-        Verdict verdict = switch (finding[0]) {
-            case "lost" -> new SetFull("broadcast").check(history);
-            case "stuck" -> Verdict.of(Map.of(), List.of(named.atEnd()));
-            default -> Verdict.of(Map.of(), List.of(named.at(
-                    new Violation.NodeTurn(finding[1], (long) (Double.parseDouble(finding[2]) * 1e9)))));
-        };
+        Verdict verdict =
+                switch (finding[0]) {
+                    case "lost" -> new SetFull("broadcast").check(history);
+                    case "stuck" -> Verdict.of(Map.of(), List.of(named.atEnd()));
+                    default ->
+                            Verdict.of(
+                                    Map.of(),
+                                    List.of(
+                                            named.at(
+                                                    new Violation.NodeTurn(
+                                                            finding[1],
+                                                            (long) (Double.parseDouble(finding[2]) * 1e9)))));
+                };
         Explanation leading = new Explainer(history, run::replay).leading(Map.of("workload", verdict));
         assertEquals(1, leading.trace().steps().stream().filter(step -> step.role() == Trace.Role.FAILURE).count());
         return ExplanationLayout.whole(leading).table(110);

@@ -16,7 +16,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The oracle accepts a true trace of a made-up run, and rejects each falsification of it. */
 class TraceOracleTest {
     /** Event n happens at n seconds. A message has its number, its sender, its receiver, its cause, and its body. */
-    private static final String JOURNAL = """
+    private static final String JOURNAL =
+            """
              0 invoke c0
              1 send 0 c0 n0 - {"type":"add","msg_id":1}
              2 recv 0
@@ -51,8 +52,10 @@ class TraceOracleTest {
             31 send 13 c3 n0 - {"type":"add","msg_id":1}
             32 recv 13
             """;
+
     /** Position, seconds, actors, text, outcome, reply and messages. */
-    private static final String TRACE = """
+    private static final String TRACE =
+            """
             2|2|A → n0|add|never answered||0
             4|4|n0 → seq-kv|A: write value=5||ok|1,2
             8|8|n1 → seq-kv|read msg_id=1|stale: the newest is 5||3
@@ -84,7 +87,8 @@ class TraceOracleTest {
             return sent.getLast();
         }
         Event.Send send = sent.get(Integer.parseInt(words[2]));
-        return words[1].equals("recv") ? new Event.Recv(send.id(), send.src(), send.dest())
+        return words[1].equals("recv")
+                ? new Event.Recv(send.id(), send.src(), send.dest())
                 : new Event.Lost(send.id(), send.src(), send.dest(), Event.Loss.LOSS);
     }
 
@@ -95,18 +99,31 @@ class TraceOracleTest {
     private static Trace.Step step(String row) {
         String[] cells = row.split("\\|", -1);
         List<Long> messages = Stream.of(cells[6].split(",")).filter(id -> !id.isEmpty()).map(Long::valueOf).toList();
-        Trace.Kind kind = messages.isEmpty() ? Trace.Kind.TASK
-                : cells[2].startsWith("…") ? Trace.Kind.SERIES : Trace.Kind.MESSAGE;
+        Trace.Kind kind =
+                messages.isEmpty()
+                        ? Trace.Kind.TASK
+                        : cells[2].startsWith("…") ? Trace.Kind.SERIES : Trace.Kind.MESSAGE;
         String node = messages.isEmpty() ? cells[2] : "";
-        return new Trace.Step(new Trace.Place(Long.parseLong(cells[0]), nanos(cells[1]), node, messages),
-                kind, Trace.Role.CAUSE, 0, new Trace.Wording(cells[2], cells[3], cells[5], cells[4]),
-                new Trace.Execution(Optional.empty(), List.of(), Map.of(), List.of(), Map.of()), Optional.empty());
+        return new Trace.Step(
+                new Trace.Place(Long.parseLong(cells[0]), nanos(cells[1]), node, messages),
+                kind,
+                Trace.Role.CAUSE,
+                0,
+                new Trace.Wording(cells[2], cells[3], cells[5], cells[4]),
+                new Trace.Execution(Optional.empty(), List.of(), Map.of(), List.of(), Map.of()),
+                Optional.empty());
     }
 
     private static List<String> falseSteps(String rows) {
-        return new TraceOracle(journal -> replay(new ReplyLinker(journal))).falseSteps(new Trace(
-                rows.lines().map(TraceOracleTest::step).toList(), 14, Trace.Extent.WHOLE, List.of(),
-                Map.of(0, "A", 30, "A"), Trace.Coverage.SENDS));
+        return new TraceOracle(journal -> replay(new ReplyLinker(journal)))
+                .falseSteps(
+                        new Trace(
+                                rows.lines().map(TraceOracleTest::step).toList(),
+                                14,
+                                Trace.Extent.WHOLE,
+                                List.of(),
+                                Map.of(0, "A", 30, "A"),
+                                Trace.Coverage.SENDS));
     }
 
     @Test
@@ -115,39 +132,42 @@ class TraceOracleTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '/', textBlock = """
-            order  / 13|13        / 15|15
-            order  / 21|21        / 20|20
-            time   / 21|21        / 21|20
-            time   / 13|13        / 13|11
-            time   / at 2.000     / at 1.000
-            time   / until 18.000 / until 19.000
-            time   / until 29.000 / until 30.000
-            event  / |new|        / |old|
-            client / A → n0       / B → n0
-            client / A: write     / B: write
-            client / A: handles   / B: handles
-            client / |new|        / |A: new|
-            reply  / is 5||3      / is 5|ok|3,4
-            reply  / |ok|         / |error 22|
-            count  / 3×           / 2×
-            count  / 3×           / 4×
-            count  / 3×           / 4 in all
-            count  / n1|new       / 3 nodes|new
-            count  / 2× add       / 3× add
-            label  / 4 tries      / 3 tries
-            label  / dropped      / dropped by the partition
-            label  / dropped      / lost: the receiver is down
-            label  / a duplicate  / ''
-            label  / new|         / new|a duplicate
-            label  / new|         / new|overtaken
-            label  / new|         / new|late: sent at 20.000
-            label  / at 19.000    / at 18.000
-            label  / value=5|     / value=5|never answered
-            label  / value=5      / value=5 msg_id=1
-            label  / newest is 5  / newest is 6
-            label  / overwrites 5 / overwrites 0
-            """)
+    @CsvSource(
+            delimiter = '/',
+            textBlock =
+                    """
+                    order  / 13|13        / 15|15
+                    order  / 21|21        / 20|20
+                    time   / 21|21        / 21|20
+                    time   / 13|13        / 13|11
+                    time   / at 2.000     / at 1.000
+                    time   / until 18.000 / until 19.000
+                    time   / until 29.000 / until 30.000
+                    event  / |new|        / |old|
+                    client / A → n0       / B → n0
+                    client / A: write     / B: write
+                    client / A: handles   / B: handles
+                    client / |new|        / |A: new|
+                    reply  / is 5||3      / is 5|ok|3,4
+                    reply  / |ok|         / |error 22|
+                    count  / 3×           / 2×
+                    count  / 3×           / 4×
+                    count  / 3×           / 4 in all
+                    count  / n1|new       / 3 nodes|new
+                    count  / 2× add       / 3× add
+                    label  / 4 tries      / 3 tries
+                    label  / dropped      / dropped by the partition
+                    label  / dropped      / lost: the receiver is down
+                    label  / a duplicate  / ''
+                    label  / new|         / new|a duplicate
+                    label  / new|         / new|overtaken
+                    label  / new|         / new|late: sent at 20.000
+                    label  / at 19.000    / at 18.000
+                    label  / value=5|     / value=5|never answered
+                    label  / value=5      / value=5 msg_id=1
+                    label  / newest is 5  / newest is 6
+                    label  / overwrites 5 / overwrites 0
+                    """)
     void aFalsifiedStepFails(String claim, String truth, String lie) {
         List<String> errors = falseSteps(TRACE.replace(truth, lie));
         assertTrue(errors.stream().anyMatch(error -> error.startsWith(claim + ":")), errors::toString);

@@ -26,16 +26,25 @@ class TraceTableTest {
 
     private void add(Kind kind, Role role, String text, int... lines) {
         List<Frame> executed = IntStream.of(lines).mapToObj(line -> new Frame("a.py", line)).toList();
-        steps.add(new Step(new Trace.Place(steps.size(), 0, "", List.of(1L)), kind, role, Trace.Rank.of(role),
-                new Trace.Wording("n0", text, "ok", ""),
-                new Trace.Execution(Optional.empty(), List.of(), Map.of(), executed, Map.of()), Optional.empty()));
+        steps.add(
+                new Step(
+                        new Trace.Place(steps.size(), 0, "", List.of(1L)),
+                        kind,
+                        role,
+                        Trace.Rank.of(role),
+                        new Trace.Wording("n0", text, "ok", ""),
+                        new Trace.Execution(Optional.empty(), List.of(), Map.of(), executed, Map.of()),
+                        Optional.empty()));
     }
 
     private Explanation explanation(Coverage coverage, SourceExcerpt... ofFinding) {
-        List<Trace.Code> code = IntStream.rangeClosed(1, 200)
-                .mapToObj(line -> new Trace.Code("a.py", line, "  v" + line + " = f(v1)")).toList();
+        List<Trace.Code> code =
+                IntStream.rangeClosed(1, 200)
+                        .mapToObj(line -> new Trace.Code("a.py", line, "  v" + line + " = f(v1)"))
+                        .toList();
         return new Explanation(Finding.of(Code.FAILED_TEST), "", List.of("It fails."), List.of())
-                .withSource(List.of(ofFinding)).with(new Trace(steps, 9, Trace.Extent.WHOLE, code, Map.of(), coverage));
+                .withSource(List.of(ofFinding))
+                .with(new Trace(steps, 9, Trace.Extent.WHOLE, code, Map.of(), coverage));
     }
 
     private List<String> failure(Coverage coverage, SourceExcerpt... ofFinding) {
@@ -52,7 +61,8 @@ class TraceTableTest {
         add(Kind.MESSAGE, Role.PROOF, "write", 20, 22);
         add(Kind.MESSAGE, Role.FAILURE, "read", 20);
         SourceExcerpt thrown = new SourceExcerpt("", "a.py", 22, 22, List.of("v22 = f(v1)"), List.of(), List.of());
-        assertEquals("""
+        assertEquals(
+                """
                   1  0.000  n0  init ⇒ ok
                   2  0.000  n0  write ⇒ ok
                 ✗ 3  0.000  n0  read ⇒ ok
@@ -64,7 +74,9 @@ class TraceTableTest {
                   2,3  20 | v20 = f(v1)
                        21 | v21 = f(v1)
                   > 2  22 | v22 = f(v1)
-                       23 | v23 = f(v1)""", text(failure(Coverage.EXECUTED, thrown)));
+                       23 | v23 = f(v1)\
+                """,
+                text(failure(Coverage.EXECUTED, thrown)));
     }
 
     @Test
@@ -118,7 +130,8 @@ class TraceTableTest {
         add(Kind.TASK, Role.CONTEXT, "timer");
         add(Kind.MESSAGE, Role.FAILURE, "read");
         add(Kind.MESSAGE, Role.CONTEXT, "late");
-        assertEquals("""
+        assertEquals(
+                """
                    1  0.000  n0  early ⇒ ok
                    2  0.000  n0  write ⇒ ok
                    ⋮  2 steps left out
@@ -141,7 +154,9 @@ class TraceTableTest {
                   a.py (steps on the left, also some left out)
                      19 | v19 = f(v1)
                   2  20 | v20 = f(v1)
-                     21 | v21 = f(v1)""", text(failure(Coverage.EXECUTED)));
+                     21 | v21 = f(v1)\
+                """,
+                text(failure(Coverage.EXECUTED)));
     }
 
     /** The listing has its heading, these lines, and the one below them. */
@@ -149,10 +164,15 @@ class TraceTableTest {
     @CsvSource({"98, false", "99, true"})
     void aListingOfMoreThanAHundredLinesIsLeftOutButTheFindingKeepsItsLine(int lines, boolean isLeftOut) {
         add(Kind.MESSAGE, Role.FAILURE, "read", IntStream.rangeClosed(1, lines).toArray());
-        Explanation failure = explanation(Coverage.EXECUTED,
-                new SourceExcerpt("It throws.", "a.py", 22, 22, List.of("v22 = f(v1)"), List.of(), List.of()));
-        for (ExplanationLayout layout : List.of(ExplanationLayout.ofFailure(failure),
-                ExplanationLayout.withAllSteps(failure), ExplanationLayout.ofPass(failure))) {
+        Explanation failure =
+                explanation(
+                        Coverage.EXECUTED,
+                        new SourceExcerpt("It throws.", "a.py", 22, 22, List.of("v22 = f(v1)"), List.of(), List.of()));
+        for (ExplanationLayout layout :
+                List.of(
+                        ExplanationLayout.ofFailure(failure),
+                        ExplanationLayout.withAllSteps(failure),
+                        ExplanationLayout.ofPass(failure))) {
             assertEquals(isLeftOut, layout.isAbridged());
             assertEquals(isLeftOut ? 1 : 102, layout.table(80).size());
             assertEquals(isLeftOut, layout.details().contains("    > 22 | v22 = f(v1)"));
@@ -173,7 +193,8 @@ class TraceTableTest {
     void aLongLineKeepsItsEndAndBreaksBetweenWords() {
         Frame line = new Frame("a.py", 1);
         Trace.Code code = new Trace.Code("a.py", 1, "pending.values().stream().anyMatch(isLate)");
-        assertEquals(List.of("  a.py", "  x  1 | pending.values().stream()", "       |     .anyMatch(isLate)"),
+        assertEquals(
+                List.of("  a.py", "  x  1 | pending.values().stream()", "       |     .anyMatch(isLate)"),
                 new CodeExcerpts(List.of(code), Map.of(line, "x"), 40).rows(List.of(line), 3, ""));
     }
 }

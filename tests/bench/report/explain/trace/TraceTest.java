@@ -38,8 +38,8 @@ class TraceTest {
     }
 
     private static Explanation explain(String script) {
-        Specimen.Conviction run = broken().stream().filter(each -> each.name().equals(script)).findFirst()
-                .orElseThrow().conviction();
+        Specimen.Conviction run =
+                broken().stream().filter(each -> each.name().equals(script)).findFirst().orElseThrow().conviction();
         return explain(run, run::replay);
     }
 
@@ -51,13 +51,18 @@ class TraceTest {
         for (Specimen.Conviction run : List.of(first, broken.run(first.options().seed() + 1))) {
             if (run.run().ending() == Status.INVALID) {
                 AtomicInteger replays = new AtomicInteger();
-                Explanation explanation = explain(run, journal -> {
-                    replays.incrementAndGet();
-                    run.replay(journal);
-                });
+                Explanation explanation =
+                        explain(
+                                run,
+                                journal -> {
+                                    replays.incrementAndGet();
+                                    run.replay(journal);
+                                });
                 assertFalse(explanation.trace().steps().isEmpty());
-                assertEquals(List.of(), new TraceOracle(journal -> run.replay(new ReplyLinker(journal)))
-                        .falseSteps(explanation.trace()));
+                assertEquals(
+                        List.of(),
+                        new TraceOracle(journal -> run.replay(new ReplyLinker(journal)))
+                                .falseSteps(explanation.trace()));
                 explanation.finding().operations().forEach(index -> assertIncluded(index, explanation.trace(), run));
                 assertFits(explanation);
                 assertTrue(replays.get() <= MAX_REPLAYS, replays + " replays");
@@ -71,13 +76,21 @@ class TraceTest {
     private static void assertIncluded(int index, Trace trace, Specimen.Conviction run) {
         History history = run.run().outcome().history();
         Op begin = history.invocationOf(history.ops().get(index));
-        List<Event> events = run.events().stream().map(Specimen.Timed::event)
-                .dropWhile(event -> !(event instanceof Event.Operation each && each.op().equals(begin))).toList();
+        List<Event> events =
+                run.events().stream()
+                        .map(Specimen.Timed::event)
+                        .dropWhile(event -> !(event instanceof Event.Operation each && each.op().equals(begin)))
+                        .toList();
         String client = ((Event.Operation) events.getFirst()).client();
-        assertTrue(events.stream().skip(1)
-                .takeWhile(event -> !(event instanceof Event.Operation end && end.client().equals(client)))
-                .anyMatch(event -> event instanceof Event.Send send && send.src().equals(client)
-                        && trace.messages().contains(send.id())), begin::toString);
+        assertTrue(
+                events.stream()
+                        .skip(1)
+                        .takeWhile(event -> !(event instanceof Event.Operation end && end.client().equals(client)))
+                        .anyMatch(event ->
+                                event instanceof Event.Send send
+                                        && send.src().equals(client)
+                                        && trace.messages().contains(send.id())),
+                begin::toString);
     }
 
     private static void assertFits(Explanation explanation) {
@@ -88,18 +101,21 @@ class TraceTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            broadcast_sent_once             | (dropped by the partition)
-            broadcast_without_memory        | kill n
-            counter_read_stale              | (stale: the newest is
-            counter_that_does_not_try_again | ⇒ error 22
-            ids_after_a_restart             | restarts
-            ids_read_then_written           | (overwrites
-            kafka_refused_and_kept          | error 11
-            kafka_unseen                    | poll offsets=
-            txn_aborted_and_kept            | error 30
-            txn_last_to_arrive              | T1: writes
-            """)
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    broadcast_sent_once             | (dropped by the partition)
+                    broadcast_without_memory        | kill n
+                    counter_read_stale              | (stale: the newest is
+                    counter_that_does_not_try_again | ⇒ error 22
+                    ids_after_a_restart             | restarts
+                    ids_read_then_written           | (overwrites
+                    kafka_refused_and_kept          | error 11
+                    kafka_unseen                    | poll offsets=
+                    txn_aborted_and_kept            | error 30
+                    txn_last_to_arrive              | T1: writes
+                    """)
     void theScreenHasTheDecisiveStep(String script, String step) {
         String screen = String.join("\n", ExplanationLayout.ofFailure(explain(script)).table(200));
         assertTrue(screen.contains(step), screen);

@@ -14,6 +14,7 @@ public final class CauseFinder {
 
     /** A run with so few operations has been shrunk, or nearly so: each of them may matter. */
     private static final int FEW_OPERATIONS = 10;
+
     /** Enough to get from a reply through a leader and its quorum back to the request. */
     static final int MAX_CAUSES = 6;
 
@@ -37,9 +38,10 @@ public final class CauseFinder {
             others.forEach(this::addOperation);
         } else if (!proof.operations.isEmpty() && proof.operations.stream().allMatch(Op::isFinal)) {
             // Final reads alone lead nowhere, so the most troubled operation is a sample.
-            Predicate<Entry> isTrouble = entry -> entry.isMishap() || entry.isError()
-                    || timeline.calls().interrupted.containsKey(entry);
-            others.stream().filter(op -> op.value() != null)
+            Predicate<Entry> isTrouble =
+                    entry -> entry.isMishap() || entry.isError() || timeline.calls().interrupted.containsKey(entry);
+            others.stream()
+                    .filter(op -> op.value() != null)
                     .max(Comparator.comparingLong(op -> proof.byOperation.get(op).stream().filter(isTrouble).count()))
                     .ifPresent(this::addOperation);
         }
@@ -51,15 +53,20 @@ public final class CauseFinder {
         if (!proof.namesMessages()) {
             addLastInputs(proof.lastNode(), proof.last().position());
         }
-        MessageEntry.among(proof.named.reversed()).filter(it -> it.loss().isPresent()).findFirst()
+        MessageEntry.among(proof.named.reversed())
+                .filter(it -> it.loss().isPresent())
+                .findFirst()
                 .ifPresent(this::addNextInputs);
     }
 
     /** Adds the proof's calls to stores, the writes that all chosen calls have met, and what came in between. */
     void addStoreCalls() {
-        MessageEntry.among(proof.named.reversed()).filter(Entry::isClientRequest).limit(FEW_OPERATIONS)
+        MessageEntry.among(proof.named.reversed())
+                .filter(Entry::isClientRequest)
+                .limit(FEW_OPERATIONS)
                 .flatMap(request -> StoreCalls.of(request, messages).stream())
-                .flatMap(call -> Stream.concat(Stream.of(call), call.reply().stream())).forEach(slice::addEssential);
+                .flatMap(call -> Stream.concat(Stream.of(call), call.reply().stream()))
+                .forEach(slice::addEssential);
         addWrites();
         addInterruptions();
     }
@@ -75,13 +82,18 @@ public final class CauseFinder {
         Map<String, Entry> informedBy = new HashMap<>(Map.of(request.dest, request));
         Set<Shape.Link> links = new HashSet<>();
         for (MessageEntry entry : messages) {
-            if (entry.isClientRequest() && entry.dest.equals(request.dest) && entry.position() > request.position()
+            if (entry.isClientRequest()
+                    && entry.dest.equals(request.dest)
+                    && entry.position() > request.position()
                     && entry.position() < exchange.getLast().begin.position()) {
                 slice.add(entry, Role.CONTEXT);
             }
             Entry source = informedBy.get(entry.src);
             boolean isOfOther = !entry.owner.operation().orElse(operation).equals(operation);
-            if (source == null || source.position() > entry.begin.position() || entry.isOfClient() || isOfOther
+            if (source == null
+                    || source.position() > entry.begin.position()
+                    || entry.isOfClient()
+                    || isOfOther
                     || entry.request.isPresent() && !slice.roles.containsKey(entry.request.get()) && entry.isBare()) {
                 continue;
             }
@@ -90,7 +102,9 @@ public final class CauseFinder {
             if (links.add(entry.link()) && mayCarry || isMeanwhile) {
                 slice.add(entry, source == request ? roleOf(entry) : Role.CONTEXT);
             }
-            if (entry.hasArrived() && !entry.isToService() && informedBy.putIfAbsent(entry.dest, entry) == null
+            if (entry.hasArrived()
+                    && !entry.isToService()
+                    && informedBy.putIfAbsent(entry.dest, entry) == null
                     && slice.nodes.contains(entry.dest)) {
                 for (Entry hop = entry; hop != request; hop = informedBy.get(hop.src)) {
                     slice.add(hop, Role.CAUSE);
@@ -101,8 +115,9 @@ public final class CauseFinder {
 
     private Role roleOf(Entry entry) {
         boolean isReply = entry instanceof MessageEntry message && message.request.isPresent();
-        return entry.isOfClient() || Service.NAMES.contains(entry.dest)
-                || slice.nodes.contains(entry.dest) && !isReply ? Role.CAUSE : Role.CONTEXT;
+        return entry.isOfClient() || Service.NAMES.contains(entry.dest) || slice.nodes.contains(entry.dest) && !isReply
+                ? Role.CAUSE
+                : Role.CONTEXT;
     }
 
     private void addChain(Entry effect) {
@@ -128,7 +143,9 @@ public final class CauseFinder {
     private void addLastInputs(String node, long before) {
         Set<Shape.Link> links = new HashSet<>();
         for (MessageEntry entry : messages.reversed()) {
-            if (entry.dest.equals(node) && !entry.isOfClient() && entry.position() < before
+            if (entry.dest.equals(node)
+                    && !entry.isOfClient()
+                    && entry.position() < before
                     && links.add(entry.link())) {
                 Stream.of(entry.request, Optional.of(entry), entry.reply())
                         .forEach(each -> slice.add(each, Role.CONTEXT));
@@ -140,8 +157,11 @@ public final class CauseFinder {
     private void addNextInputs(Entry lost) {
         Set<Shape> shapes = new HashSet<>();
         for (MessageEntry entry : messages) {
-            if (entry.dest.equals(lost.src) && entry.hasArrived() && !entry.isOfClient()
-                    && entry.position() > lost.begin.position() && shapes.add(entry.shape())) {
+            if (entry.dest.equals(lost.src)
+                    && entry.hasArrived()
+                    && !entry.isOfClient()
+                    && entry.position() > lost.begin.position()
+                    && shapes.add(entry.shape())) {
                 slice.add(entry.request, Role.CONTEXT);
                 slice.add(entry, Role.CONTEXT);
             }
@@ -153,7 +173,8 @@ public final class CauseFinder {
         Set<Entry> visited = new HashSet<>();
         for (MessageEntry call : messages.stream().filter(entry -> slice.has(entry, Role.CAUSE)).toList()) {
             slice.add(call.lastWrite(), Role.CAUSE);
-            for (MessageEntry write = call; write.lastWrite().isPresent() && visited.add(write);
+            for (MessageEntry write = call;
+                    write.lastWrite().isPresent() && visited.add(write);
                     write = write.lastWrite().get()) {
                 if (write.destroys() || chainOf(write).stream().anyMatch(Entry::isError)) {
                     addChain(write);
@@ -166,9 +187,17 @@ public final class CauseFinder {
 
     /** Adds the requests that reached a node while it waited for a chosen write to a store. */
     private void addInterruptions() {
-        messages.stream().filter(entry -> timeline.calls().interrupted.get(entry) instanceof MessageEntry call
-                        && call.isToService() && !call.type().equals("read") && slice.has(call, Role.CAUSE)
-                        && !entry.isBare())
-                .toList().reversed().stream().limit(MAX_CAUSES).forEach(entry -> slice.add(entry, Role.CAUSE));
+        messages.stream()
+                .filter(entry ->
+                        timeline.calls().interrupted.get(entry) instanceof MessageEntry call
+                                && call.isToService()
+                                && !call.type().equals("read")
+                                && slice.has(call, Role.CAUSE)
+                                && !entry.isBare())
+                .toList()
+                .reversed()
+                .stream()
+                .limit(MAX_CAUSES)
+                .forEach(entry -> slice.add(entry, Role.CAUSE));
     }
 }

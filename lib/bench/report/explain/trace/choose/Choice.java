@@ -25,8 +25,10 @@ public final class Choice {
     public final TurnEntries recorded;
     public final Optional<WriteRoute> route;
     public final Optional<WriteTrail> trail;
+
     /** The operations in which the failure shows. */
     public final Set<Op> failing = new HashSet<>();
+
     /** The entries that tell what became of a missed write. */
     public final Set<Entry> decisive = new HashSet<>();
 
@@ -60,8 +62,11 @@ public final class Choice {
     }
 
     private WriteTrail follow(WriteRoute write) {
-        List<Entry> span = Stream.concat(slice.entries.stream(), recorded.active.stream()).filter(write::spans)
-                .sorted(Entry.IN_ORDER).toList();
+        List<Entry> span =
+                Stream.concat(slice.entries.stream(), recorded.active.stream())
+                        .filter(write::spans)
+                        .sorted(Entry.IN_ORDER)
+                        .toList();
         return new WriteTrail(write.write, span, recorded);
     }
 
@@ -87,8 +92,10 @@ public final class Choice {
         return switch (entry.activity) {
             case Entry.Runs(Turn turn) when hasSentAChosenMessage(turn) -> Role.CAUSE;
             case Entry.Waits(var chain) when chain.isCycle() && stopsAFailedRequest(chain) -> Role.PROOF;
-            case Entry.Waits(var chain) when chain.first().waitsFor().target() instanceof Wait.BlockingSleep
-                    && slice.nodes.contains(entry.src) -> Role.CAUSE;
+            case Entry.Waits(var chain)
+                    when chain.first().waitsFor().target() instanceof Wait.BlockingSleep
+                            && slice.nodes.contains(entry.src) ->
+                    Role.CAUSE;
             default -> isLinked ? Role.CAUSE : Role.CONTEXT;
         };
     }
@@ -102,9 +109,12 @@ public final class Choice {
         if (cycle.links().stream().anyMatch(link -> hasFailed(timeline.ownerOf(link.task().origin())))) {
             return true;
         }
-        return cycle.hasOnlyLocks() && recorded.active.stream().anyMatch(other ->
-                other.activity instanceof Entry.Waits(var chain) && hasFailed(other.owner)
-                        && chain.links().contains(cycle.first()));
+        return cycle.hasOnlyLocks()
+                && recorded.active.stream()
+                        .anyMatch(other ->
+                                other.activity instanceof Entry.Waits(var chain)
+                                        && hasFailed(other.owner)
+                                        && chain.links().contains(cycle.first()));
     }
 
     /** Whether this is a request that the finding is about, and that got an error or no reply. */
@@ -126,9 +136,12 @@ public final class Choice {
     /** Nothing that follows a broken invariant matters. */
     private void endWith(Violation.NodeTurn turn) {
         entries.removeIf(entry -> entry.nanos() > turn.nanos() && !entry.isOf(turn));
-        entries.stream().filter(entry -> entry.isOf(turn)).findFirst().ifPresent(failure -> {
-            roles.put(failure, Role.FAILURE);
-            entries.subList(entries.indexOf(failure) + 1, entries.size()).clear();
-        });
+        entries.stream()
+                .filter(entry -> entry.isOf(turn))
+                .findFirst()
+                .ifPresent(failure -> {
+                    roles.put(failure, Role.FAILURE);
+                    entries.subList(entries.indexOf(failure) + 1, entries.size()).clear();
+                });
     }
 }

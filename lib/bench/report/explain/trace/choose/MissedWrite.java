@@ -26,13 +26,23 @@ record MissedWrite(Op operation, KeyAccess access) {
         List<KeyAccess> lists = allReads.stream().filter(read -> read.value() instanceof Collection).toList();
         for (Op reader : proof.reversed()) {
             List<KeyAccess> reads = readsOf(run, reader).toList();
-            Stream<MissedWrite> named = proof.reversed().stream().flatMap(op -> writesOf(run, op))
-                    .filter(write -> run.history.completionOf(write.operation).isOk() || write.isSeenBy(allReads));
-            Stream<MissedWrite> listed = run.history.invocations().flatMap(op -> writesOf(run, op))
-                    .filter(write -> write.isSeenBy(lists));
-            Optional<MissedWrite> missed = reads.isEmpty() ? Optional.empty() : Stream.concat(named, listed)
-                    .filter(write -> !write.operation.equals(reader) && write.isMissedBy(reads)
-                            && write.operation.index() < run.history.completionOf(reader).index()).findFirst();
+            Stream<MissedWrite> named =
+                    proof.reversed().stream()
+                            .flatMap(op -> writesOf(run, op))
+                            .filter(write ->
+                                    run.history.completionOf(write.operation).isOk() || write.isSeenBy(allReads));
+            Stream<MissedWrite> listed =
+                    run.history.invocations().flatMap(op -> writesOf(run, op)).filter(write -> write.isSeenBy(lists));
+            Optional<MissedWrite> missed =
+                    reads.isEmpty()
+                            ? Optional.empty()
+                            : Stream.concat(named, listed)
+                                    .filter(write ->
+                                            !write.operation.equals(reader)
+                                                    && write.isMissedBy(reads)
+                                                    && write.operation.index()
+                                                            < run.history.completionOf(reader).index())
+                                    .findFirst();
             if (missed.isPresent()) {
                 return missed;
             }
@@ -41,7 +51,8 @@ record MissedWrite(Op operation, KeyAccess access) {
     }
 
     private static Stream<MissedWrite> writesOf(Run run, Op invocation) {
-        return run.accesses.of(invocation).stream().filter(KeyAccess::isWrite)
+        return run.accesses.of(invocation).stream()
+                .filter(KeyAccess::isWrite)
                 .map(access -> new MissedWrite(invocation, access));
     }
 
@@ -60,9 +71,12 @@ record MissedWrite(Op operation, KeyAccess access) {
     }
 
     private boolean isSeenBy(List<KeyAccess> reads) {
-        return reads.stream().filter(read -> read.key().equals(access.key())).map(KeyAccess::value)
-                .anyMatch(found -> Objects.equals(found, access.value())
-                        || found instanceof Collection<?> all && all.contains(access.value()));
+        return reads.stream()
+                .filter(read -> read.key().equals(access.key()))
+                .map(KeyAccess::value)
+                .anyMatch(found ->
+                        Objects.equals(found, access.value())
+                                || found instanceof Collection<?> all && all.contains(access.value()));
     }
 
     private boolean isMissedBy(List<KeyAccess> reads) {
@@ -84,7 +98,8 @@ record MissedWrite(Op operation, KeyAccess access) {
 
     private static String withoutListedRecords(JsonNode json) {
         if (json.isObject()) {
-            return json.propertyStream().filter(field -> !Header.NAMES.contains(field.getKey()))
+            return json.propertyStream()
+                    .filter(field -> !Header.NAMES.contains(field.getKey()))
                     .map(field -> field.getKey() + " " + withoutListedRecords(field.getValue()))
                     .collect(Collectors.joining(" "));
         }
@@ -93,7 +108,9 @@ record MissedWrite(Op operation, KeyAccess access) {
 
     /** Such as {@code The value 7, with key 2,}. */
     String asSubject() {
-        return Printable.text("The value " + Json.write(access.value())
-                + (access.hasKey() ? ", with key " + Json.write(access.key()) + "," : ""));
+        return Printable.text(
+                "The value "
+                        + Json.write(access.value())
+                        + (access.hasKey() ? ", with key " + Json.write(access.key()) + "," : ""));
     }
 }

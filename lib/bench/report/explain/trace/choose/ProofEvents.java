@@ -25,19 +25,27 @@ public final class ProofEvents {
 
     /** The invocations of the operations that the finding names. */
     public final List<Op> invocations;
+
     /** The values that the finding is about. */
     public final List<Object> values;
+
     /** The events of each operation of the run, but for those that are {@linkplain #isLeftOut left out}. */
     final Map<Op, List<Entry>> byOperation = new LinkedHashMap<>();
+
     /** The operations of the proof that the timeline has. */
     final List<Op> operations;
+
     /** Their requests and replies, and the messages or the incident that the finding names, in order. */
     final List<Entry> named;
+
     /** If the finding is about the end of the run, the requests with which the bench has found that, and replies. */
     final List<MessageEntry> audit;
+
     /** The turn after which an invariant did not hold. */
     public final Optional<Violation.NodeTurn> turn;
+
     final boolean showsAtEnd;
+
     /** For the one try that stands for a request which the bench has repeated, which of how many it is. */
     public final Map<Entry, String> tries = new HashMap<>();
 
@@ -51,13 +59,21 @@ public final class ProofEvents {
         this.timeline = timeline;
         this.finding = finding;
         this.invocations = proof;
-        this.values = finding.code().equals(Judge.LIMITS) ? proof.stream().map(Op::value).toList() // a slow value
-                : violation.map(Violation::values).orElse(List.of());
-        this.turn = violation.flatMap(Violation::moment).filter(Violation.NodeTurn.class::isInstance)
-                .map(Violation.NodeTurn.class::cast);
+        this.values =
+                finding.code().equals(Judge.LIMITS)
+                        ? proof.stream().map(Op::value).toList() // a slow value
+                        : violation.map(Violation::values).orElse(List.of());
+        this.turn =
+                violation
+                        .flatMap(Violation::moment)
+                        .filter(Violation.NodeTurn.class::isInstance)
+                        .map(Violation.NodeTurn.class::cast);
         this.showsAtEnd = violation.filter(Violation::showsAtEnd).isPresent();
-        timeline.entries.forEach(entry -> entry.owner.operation()
-                .ifPresent(operation -> byOperation.computeIfAbsent(operation, _ -> new ArrayList<>()).add(entry)));
+        timeline.entries.forEach(entry ->
+                entry.owner
+                        .operation()
+                        .ifPresent(operation ->
+                                byOperation.computeIfAbsent(operation, _ -> new ArrayList<>()).add(entry)));
         this.operations = proof.stream().filter(byOperation::containsKey).toList();
         Set<Entry> all = turn.isPresent() ? startOf(turn.get()) : namedBy(proof);
         this.named = timeline.entries.stream().filter(all::contains).toList();
@@ -71,14 +87,19 @@ public final class ProofEvents {
         if (violationOf(finding).flatMap(Violation::moment).isPresent()) {
             return List.of();
         }
-        return finding.operations().stream().map(run.history.ops()::get).map(run.history::invocationOf).distinct()
+        return finding.operations().stream()
+                .map(run.history.ops()::get)
+                .map(run.history::invocationOf)
+                .distinct()
                 .toList();
     }
 
     /** Present if a node has broken a rule by sending this message. */
     public static OptionalLong lastMessageOf(Finding finding) {
-        return violationOf(finding).flatMap(Violation::moment).stream().filter(Violation.Sending.class::isInstance)
-                .mapToLong(moment -> ((Violation.Sending) moment).message()).findFirst();
+        return violationOf(finding).flatMap(Violation::moment).stream()
+                .filter(Violation.Sending.class::isInstance)
+                .mapToLong(moment -> ((Violation.Sending) moment).message())
+                .findFirst();
     }
 
     private static Optional<Violation> violationOf(Finding finding) {
@@ -101,7 +122,10 @@ public final class ProofEvents {
         List<MessageEntry> messages = finding.messages().stream().flatMap(id -> timeline.message(id).stream()).toList();
         all.addAll(messages);
         if (proof.isEmpty()) {
-            messages.stream().filter(Entry::isSetup).flatMap(message -> message.reply().stream()).filter(Entry::isError)
+            messages.stream()
+                    .filter(Entry::isSetup)
+                    .flatMap(message -> message.reply().stream())
+                    .filter(Entry::isError)
                     .forEach(all::add);
             incident().ifPresent(all::add);
         }
@@ -110,20 +134,31 @@ public final class ProofEvents {
 
     /** The message that woke the node, or else the first that it sent, or else the last event before the turn. */
     private Set<Entry> startOf(Violation.NodeTurn turn) {
-        return timeline.entries.stream().filter(entry -> entry.isOf(turn)).findFirst()
-                .or(() -> timeline.entries.reversed().stream().filter(entry -> entry.nanos() <= turn.nanos()
-                        && entry instanceof MessageEntry && entry.src.equals(turn.node())).findFirst())
-                .map(Set::of).orElse(Set.of());
+        return timeline.entries.stream()
+                .filter(entry -> entry.isOf(turn))
+                .findFirst()
+                .or(() ->
+                        timeline.entries.reversed().stream()
+                                .filter(entry ->
+                                        entry.nanos() <= turn.nanos()
+                                                && entry instanceof MessageEntry
+                                                && entry.src.equals(turn.node()))
+                                .findFirst())
+                .map(Set::of)
+                .orElse(Set.of());
     }
 
     /** What the node of a finding did at its time, or how that node crashed. */
     private Optional<Entry> incident() {
-        return timeline.entries.stream().filter(entry -> finding.nodes().indexOf(entry.src) == 0)
-                .filter(entry -> finding.kind() == Finding.Kind.BREAKDOWN
-                        ? entry instanceof Entry.NodeChange change && change.event.why() != null
-                        : finding.nanos().equals(OptionalLong.of(entry.begin.nanos())))
-                .min(Comparator.<Entry, Boolean>comparing(MessageEntry.class::isInstance)
-                        .thenComparing(entry -> !entry.isError()));
+        return timeline.entries.stream()
+                .filter(entry -> finding.nodes().indexOf(entry.src) == 0)
+                .filter(entry ->
+                        finding.kind() == Finding.Kind.BREAKDOWN
+                                ? entry instanceof Entry.NodeChange change && change.event.why() != null
+                                : finding.nanos().equals(OptionalLong.of(entry.begin.nanos())))
+                .min(
+                        Comparator.<Entry, Boolean>comparing(MessageEntry.class::isInstance)
+                                .thenComparing(entry -> !entry.isError()));
     }
 
     /** The request that an operation is named after, and how it ended. Without its messages, the operation itself. */
@@ -135,27 +170,39 @@ public final class ProofEvents {
             return ends;
         }
         Entry.Operation last = (Entry.Operation) ends.getLast();
-        MessageEntry request = requests.stream().filter(entry -> last.op.isOk() && entry.type().equals(operation.f()))
-                .findFirst().orElse(requests.getLast());
+        MessageEntry request =
+                requests.stream()
+                        .filter(entry -> last.op.isOk() && entry.type().equals(operation.f()))
+                        .findFirst()
+                        .orElse(requests.getLast());
         return List.of(request, request.reply().isEmpty() || last.isTimeout() ? last : request.reply().get());
     }
 
     /** For each key, the last read on each node. A cluster that is stuck has no keys, but a repeated request. */
     private List<MessageEntry> auditOf(List<Object> keys) {
-        List<MessageEntry> requests = MessageEntry.among(timeline.entries)
-                .filter(entry -> entry.begin.position() > timeline.auditPosition() && entry.isClientRequest()).toList();
+        List<MessageEntry> requests =
+                MessageEntry.among(timeline.entries)
+                        .filter(entry -> entry.begin.position() > timeline.auditPosition() && entry.isClientRequest())
+                        .toList();
         Map<List<Object>, MessageEntry> last = new HashMap<>();
         if (keys.isEmpty() && !requests.isEmpty()) {
             last.put(keys, typicalRepetition(requests));
         }
         for (MessageEntry request : requests) {
             if (request.reply().filter(reply -> !reply.isError()).isPresent()) {
-                request.body().path("txn").valueStream().map(step -> Json.read(step.path(1))).filter(keys::contains)
+                request.body()
+                        .path("txn")
+                        .valueStream()
+                        .map(step -> Json.read(step.path(1)))
+                        .filter(keys::contains)
                         .forEach(key -> last.put(List.of(key, request.dest), request));
             }
         }
-        return last.values().stream().flatMap(request -> Stream.concat(Stream.of(request), request.reply().stream()))
-                .distinct().sorted(Entry.IN_ORDER).toList();
+        return last.values().stream()
+                .flatMap(request -> Stream.concat(Stream.of(request), request.reply().stream()))
+                .distinct()
+                .sorted(Entry.IN_ORDER)
+                .toList();
     }
 
     /**
@@ -166,10 +213,12 @@ public final class ProofEvents {
         MessageEntry last = requests.getLast();
         List<MessageEntry> all = requests.stream().filter(request -> request.src.equals(last.src)).toList();
         long settledNanos = all.getFirst().nanos() + SETTLING_NANOS;
-        MessageEntry typical = all.stream()
-                .filter(request -> request.nanos() >= settledNanos && request.dest.equals(last.dest))
-                .filter(request -> answerTo(request).equals(answerTo(last)))
-                .findFirst().orElse(last);
+        MessageEntry typical =
+                all.stream()
+                        .filter(request -> request.nanos() >= settledNanos && request.dest.equals(last.dest))
+                        .filter(request -> answerTo(request).equals(answerTo(last)))
+                        .findFirst()
+                        .orElse(last);
         tries.put(typical, "try %d of %d".formatted(all.indexOf(typical) + 1, all.size()));
         return typical;
     }
@@ -183,17 +232,21 @@ public final class ProofEvents {
         if (!(QuietRun.firstTry(operations).orElse(null) instanceof Op first)) {
             return Set.of();
         }
-        Set<Op> inner = byOperation.keySet().stream()
-                .filter(op -> op.index() > first.index() && op.index() < operations.getLast().index())
-                .collect(Collectors.toSet());
+        Set<Op> inner =
+                byOperation.keySet().stream()
+                        .filter(op -> op.index() > first.index() && op.index() < operations.getLast().index())
+                        .collect(Collectors.toSet());
         tries.put(exchangeOf(operations.getLast()).getFirst(), "the last of " + (inner.size() + 2) + " tries");
         return inner;
     }
 
     /** Whether it belongs to a request that the bench has only repeated, or to the audit of another key. */
     public boolean isLeftOut(Entry entry) {
-        return entry.owner.isOneOf(retries) || !audit.isEmpty() && timeline.originOf(entry)
-                .filter(it -> it.begin.position() > timeline.auditPosition() && !audit.contains(it)).isPresent();
+        return entry.owner.isOneOf(retries)
+                || !audit.isEmpty()
+                        && timeline.originOf(entry)
+                                .filter(it -> it.begin.position() > timeline.auditPosition() && !audit.contains(it))
+                                .isPresent();
     }
 
     /** The last of the named events, or the end of the last operation. The proof must name some. */
@@ -205,7 +258,8 @@ public final class ProofEvents {
 
     /** The events in which the failure shows. Only a replay can tell that for a {@link #turn}. */
     List<? extends Entry> failures() {
-        return showsAtEnd ? audit.stream().filter(entry -> entry.reply().isEmpty()).toList()
+        return showsAtEnd
+                ? audit.stream().filter(entry -> entry.reply().isEmpty()).toList()
                 : turn.isPresent() ? List.of() : List.of(last());
     }
 
@@ -222,7 +276,9 @@ public final class ProofEvents {
         }
         return MessageEntry.among(timeline.entries)
                 .filter(next -> next.src.equals(last.src) && next.position() > last.position())
-                .mapToLong(next -> next.begin.position() - 1).findFirst().orElse(last.position());
+                .mapToLong(next -> next.begin.position() - 1)
+                .findFirst()
+                .orElse(last.position());
     }
 
     /** After an exception, the trace still shows what its client got. After a failed init, it shows why that failed. */
@@ -235,10 +291,13 @@ public final class ProofEvents {
         } else if (finding.detail() instanceof NodeFailure failure && failure.kind() == NodeFailure.Kind.PROTOCOL) {
             return timeline.entries.reversed().stream()
                     .filter(entry -> entry == last || List.of(entry.src, entry.dest).contains(failure.node()))
-                    .findFirst().orElseThrow().position();
+                    .findFirst()
+                    .orElseThrow()
+                    .position();
         }
         Optional<MessageEntry> reply = timeline.originOf(last).flatMap(Entry::reply);
-        return last instanceof Entry.Log && reply.isPresent() ? Math.max(last.position(), reply.get().position())
+        return last instanceof Entry.Log && reply.isPresent()
+                ? Math.max(last.position(), reply.get().position())
                 : last.position();
     }
 }

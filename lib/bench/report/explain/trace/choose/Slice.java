@@ -28,7 +28,9 @@ public final class Slice {
 
     /** A run with at most this many operations and events is kept whole, and replayed with all of its turns. */
     private static final int MAX_SMALL_OPERATIONS = 24;
+
     private static final int MAX_SMALL_EVENTS = 20_000;
+
     /** Enough for writes before and during a fault, with a read after each. */
     private static final int MAX_SMALL_SERIES = 4;
 
@@ -36,14 +38,19 @@ public final class Slice {
     private static final int MAX_NEEDED_FAULTS = 40;
 
     final Map<Entry, Role> roles = new HashMap<>();
+
     /** The nodes that the proof is about. */
     final Set<String> nodes = new HashSet<>();
+
     /** What is shown however long the trace is: the faults of a scenario, and the proof's calls to stores. */
     public final Set<Entry> essential = new HashSet<>();
+
     /** All events that come early enough to matter. */
     public final List<Entry> entries;
+
     /** The position of the last event that matters. */
     public final long end;
+
     /** Whether every event up to there has a role. */
     public final boolean isComplete;
 
@@ -59,8 +66,14 @@ public final class Slice {
         }
         long end = proof.endPosition();
         List<Entry> planned = plannedFaults(timeline);
-        Slice slice = new Slice(timeline.entries.stream().filter(entry -> planned.contains(entry)
-                || entry.begin.position() <= end && !proof.isLeftOut(entry)).toList(), end);
+        Slice slice =
+                new Slice(
+                        timeline.entries.stream()
+                                .filter(entry ->
+                                        planned.contains(entry)
+                                                || entry.begin.position() <= end && !proof.isLeftOut(entry))
+                                .toList(),
+                        end);
         slice.addProof(proof);
         slice.addCauses(new CauseFinder(timeline, proof, slice));
         slice.addFaults(planned);
@@ -70,8 +83,16 @@ public final class Slice {
 
     /** A scenario that passes has no proof, so all is context. It has no events if it is long. */
     public static Slice ofPass(Timeline timeline) {
-        Slice slice = new Slice(timeline.entries.stream().filter(entry -> entry.isInjected() || entry.isMishap()
-                || !(entry instanceof MessageEntry message) || message.hasArrived()).toList(), Long.MAX_VALUE);
+        Slice slice =
+                new Slice(
+                        timeline.entries.stream()
+                                .filter(entry ->
+                                        entry.isInjected()
+                                                || entry.isMishap()
+                                                || !(entry instanceof MessageEntry message)
+                                                || message.hasArrived())
+                                .toList(),
+                        Long.MAX_VALUE);
         slice.addContext(entry -> entry.owner.operation().isPresent() || entry.isMishap());
         slice.essential.addAll(plannedFaults(timeline));
         return slice;
@@ -99,17 +120,20 @@ public final class Slice {
         for (Entry entry : entries) {
             if (entry instanceof Entry.Fault fault && (fault.end().isEmpty() || fault.end().get().position() > from)) {
                 add(entry, Role.CAUSE);
-            } else if (entry instanceof Entry.NodeChange || entry instanceof Entry.PowerLoss
-                    || entry instanceof Entry.Log log && entry.isError()
-                    && errors.size() < CauseFinder.MAX_CAUSES
-                    && errors.add(Phrases.withoutValues(Printable.brief(log.event.line())))) {
+            } else if (entry instanceof Entry.NodeChange
+                    || entry instanceof Entry.PowerLoss
+                    || entry instanceof Entry.Log log
+                            && entry.isError()
+                            && errors.size() < CauseFinder.MAX_CAUSES
+                            && errors.add(Phrases.withoutValues(Printable.brief(log.event.line())))) {
                 add(entry, nodes.contains(entry.src) || entry.position() > from ? Role.CAUSE : Role.CONTEXT);
             }
         }
     }
 
     private void addContext(Predicate<Entry> isCause) {
-        entries.stream().filter(entry -> isComplete && isWorthAStep(entry))
+        entries.stream()
+                .filter(entry -> isComplete && isWorthAStep(entry))
                 .forEach(entry -> roles.putIfAbsent(entry, isCause.test(entry) ? Role.CAUSE : Role.CONTEXT));
     }
 
@@ -118,10 +142,16 @@ public final class Slice {
         if (entries.size() > MAX_SMALL_EVENTS) {
             return false;
         }
-        List<String> kinds = entries.stream().flatMap(entry -> entry.owner.operation().stream())
-                .filter(op -> !op.isFinal()).distinct().map(Op::f).toList();
-        return kinds.size() <= MAX_SMALL_OPERATIONS || IntStream.range(1, kinds.size())
-                .filter(i -> !kinds.get(i).equals(kinds.get(i - 1))).count() < MAX_SMALL_SERIES;
+        List<String> kinds =
+                entries.stream()
+                        .flatMap(entry -> entry.owner.operation().stream())
+                        .filter(op -> !op.isFinal())
+                        .distinct()
+                        .map(Op::f)
+                        .toList();
+        return kinds.size() <= MAX_SMALL_OPERATIONS
+                || IntStream.range(1, kinds.size()).filter(i -> !kinds.get(i).equals(kinds.get(i - 1))).count()
+                        < MAX_SMALL_SERIES;
     }
 
     /** An operation shows as its messages, unless its client gives up. A restart has the step of its init. */
@@ -143,8 +173,11 @@ public final class Slice {
 
     /** A delay changes nothing if the partition that drops the message had begun before that was sent. */
     private static boolean isDroppedAnyway(Entry late, List<Entry> faults) {
-        return late instanceof MessageEntry message && message.loss().equals(Optional.of(Event.Loss.CUT))
-                && faults.stream().filter(Entry::isFault).mapToLong(Entry::position)
+        return late instanceof MessageEntry message
+                && message.loss().equals(Optional.of(Event.Loss.CUT))
+                && faults.stream()
+                        .filter(Entry::isFault)
+                        .mapToLong(Entry::position)
                         .noneMatch(begin -> late.begin.position() < begin && begin < late.position());
     }
 

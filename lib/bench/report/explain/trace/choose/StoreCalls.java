@@ -8,8 +8,7 @@ import tools.jackson.databind.JsonNode;
 /** Finds all calls to a store that a client's request has led to. */
 final class StoreCalls {
 
-    private StoreCalls() {
-    }
+    private StoreCalls() {}
 
     /**
      * A process does not say for which request it goes on after a sleep or a lock. Such a call counts if the request
@@ -26,10 +25,18 @@ final class StoreCalls {
                 continue;
             }
             boolean isOwn = call.owner.request().equals(OptionalLong.of(request.id()));
-            boolean mayBeOwn = call.src.equals(request.dest) && call.linked.attribution().task() == Cause.UNKNOWN
-                    && (call.owner.request().isEmpty() || call.hasDoubtfulOwner());
-            if (isOwn || mayBeOwn && (keys.isEmpty() || keys.contains(call.body().path("key"))
-                    || call.cause().flatMap(reply -> reply.request).filter(calls::contains).isPresent())) {
+            boolean mayBeOwn =
+                    call.src.equals(request.dest)
+                            && call.linked.attribution().task() == Cause.UNKNOWN
+                            && (call.owner.request().isEmpty() || call.hasDoubtfulOwner());
+            if (isOwn
+                    || mayBeOwn
+                            && (keys.isEmpty()
+                                    || keys.contains(call.body().path("key"))
+                                    || call.cause()
+                                            .flatMap(reply -> reply.request)
+                                            .filter(calls::contains)
+                                            .isPresent())) {
                 calls.add(call);
                 keys.add(call.body().path("key"));
             }

@@ -14,10 +14,13 @@ public final class WriteRoute {
     private static final int MAX_CAUSES = 4;
 
     final MissedWrite write;
+
     /** The first messages with the write for each receiver, and those that led to its reply and to the failure. */
     final Set<Entry> decisive = new HashSet<>();
+
     /** The first and the last message of each link and shape between the write and the failure, such as votes. */
     final Set<Entry> meanwhile = new HashSet<>();
+
     /** The position at which the failure is certain. An operation of the proof may still time out after that. */
     private final long end;
 
@@ -30,16 +33,26 @@ public final class WriteRoute {
         boolean hasRestart = slice.entries.stream().anyMatch(Entry.NodeChange.class::isInstance);
         boolean canBeReplaced = proof.stream().allMatch(op -> RegisterCall.isOne(op) || op.f().equals("txn"));
         return slice.roles.containsValue(Role.FAILURE) && (hasRestart || canBeReplaced)
-                ? MissedWrite.in(run, proof).map(write -> new WriteRoute(write, slice)) : Optional.empty();
+                ? MissedWrite.in(run, proof).map(write -> new WriteRoute(write, slice))
+                : Optional.empty();
     }
 
     private WriteRoute(MissedWrite write, Slice slice) {
         this.write = write;
-        this.end = slice.roles.keySet().stream().filter(entry -> slice.roles.get(entry) == Role.FAILURE
-                        || slice.roles.get(entry) == Role.PROOF && entry instanceof MessageEntry && !entry.isError())
-                .mapToLong(Entry::position).max().orElseThrow();
-        List<MessageEntry> messages = MessageEntry.among(slice.entries)
-                .filter(message -> message.nanos() >= write.operation().time()).toList();
+        this.end =
+                slice.roles.keySet().stream()
+                        .filter(entry ->
+                                slice.roles.get(entry) == Role.FAILURE
+                                        || slice.roles.get(entry) == Role.PROOF
+                                                && entry instanceof MessageEntry
+                                                && !entry.isError())
+                        .mapToLong(Entry::position)
+                        .max()
+                        .orElseThrow();
+        List<MessageEntry> messages =
+                MessageEntry.among(slice.entries)
+                        .filter(message -> message.nanos() >= write.operation().time())
+                        .toList();
         for (MessageEntry message : messages) {
             if (slice.roles.get(message) == Role.FAILURE || message.isOfClient() && isOfWrite(message)) {
                 CauseFinder.chainOf(message).stream().limit(MAX_CAUSES).filter(this::spans).forEach(decisive::add);
@@ -47,7 +60,10 @@ public final class WriteRoute {
         }
         List<MessageEntry> ofServers = messages.stream().filter(message -> !message.isOfClient()).toList();
         addCarriers(ofServers);
-        ofServers.stream().filter(this::spans).collect(Collectors.groupingBy(MessageEntry::link)).values()
+        ofServers.stream()
+                .filter(this::spans)
+                .collect(Collectors.groupingBy(MessageEntry::link))
+                .values()
                 .forEach(equal -> meanwhile.addAll(List.of(equal.getFirst(), equal.getLast())));
     }
 
@@ -56,8 +72,10 @@ public final class WriteRoute {
         Set<String> reached = new HashSet<>();
         Set<String> tried = new HashSet<>();
         for (MessageEntry message : messages) {
-            if (message.begin.nanos() >= write.operation().time() && message.begin.position() <= end
-                    && !reached.contains(message.dest) && write.isIn(message.body())
+            if (message.begin.nanos() >= write.operation().time()
+                    && message.begin.position() <= end
+                    && !reached.contains(message.dest)
+                    && write.isIn(message.body())
                     && (message.hasArrived() ? reached : tried).add(message.dest)) {
                 decisive.add(message);
             }
@@ -80,7 +98,10 @@ public final class WriteRoute {
 
     /** After the failure, only a message about the write still matters, which was under way and has come too late. */
     public boolean isIrrelevant(Entry entry) {
-        return entry.position() > end && !(entry instanceof MessageEntry message && message.loss().isEmpty()
-                && entry.begin.position() <= end && (decisive.contains(entry) || isOfWrite(entry)));
+        return entry.position() > end
+                && !(entry instanceof MessageEntry message
+                        && message.loss().isEmpty()
+                        && entry.begin.position() <= end
+                        && (decisive.contains(entry) || isOfWrite(entry)));
     }
 }

@@ -16,21 +16,26 @@ public final class WriteTrail {
     private static final int MAX_PLACES = 6;
 
     private final MissedWrite write;
+
     /** The first one of each field. */
     private final List<Move> gains = new ArrayList<>();
+
     /** Those after which the write has not come back to its field. */
     private final List<Move> losses = new ArrayList<>();
+
     /** The gains that no loss has undone so far. */
     private final List<Move> held = new ArrayList<>();
+
     /** By node, its last kill, and what it was doing before that. */
     private final Map<String, List<Entry>> kills = new HashMap<>();
+
     private final Map<String, Entry> lastTurns = new HashMap<>();
 
     /**
      * @param part    the element or the value that has the write
      * @param entries the event of the effect, and those without which it makes no sense
      */
-    private record Move(Effect effect, String part, List<Entry> entries) { }
+    private record Move(Effect effect, String part, List<Entry> entries) {}
 
     /** @param entries in order, from the request of the write to the failure */
     WriteTrail(MissedWrite write, List<Entry> entries, TurnEntries recorded) {
@@ -38,10 +43,14 @@ public final class WriteTrail {
         Set<String> informed = new HashSet<>();
         for (Entry entry : entries) {
             if (entry instanceof Entry.Fault fault && fault.event.type().has(Property.LOSES_MEMORY)) {
-                fault.event.target().nodes()
+                fault.event
+                        .target()
+                        .nodes()
                         .forEach(node -> kills.put(node, List.of(lastTurns.getOrDefault(node, fault), fault)));
-            } else if (entry instanceof MessageEntry message && message.hasArrived()
-                    && !informed.contains(entry.dest) && write.isIn(message.body())) {
+            } else if (entry instanceof MessageEntry message
+                    && message.hasArrived()
+                    && !informed.contains(entry.dest)
+                    && write.isIn(message.body())) {
                 informed.add(entry.dest);
             }
             if (informed.contains(entry.dest) && recorded.turnAt(entry).orElse(null) instanceof Turn turn) {
@@ -77,10 +86,14 @@ public final class WriteTrail {
      * for another reason, as a compare-and-set does that expects this value.
      */
     private List<String> withWrite(Snapshot.Change change, List<String> parts) {
-        Optional<Move> first = gains.stream()
-                .filter(gain -> fieldOf(gain.effect.subject()).equals(fieldOf(change.subject()))).findFirst();
-        return parts.stream().filter(part -> write.isIn(change.subject() + " " + part))
-                .filter(part -> !change.isOfItems() || first.isEmpty() || first.get().part.contains(part)).toList();
+        Optional<Move> first =
+                gains.stream()
+                        .filter(gain -> fieldOf(gain.effect.subject()).equals(fieldOf(change.subject())))
+                        .findFirst();
+        return parts.stream()
+                .filter(part -> write.isIn(change.subject() + " " + part))
+                .filter(part -> !change.isOfItems() || first.isEmpty() || first.get().part.contains(part))
+                .toList();
     }
 
     /** A path without its node. */
@@ -111,9 +124,12 @@ public final class WriteTrail {
 
     /** The text of an effect, with the element that has the write, if that was cut off. */
     public String textOf(Effect effect) {
-        return effect.text() + moves().filter(move -> move.effect == effect).map(move -> Snapshot.brief(move.part))
-                .filter(part -> !effect.text().contains(part)).map(" (among them %s)"::formatted)
-                .collect(Collectors.joining());
+        return effect.text()
+                + moves().filter(move -> move.effect == effect)
+                        .map(move -> Snapshot.brief(move.part))
+                        .filter(part -> !effect.text().contains(part))
+                        .map(" (among them %s)"::formatted)
+                        .collect(Collectors.joining());
     }
 
     /** When the write was requested. */

@@ -22,13 +22,17 @@ final class ClientNames {
         this.nodes = nodes;
         this.timeline = timeline;
         proof.stream().filter(op -> op.f().equals("txn")).forEach(op -> names.put(op, own("T" + (names.size() + 1))));
-        Iterator<String> letters = Stream.iterate(0, i -> i + 1)
-                .map(i -> Character.toString('A' + i % LETTERS) + (i < LETTERS ? "" : "." + i / LETTERS))
-                .filter(letter -> !nodes.contains(letter)).iterator();
+        Iterator<String> letters =
+                Stream.iterate(0, i -> i + 1)
+                        .map(i -> Character.toString('A' + i % LETTERS) + (i < LETTERS ? "" : "." + i / LETTERS))
+                        .filter(letter -> !nodes.contains(letter))
+                        .iterator();
         Map<Integer, String> byProcess = new HashMap<>();
         Function<Op, String> letterOf = op -> byProcess.computeIfAbsent(op.process(), _ -> letters.next());
         Optional<Op> firstTry = QuietRun.firstTry(proof);
-        shown.stream().filter(Entry::isOfClient).flatMap(entry -> entry.owner.operation().stream())
+        shown.stream()
+                .filter(Entry::isOfClient)
+                .flatMap(entry -> entry.owner.operation().stream())
                 .filter(op -> firstTry.isEmpty() || !op.equals(proof.getLast()))
                 .forEach(op -> names.computeIfAbsent(op, letterOf));
         firstTry.ifPresent(first -> names.put(proof.getLast(), names.computeIfAbsent(first, letterOf)));

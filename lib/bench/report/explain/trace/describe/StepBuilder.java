@@ -48,16 +48,26 @@ public final class StepBuilder {
     public Step step(Fold fold, int rank) {
         Entry first = fold.first();
         Flow flow = flows.of(fold);
-        Place place = new Place(first.position(), first.nanos(), first instanceof Entry.Replayed ? first.dest : "",
-                messagesOf(fold));
-        Wording wording = new Wording(first instanceof Entry.Fault ? "" : flow.describeParties(nodeCount),
-                text.what(fold), text.reply(fold), flow.describeOutcome());
+        Place place =
+                new Place(
+                        first.position(),
+                        first.nanos(),
+                        first instanceof Entry.Replayed ? first.dest : "",
+                        messagesOf(fold));
+        Wording wording =
+                new Wording(
+                        first instanceof Entry.Fault ? "" : flow.describeParties(nodeCount),
+                        text.what(fold),
+                        text.reply(fold),
+                        flow.describeOutcome());
         return new Step(place, fold.kind(), fold.role(), rank, wording, execution(fold, place), Optional.of(flow));
     }
 
     private static List<Long> messagesOf(Fold fold) {
-        List<Entry> named = fold.form == Fold.Form.SERIES ? fold.entries()
-                : Stream.concat(Stream.of(fold.first()), fold.reply().stream()).toList();
+        List<Entry> named =
+                fold.form == Fold.Form.SERIES
+                        ? fold.entries()
+                        : Stream.concat(Stream.of(fold.first()), fold.reply().stream()).toList();
         return MessageEntry.among(named).map(MessageEntry::id).toList();
     }
 

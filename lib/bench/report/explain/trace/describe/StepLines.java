@@ -21,13 +21,20 @@ record StepLines(Replay replay, TurnEntries turns) {
     /** All lines of a step: those that sent its message, those that it executed, and those that sent its reply. */
     List<Frame> all(Fold fold) {
         Entry first = fold.first();
-        Stream<Frame> further = Stream.concat(Stream.of(first), fold.reply().stream())
-                .flatMap(entry -> turns.furtherLinesOf(entry).stream());
+        Stream<Frame> further =
+                Stream.concat(Stream.of(first), fold.reply().stream())
+                        .flatMap(entry -> turns.furtherLinesOf(entry).stream());
         Stream<Frame> executed = Stream.concat(fold.turns().stream().flatMap(turn -> turn.lines().stream()), further);
         boolean isRestart = first instanceof Entry.NodeChange change && change.event.state() == Event.State.STARTED;
         Set<Frame> ofStart = first.isInit() || isRestart ? turns.lines.ofStart() : Set.of();
-        return Stream.of(stackOf(first).stream(), executed, fold.reply().stream().flatMap(it -> stackOf(it).stream()),
-                ofStart.stream()).flatMap(lines -> lines).distinct().toList();
+        return Stream.of(
+                        stackOf(first).stream(),
+                        executed,
+                        fold.reply().stream().flatMap(it -> stackOf(it).stream()),
+                        ofStart.stream())
+                .flatMap(lines -> lines)
+                .distinct()
+                .toList();
     }
 
     /**
@@ -43,16 +50,19 @@ record StepLines(Replay replay, TurnEntries turns) {
         }
         String type = entry.type().isEmpty() ? "the message" : "\"" + Printable.brief(entry.type()) + "\"";
         String receiver = Message.isClient(entry.dest) ? "its client" : entry.dest;
-        boolean endsThere = turns.turnAt(entry).filter(turn -> turn.sent().isEmpty() && turn.fields().isEmpty())
-                .isPresent() && fold.reply().isEmpty();
-        return Stream.of(quote(changedAt(fold), "This step made its first change", messages),
+        boolean endsThere =
+                turns.turnAt(entry).filter(turn -> turn.sent().isEmpty() && turn.fields().isEmpty()).isPresent()
+                        && fold.reply().isEmpty();
+        return Stream.of(
+                        quote(changedAt(fold), "This step made its first change", messages),
                         quote(ignoredAt(fold), entry.dest + " ignored " + type, messages),
                         quote(handledAt(entry).filter(_ -> endsThere), entry.dest + " handled " + type, messages),
                         quote(sentAt(entry), entry.src + " sent " + type + " to " + receiver, messages),
                         quote(fold.reply().flatMap(this::sentAt), entry.dest + " answered " + type, messages),
                         quote(handledAt(entry), entry.dest + " handled " + type, messages),
                         quote(entry.request.flatMap(this::sentAt), entry.dest + " asked for this", messages))
-                .flatMap(Optional::stream).findFirst();
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     private Optional<SourceExcerpt> quote(Optional<Frame> line, String event, List<Long> messages) {
@@ -65,9 +75,14 @@ record StepLines(Replay replay, TurnEntries turns) {
             return turns.senderOf(log).map(turn -> turn.logged().get(log.event.line()));
         }
         Optional<Turn> turn = turns.turnAt(entry);
-        return Stream.of(turn.flatMap(Turn::timeout).flatMap(Turn.Effect::line), changedAt(fold),
-                        turn.flatMap(Turn::lastBranch), handledAt(entry), stackOf(entry).stream().findFirst())
-                .flatMap(Optional::stream).findFirst();
+        return Stream.of(
+                        turn.flatMap(Turn::timeout).flatMap(Turn.Effect::line),
+                        changedAt(fold),
+                        turn.flatMap(Turn::lastBranch),
+                        handledAt(entry),
+                        stackOf(entry).stream().findFirst())
+                .flatMap(Optional::stream)
+                .findFirst();
     }
 
     private static Optional<Frame> changedAt(Fold fold) {
@@ -79,15 +94,18 @@ record StepLines(Replay replay, TurnEntries turns) {
      * node's message may also be ignored without a branch, as by a merge.
      */
     Optional<Frame> ignoredAt(Fold fold) {
-        if (!(fold.first() instanceof MessageEntry message) || message.isSetup || !fold.effects().isEmpty()
+        if (!(fold.first() instanceof MessageEntry message)
+                || message.isSetup
+                || !fold.effects().isEmpty()
                 || !fold.entries().stream().allMatch(turns::isInert)) {
             return Optional.empty();
         }
         Turn turn = turns.turnAt(message).orElseThrow();
-        boolean onlyAcknowledges = message.reply().filter(reply -> turn.sent().equals(List.of(reply.id()))
-                && reply.isBare()).isPresent();
+        boolean onlyAcknowledges =
+                message.reply().filter(reply -> turn.sent().equals(List.of(reply.id())) && reply.isBare()).isPresent();
         boolean isGossip = !message.isOfClient() && message.request.isEmpty();
-        return !turn.sent().isEmpty() && !onlyAcknowledges ? Optional.empty()
+        return !turn.sent().isEmpty() && !onlyAcknowledges
+                ? Optional.empty()
                 : turn.lastBranch().or(() -> isGossip ? turn.lines().stream().findFirst() : Optional.empty());
     }
 
@@ -103,11 +121,12 @@ record StepLines(Replay replay, TurnEntries turns) {
     private List<Frame> stackOf(Entry entry) {
         return switch (entry) {
             case MessageEntry message -> replay.sentAt(message.id());
-            case Entry.Replayed replayed -> switch (replayed.activity) {
-                case Entry.Runs(Turn turn) -> turn.task().setAt().stream().limit(1).toList();
-                case Entry.Waits(WaitGraph.Chain chain) -> chain.lines();
-                case Entry.Stalls(Stall stall) -> stall.stack();
-            };
+            case Entry.Replayed replayed ->
+                    switch (replayed.activity) {
+                        case Entry.Runs(Turn turn) -> turn.task().setAt().stream().limit(1).toList();
+                        case Entry.Waits(WaitGraph.Chain chain) -> chain.lines();
+                        case Entry.Stalls(Stall stall) -> stall.stack();
+                    };
             default -> List.of();
         };
     }

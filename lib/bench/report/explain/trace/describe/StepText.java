@@ -30,10 +30,13 @@ import tools.jackson.databind.JsonNode;
 final class StepText {
 
     private static final int MAX_VALUE_LENGTH = 90;
+
     /** For a list or map of records, so that a few of them are shown whole. */
     private static final int MAX_NESTED_LENGTH = 300;
+
     private static final int MAX_FIELDS = 10;
     private static final int MAX_LOG_LINES = 5;
+
     /** Enough for a log, a state file and a snapshot. If more files lose bytes in one restart, they are summed up. */
     private static final int MAX_DESCRIBED_FILES = 3;
 
@@ -55,31 +58,53 @@ final class StepText {
     }
 
     String what(Fold fold) {
-        return Printable.text(fold.isSummary() ? summary(fold) : switch (fold.first()) {
-            case MessageEntry message -> message.isInit() ? message.type()
-                    : waitingClient(message) + describe(message, message.type());
-            case Entry.Replayed replayed -> switch (replayed.activity) {
-                case Entry.Runs(Turn turn) when turn.followsStall() && fold.entries().size() == 1 ->
-                        whose(replayed) + " thread " + describe(turn);
-                case Entry.Runs(Turn turn) -> commonClient(fold) + describe(turn);
-                case Entry.Waits(WaitGraph.Chain chain) -> waitingClient(replayed) + of(chain).ofStep();
-                case Entry.Stalls(Stall stall) -> String.format(Locale.ROOT, "%s %s is stalled for %.2f ms",
-                        whose(replayed), stall.stack().getFirst().file().endsWith(".go") ? "goroutine" : "thread",
-                        (stall.endNanos() - stall.beginNanos()) / 1e6);
-            };
-            case Entry.Log log -> describe(log);
-            case Entry.Fault fault -> describe(fault.event)
-                    + fault.end().map(end -> ", until " + Times.exact(end.nanos())).orElse("");
-            case Entry.NodeChange change -> switch (change.event.state()) {
-                case STARTED -> "restarts";
-                case DEAF -> "goes deaf";
-                default -> "aborts the test";
-            };
-            case Entry.PowerLoss loss -> describe(loss);
-            case Entry.Operation end when end.isTimeout() -> "gives up: no reply from " + end.dest;
-            case Entry.Operation it -> "%s on %s: %s %s%s".formatted(it.op.type().label(), it.dest, it.op.f(),
-                    Phrases.brief(it.op.value()), Phrases.because(it.op));
-        });
+        return Printable.text(
+                fold.isSummary()
+                        ? summary(fold)
+                        : switch (fold.first()) {
+                            case MessageEntry message ->
+                                    message.isInit()
+                                            ? message.type()
+                                            : waitingClient(message) + describe(message, message.type());
+                            case Entry.Replayed replayed ->
+                                    switch (replayed.activity) {
+                                        case Entry.Runs(Turn turn)
+                                                when turn.followsStall() && fold.entries().size() == 1 ->
+                                                whose(replayed) + " thread " + describe(turn);
+                                        case Entry.Runs(Turn turn) -> commonClient(fold) + describe(turn);
+                                        case Entry.Waits(WaitGraph.Chain chain) ->
+                                                waitingClient(replayed) + of(chain).ofStep();
+                                        case Entry.Stalls(Stall stall) ->
+                                                String.format(
+                                                        Locale.ROOT,
+                                                        "%s %s is stalled for %.2f ms",
+                                                        whose(replayed),
+                                                        stall.stack().getFirst().file().endsWith(".go")
+                                                                ? "goroutine"
+                                                                : "thread",
+                                                        (stall.endNanos() - stall.beginNanos()) / 1e6);
+                                    };
+                            case Entry.Log log -> describe(log);
+                            case Entry.Fault fault ->
+                                    describe(fault.event)
+                                            + fault.end().map(end -> ", until " + Times.exact(end.nanos())).orElse("");
+                            case Entry.NodeChange change ->
+                                    switch (change.event.state()) {
+                                        case STARTED -> "restarts";
+                                        case DEAF -> "goes deaf";
+                                        default -> "aborts the test";
+                                    };
+                            case Entry.PowerLoss loss -> describe(loss);
+                            case Entry.Operation end when end.isTimeout() -> "gives up: no reply from " + end.dest;
+                            case Entry.Operation it ->
+                                    "%s on %s: %s %s%s"
+                                            .formatted(
+                                                    it.op.type().label(),
+                                                    it.dest,
+                                                    it.op.f(),
+                                                    Phrases.brief(it.op.value()),
+                                                    Phrases.because(it.op));
+                        });
     }
 
     private static String describe(Entry.PowerLoss restart) {
@@ -89,23 +114,36 @@ final class StepText {
         }
         List<String> files = losses.stream().map(loss -> Printable.brief(loss.file())).toList();
         long lostBytes = losses.stream().mapToLong(Event.PowerLoss::lostBytes).sum();
-        return "power loss: %s have lost %s in all (%s)".formatted(Nouns.count(files.size(), "file"),
-                Nouns.count(lostBytes, "byte"), Nouns.list(files));
+        return "power loss: %s have lost %s in all (%s)"
+                .formatted(Nouns.count(files.size(), "file"), Nouns.count(lostBytes, "byte"), Nouns.list(files));
     }
 
     private static String describe(Event.PowerLoss loss) {
-        String synced = loss.syncedNanos().isEmpty() ? "no sync since the start"
-                : "last synced at " + Times.exact(loss.syncedNanos().getAsLong());
-        return "the file %s has lost %,d of %s (%s)".formatted(Printable.brief(loss.file()),
-                loss.lostBytes(), Nouns.count(loss.lostBytes() + loss.keptBytes(), "byte"), synced);
+        String synced =
+                loss.syncedNanos().isEmpty()
+                        ? "no sync since the start"
+                        : "last synced at " + Times.exact(loss.syncedNanos().getAsLong());
+        return "the file %s has lost %,d of %s (%s)"
+                .formatted(
+                        Printable.brief(loss.file()),
+                        loss.lostBytes(),
+                        Nouns.count(loss.lostBytes() + loss.keptBytes(), "byte"),
+                        synced);
     }
 
     /** Such as {@code 12× send and 3× ping seq=2…4, like those above}. */
     private static String summary(Fold fold) {
-        Map<String, List<Entry>> byType = fold.entries().stream()
-                .collect(Collectors.groupingBy(StepText::typeOf, LinkedHashMap::new, Collectors.toList()));
-        return Nouns.list(byType.keySet().stream().map(type -> byType.get(type).size() + "× " + type
-                + (fold.form == Fold.Form.PERIODIC ? numbersIn(byType.get(type)) : "")).toList())
+        Map<String, List<Entry>> byType =
+                fold.entries().stream()
+                        .collect(Collectors.groupingBy(StepText::typeOf, LinkedHashMap::new, Collectors.toList()));
+        return Nouns.list(
+                        byType.keySet().stream()
+                                .map(type ->
+                                        byType.get(type).size()
+                                                + "× "
+                                                + type
+                                                + (fold.form == Fold.Form.PERIODIC ? numbersIn(byType.get(type)) : ""))
+                                .toList())
                 + ", like those above";
     }
 
@@ -124,7 +162,8 @@ final class StepText {
         }
         JsonNode from = first.body();
         JsonNode to = last.body();
-        return fields(from).filter(name -> from.get(name).isNumber() && to.has(name))
+        return fields(from)
+                .filter(name -> from.get(name).isNumber() && to.has(name))
                 .filter(name -> !from.get(name).equals(to.get(name)))
                 .map(name -> " %s=%s…%s".formatted(Printable.brief(name), brief(from.get(name)), brief(to.get(name))))
                 .collect(Collectors.joining());
@@ -139,7 +178,8 @@ final class StepText {
             return task.origin() == Cause.TIMER ? "a timer" : "another handler";
         }
         return message.isClientRequest() && clients.of(message).isPresent()
-                ? clients.of(message).get() + "'s handler" : "the handler of " + Printable.brief(message.type());
+                ? clients.of(message).get() + "'s handler"
+                : "the handler of " + Printable.brief(message.type());
     }
 
     private static String describe(Entry.Log log) {
@@ -150,8 +190,13 @@ final class StepText {
         }
         int hidden = Math.max(0, lines.size() - MAX_LOG_LINES);
         int first = Math.clamp(lines.indexOf(log.event.line()), 0, hidden);
-        return "logs: " + lines.stream().skip(first).limit(MAX_LOG_LINES).map(HelperLine::withoutCodes)
-                .map(Printable::brief).collect(Collectors.joining(" ¶ "))
+        return "logs: "
+                + lines.stream()
+                        .skip(first)
+                        .limit(MAX_LOG_LINES)
+                        .map(HelperLine::withoutCodes)
+                        .map(Printable::brief)
+                        .collect(Collectors.joining(" ¶ "))
                 + (hidden > 0 ? " ¶ and " + Nouns.count(hidden, "other line") : "")
                 + mistake.map("; then "::concat).orElse("");
     }
@@ -160,10 +205,11 @@ final class StepText {
     private static Optional<String> mistakeIn(Event.Log log) {
         if (LogReader.exceptionIn(log).orElse(null) instanceof Thrown it) {
             String result = it.fate() == Thrown.Fate.PERIODIC ? ", which ends a periodic task" : "";
-            return Optional.of(it.rpcError().isPresent() ? "does not catch the error of a call"
-                    : "throws " + it.type() + result);
+            return Optional.of(
+                    it.rpcError().isPresent() ? "does not catch the error of a call" : "throws " + it.type() + result);
         }
-        return HelperLine.parse(log.line()).filter(line -> line.code().matches("handler|misuse"))
+        return HelperLine.parse(log.line())
+                .filter(line -> line.code().matches("handler|misuse"))
                 .map(_ -> "the helper warns of misuse");
     }
 
@@ -179,8 +225,8 @@ final class StepText {
         if (trigger.endedWait().orElse(null) instanceof Wait wait) {
             return wait.target() instanceof Wait.Stalled ? "goes on" : "goes on after waiting in " + wait.call();
         } else if (message.isPresent() && !trigger.isDelivery()) {
-            return "handles the %s that came at %s".formatted(Printable.brief(message.get().type()),
-                    Times.exact(message.get().nanos()));
+            return "handles the %s that came at %s"
+                    .formatted(Printable.brief(message.get().type()), Times.exact(message.get().nanos()));
         }
         return trigger.cause() == Cause.TIMER ? "a timer fires" : "goes on";
     }
@@ -195,21 +241,27 @@ final class StepText {
     }
 
     private String describe(Event.Fault fault) {
-        return fault.target() instanceof Partition partition ? "partition: " + partition.describe(nodes)
+        return fault.target() instanceof Partition partition
+                ? "partition: " + partition.describe(nodes)
                 : FaultHistory.describe(fault, nodes);
     }
 
     /** Names the operation for which a server acts, if that is known, and does not have its reply already. */
     private String waitingClient(Entry entry) {
-        boolean isAnswered = timeline.originOf(entry).flatMap(Entry::reply)
-                .filter(reply -> reply.begin.position() < entry.begin.position()).isPresent();
-        return entry.isOfClient() || isAnswered || entry instanceof MessageEntry it && it.hasDoubtfulOwner() ? ""
+        boolean isAnswered =
+                timeline.originOf(entry)
+                        .flatMap(Entry::reply)
+                        .filter(reply -> reply.begin.position() < entry.begin.position())
+                        .isPresent();
+        return entry.isOfClient() || isAnswered || entry instanceof MessageEntry it && it.hasDoubtfulOwner()
+                ? ""
                 : clients.of(entry).map(name -> name + ": ").orElse("");
     }
 
     private String commonClient(Fold fold) {
         return fold.entries().stream().allMatch(entry -> entry.owner.equals(fold.first().owner))
-                ? waitingClient(fold.first()) : "";
+                ? waitingClient(fold.first())
+                : "";
     }
 
     private String describe(MessageEntry message, String type) {
@@ -229,14 +281,19 @@ final class StepText {
     private String describeFields(MessageEntry message, String type) {
         JsonNode body = message.body();
         if (message.isError()) {
-            return ("error " + brief(body.path("code")) + " "
-                    + Printable.brief(body.path("text").asString(""))).strip();
+            return ("error " + brief(body.path("code")) + " " + Printable.brief(body.path("text").asString("")))
+                    .strip();
         }
-        List<String> fields = fields(body).limit(MAX_FIELDS + 1)
-                .map(name -> " " + (message.type().replace("_ok", "").equals(name) ? ""
-                        : Printable.shortened(name, MAX_VALUE_LENGTH) + "=")
-                        + values.of(body.get(name), maxLength(body.get(name))))
-                .toList();
+        List<String> fields =
+                fields(body)
+                        .limit(MAX_FIELDS + 1)
+                        .map(name ->
+                                " "
+                                        + (message.type().replace("_ok", "").equals(name)
+                                                ? ""
+                                                : Printable.shortened(name, MAX_VALUE_LENGTH) + "=")
+                                        + values.of(body.get(name), maxLength(body.get(name))))
+                        .toList();
         return Printable.shortened(type, MAX_VALUE_LENGTH)
                 + fields.stream().limit(MAX_FIELDS).collect(Collectors.joining())
                 + (fields.size() > MAX_FIELDS ? " …" : "");

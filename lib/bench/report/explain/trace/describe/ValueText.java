@@ -9,8 +9,10 @@ import tools.jackson.databind.JsonNode;
 final class ValueText {
     /** Less room would leave nothing of an element. */
     private static final int MIN_PART_LENGTH = 24;
+
     /** A value that occurs twice is hardly longer than its count. */
     private static final int MIN_COUNT = 3;
+
     /** In a short list of compound values, such as a transaction, the order tells more than a count. */
     private static final int MAX_ORDERED_ITEMS = 8;
 
@@ -30,8 +32,11 @@ final class ValueText {
 
     /** @param values what the finding is about, such as a lost element or a key */
     ValueText(List<Object> values) {
-        List<String> texts = values.stream().filter(value -> value instanceof Number || value instanceof String)
-                .map(value -> "(?<![\\w.-])" + Pattern.quote(Json.write(value)) + "(?![\\w.])").toList();
+        List<String> texts =
+                values.stream()
+                        .filter(value -> value instanceof Number || value instanceof String)
+                        .map(value -> "(?<![\\w.-])" + Pattern.quote(Json.write(value)) + "(?![\\w.])")
+                        .toList();
         this.mentionsValue = texts.isEmpty() ? _ -> false : Pattern.compile(String.join("|", texts)).asPredicate();
     }
 
@@ -56,16 +61,19 @@ final class ValueText {
             }
         }
         StringJoiner text = value.isArray() ? new StringJoiner(",", "[", "]") : new StringJoiner(",", "{", "}");
-        IntStream.range(0, parts.size()).filter(index -> index == 0 || kept.containsKey(index)
-                || kept.containsKey(index - 1)).forEach(index -> text.add(kept.getOrDefault(index, "…")));
+        IntStream.range(0, parts.size())
+                .filter(index -> index == 0 || kept.containsKey(index) || kept.containsKey(index - 1))
+                .forEach(index -> text.add(kept.getOrDefault(index, "…")));
         return text.toString();
     }
 
     /** Equal elements of a list become one part, where the first of them stands. */
     private static List<Part> partsOf(JsonNode container) {
         if (container.isObject()) {
-            return container.propertyStream()
-                    .map(field -> new Part(Json.write(field.getKey()) + ":", field.getValue(), 1)).toList();
+            return container
+                    .propertyStream()
+                    .map(field -> new Part(Json.write(field.getKey()) + ":", field.getValue(), 1))
+                    .toList();
         }
         Map<JsonNode, Integer> counts = new LinkedHashMap<>();
         container.forEach(element -> counts.merge(element, 1, Integer::sum));
@@ -84,9 +92,12 @@ final class ValueText {
     /** After those that mention a value come the last one, which is mostly the newest, the first one, and so on. */
     private List<Integer> byImportance(List<Part> parts) {
         int last = parts.size() - 1;
-        Map<Boolean, List<Integer>> mentioning = IntStream.rangeClosed(0, last)
-                .mapToObj(i -> i % 2 == 0 ? last - i / 2 : i / 2).collect(Collectors.partitioningBy(
-                        index -> mentionsValue.test(parts.get(index).label + parts.get(index).value)));
+        Map<Boolean, List<Integer>> mentioning =
+                IntStream.rangeClosed(0, last)
+                        .mapToObj(i -> i % 2 == 0 ? last - i / 2 : i / 2)
+                        .collect(
+                                Collectors.partitioningBy(
+                                        index -> mentionsValue.test(parts.get(index).label + parts.get(index).value)));
         return Stream.concat(mentioning.get(true).stream(), mentioning.get(false).stream()).toList();
     }
 }

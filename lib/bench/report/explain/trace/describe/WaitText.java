@@ -24,8 +24,13 @@ record WaitText(WaitGraph.Chain chain, Function<Task, String> names) {
 
     /** A whole sentence. */
     String ofFinding() {
-        return "%s waits %s%s%s%s.".formatted(chain.first().node(), purpose(chain.first().waitsFor()),
-                at(chain.first().waitsFor().stack()), clauses(), chain.isCycle() ? ", which closes the cycle" : "");
+        return "%s waits %s%s%s%s."
+                .formatted(
+                        chain.first().node(),
+                        purpose(chain.first().waitsFor()),
+                        at(chain.first().waitsFor().stack()),
+                        clauses(),
+                        chain.isCycle() ? ", which closes the cycle" : "");
     }
 
     private String clauses() {
@@ -34,12 +39,16 @@ record WaitText(WaitGraph.Chain chain, Function<Task, String> names) {
 
     private String clause(int index) {
         WaitGraph.Link link = chain.links().get(index);
-        String subject = switch (chain.links().get(index - 1).waitsFor().target()) {
-            case Wait.Lock lock -> "its holder, " + names.apply(link.task()) + ","
-                    + (lock.lockedAt().isEmpty() ? "" : " took it" + at(lock.lockedAt()) + " and");
-            case Wait.Children _ -> "one of those tasks";
-            default -> link.node();
-        };
+        String subject =
+                switch (chain.links().get(index - 1).waitsFor().target()) {
+                    case Wait.Lock lock ->
+                            "its holder, "
+                                    + names.apply(link.task())
+                                    + ","
+                                    + (lock.lockedAt().isEmpty() ? "" : " took it" + at(lock.lockedAt()) + " and");
+                    case Wait.Children _ -> "one of those tasks";
+                    default -> link.node();
+                };
         return "; %s waits %s%s".formatted(subject, purpose(link.waitsFor()), at(link.waitsFor().stack()));
     }
 

@@ -69,7 +69,9 @@ public final class Fold {
     /** The turns that its first event at each receiver has begun, with those that their folded replies have begun. */
     public List<Turn> turns() {
         Set<String> receivers = new HashSet<>();
-        return entries.stream().filter(entry -> !isSummary() && receivers.add(entry.dest)).flatMap(this::turnsAt)
+        return entries.stream()
+                .filter(entry -> !isSummary() && receivers.add(entry.dest))
+                .flatMap(this::turnsAt)
                 .toList();
     }
 
@@ -80,18 +82,26 @@ public final class Fold {
 
     /** What its turns have changed. The first init only sets the fields up. */
     public List<Turn.Effect> effects() {
-        List<Turn.Effect> ofFirst = first().isInit() ? List.of()
-                : turns().stream().flatMap(turn -> turn.effects().stream()).toList();
+        List<Turn.Effect> ofFirst =
+                first().isInit() ? List.of() : turns().stream().flatMap(turn -> turn.effects().stream()).toList();
         if (form == Form.NEW || form == Form.SERIES) {
             return ofFirst;
         }
-        Map<String, List<Turn.Effect>> all = entries.stream().flatMap(this::turnsAt)
-                .flatMap(turn -> turn.effects().stream())
-                .collect(Collectors.groupingBy(Fold::fieldOf, TreeMap::new, Collectors.toList()));
+        Map<String, List<Turn.Effect>> all =
+                entries.stream()
+                        .flatMap(this::turnsAt)
+                        .flatMap(turn -> turn.effects().stream())
+                        .collect(Collectors.groupingBy(Fold::fieldOf, TreeMap::new, Collectors.toList()));
         return form == Form.REPETITION
                 ? ofFirst.stream().map(effect -> fromFirstToLast(all.get(fieldOf(effect))).orElse(effect)).toList()
-                : all.values().stream().map(same -> fromFirstToLast(same).orElse(same.size() == 1 ? same.getFirst()
-                        : merged(same, Nouns.count(same.size(), "change")))).toList();
+                : all.values().stream()
+                        .map(same ->
+                                fromFirstToLast(same)
+                                        .orElse(
+                                                same.size() == 1
+                                                        ? same.getFirst()
+                                                        : merged(same, Nouns.count(same.size(), "change"))))
+                        .toList();
     }
 
     /** The entries of a map count as one field if their keys are numbers, such as the ids of requests. */
@@ -101,11 +111,18 @@ public final class Fold {
 
     /** Empty unless there are several changes, and each replaces the value of the same field. */
     private static Optional<Turn.Effect> fromFirstToLast(List<Turn.Effect> all) {
-        List<Snapshot.Change> changes = all.stream().flatMap(effect -> effect.change().stream())
-                .filter(change -> !change.isOfItems() && change.subject().equals(fieldOf(all.getFirst()))).toList();
-        return all.size() == 1 || changes.size() < all.size() ? Optional.empty()
-                : Optional.of(merged(all, changes.getFirst().difference().replaceFirst(" → .*", " → …")
-                        + changes.getLast().difference().replaceFirst(".*(?= → )", "")));
+        List<Snapshot.Change> changes =
+                all.stream()
+                        .flatMap(effect -> effect.change().stream())
+                        .filter(change -> !change.isOfItems() && change.subject().equals(fieldOf(all.getFirst())))
+                        .toList();
+        return all.size() == 1 || changes.size() < all.size()
+                ? Optional.empty()
+                : Optional.of(
+                        merged(
+                                all,
+                                changes.getFirst().difference().replaceFirst(" → .*", " → …")
+                                        + changes.getLast().difference().replaceFirst(".*(?= → )", "")));
     }
 
     private static Turn.Effect merged(List<Turn.Effect> all, String text) {

@@ -20,25 +20,36 @@ final class FoldBuilder {
     private final Map<Entry, Role> roles;
     private final TurnEntries recorded;
     private final NavigableSet<Entry> chosen = new TreeSet<>(Entry.IN_ORDER);
+
     /** By node, what happened to it, and the positions at which it sent a message. */
     private final Map<String, NavigableSet<Entry>> inputs = new HashMap<>();
+
     private final Map<String, NavigableSet<Long>> outputs = new HashMap<>();
     private final List<Fold> folds = new ArrayList<>();
     private final Set<Key> seen = new HashSet<>();
+
     /** By sender, the folds that further events may join. */
     private final Map<String, Map<Key, Fold>> open = new HashMap<>();
+
     /** The folds that further receivers may join. */
     private final Map<Multicast, Fold> multicasts = new HashMap<>();
+
     private final Set<Entry> foldedReplies = new HashSet<>();
 
     /** Equal for events that a reader need not tell apart. */
-    private record Key(String src, String dest, Gist gist) { }
+    private record Key(String src, String dest, Gist gist) {}
 
     /** @param subjects the fields that it changes */
-    private record Gist(Shape shape, String content, String reply, String request, String surprise,
-                        Optional<Op> operation, List<String> subjects) { }
+    private record Gist(
+            Shape shape,
+            String content,
+            String reply,
+            String request,
+            String surprise,
+            Optional<Op> operation,
+            List<String> subjects) {}
 
-    private record Multicast(String src, Gist gist, long sentNanos) { }
+    private record Multicast(String src, Gist gist, long sentNanos) {}
 
     private FoldBuilder(Timeline timeline, List<Entry> entries, Map<Entry, Role> roles, TurnEntries recorded) {
         this.roles = roles;
@@ -52,7 +63,8 @@ final class FoldBuilder {
                 }
             }
         }
-        entries.stream().filter(entry -> !(entry instanceof MessageEntry) && !entry.isOfClient())
+        entries.stream()
+                .filter(entry -> !(entry instanceof MessageEntry) && !entry.isOfClient())
                 .forEach(entry -> inputsOf(entry.dest).add(entry));
     }
 
@@ -105,7 +117,9 @@ final class FoldBuilder {
     /** A message that changes a field a second time gets a step of its own, which shows that. */
     private Optional<Fold> foldToJoin(Entry entry, Key key) {
         boolean hasEffects = !key.gist.subjects.isEmpty();
-        if (entry instanceof MessageEntry && !hasEffects && multicasts.get(multicast(entry, key)) instanceof Fold others
+        if (entry instanceof MessageEntry
+                && !hasEffects
+                && multicasts.get(multicast(entry, key)) instanceof Fold others
                 && inputsOf(entry.dest).subSet(others.first(), false, entry, false).stream()
                         .allMatch(input -> entry.isInit() || !chosen.contains(input) || recorded.isInert(input))) {
             return Optional.of(others);
@@ -124,19 +138,34 @@ final class FoldBuilder {
 
     /** Nodes may start at different times, but those that answer init share one step. */
     private static Multicast multicast(Entry entry, Key key) {
-        return new Multicast(entry.isSetup() ? "" : key.src, key.gist,
+        return new Multicast(
+                entry.isSetup() ? "" : key.src,
+                key.gist,
                 entry.isInit() && entry.reply().isPresent() ? 0 : entry.begin.nanos());
     }
 
     private Key key(Entry entry, Optional<MessageEntry> reply) {
-        List<String> subjects = entry.isSetup() ? List.of() : Stream.concat(Stream.of(entry), reply.stream())
-                .flatMap(each -> effectsOf(each).stream()).map(Turn.Effect::subject).toList();
+        List<String> subjects =
+                entry.isSetup()
+                        ? List.of()
+                        : Stream.concat(Stream.of(entry), reply.stream())
+                                .flatMap(each -> effectsOf(each).stream())
+                                .map(Turn.Effect::subject)
+                                .toList();
         String request = entry instanceof MessageEntry message ? message.request.map(Entry::content).orElse("") : "";
         String surprise = entry instanceof MessageEntry message ? message.surprise() : "";
         boolean isInDoubt = entry instanceof MessageEntry message && message.hasDoubtfulOwner();
-        return new Key(entry.src, entry.dest,
-                new Gist(entry.shape(), entry.isInit() ? "" : entry.content(), reply.map(Entry::content).orElse(""),
-                        request, surprise, isInDoubt ? Optional.empty() : entry.owner.operation(), subjects));
+        return new Key(
+                entry.src,
+                entry.dest,
+                new Gist(
+                        entry.shape(),
+                        entry.isInit() ? "" : entry.content(),
+                        reply.map(Entry::content).orElse(""),
+                        request,
+                        surprise,
+                        isInDoubt ? Optional.empty() : entry.owner.operation(),
+                        subjects));
     }
 
     private List<Turn.Effect> effectsOf(Entry entry) {
@@ -163,17 +192,23 @@ final class FoldBuilder {
                     || request.isSetup;
         }
         boolean hasNoEffects = effectsOf(reply).isEmpty();
-        boolean saysLittle = request.isToService() ? between.isEmpty() || hasNoEffects
-                : isAtOnce && hasNoEffects && (between.isEmpty() || reply.isBare());
+        boolean saysLittle =
+                request.isToService()
+                        ? between.isEmpty() || hasNoEffects
+                        : isAtOnce && hasNoEffects && (between.isEmpty() || reply.isBare());
         return saysLittle && isIdleUntil(reply, request);
     }
 
     /** Whether the sender of a request has sent nothing, and got nothing but the same reply from other receivers. */
     private boolean isIdleUntil(MessageEntry reply, MessageEntry request) {
         return outputsOf(reply.dest).subSet(request.position(), reply.position()).isEmpty()
-                && inputsOf(reply.dest).subSet(request, false, reply, false).stream().allMatch(input ->
-                        input instanceof MessageEntry twin && twin.request.isPresent() && !twin.src.equals(reply.src)
-                                && twin.content().equals(reply.content()) && effectsOf(twin).isEmpty()
-                                && twin.request.get().content().equals(request.content()));
+                && inputsOf(reply.dest).subSet(request, false, reply, false).stream()
+                        .allMatch(input ->
+                                input instanceof MessageEntry twin
+                                        && twin.request.isPresent()
+                                        && !twin.src.equals(reply.src)
+                                        && twin.content().equals(reply.content())
+                                        && effectsOf(twin).isEmpty()
+                                        && twin.request.get().content().equals(request.content()));
     }
 }

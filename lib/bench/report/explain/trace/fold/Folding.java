@@ -16,6 +16,7 @@ public final class Folding {
 
     /** A reader takes in this many steps at once. */
     public static final int FEW_STEPS = 15;
+
     /** A longer proof lists all operations on a key, and not only those that contradict each other. */
     private static final int MAX_SINGLED_OPERATIONS = 8;
 
@@ -61,23 +62,32 @@ public final class Folding {
     }
 
     private boolean isNeeded(Entry entry) {
-        return choice.decisive.contains(entry) || slice.essential.contains(entry) || slice.has(entry, Role.PROOF)
+        return choice.decisive.contains(entry)
+                || slice.essential.contains(entry)
+                || slice.has(entry, Role.PROOF)
                 || choice.roles().get(entry) == Role.FAILURE;
     }
 
     /** If a request fails, where the last fault has ended. The rounds that follow show why nothing recovers. */
     private long stuckSince() {
-        boolean isRefused = slice.entriesWith(Role.FAILURE)
-                .anyMatch(entry -> entry.isError() || entry.isClientRequest() || entry instanceof Entry.Operation);
-        return !isRefused ? -1 : slice.entries.stream().filter(Entry.Fault.class::isInstance)
-                .flatMap(fault -> ((Entry.Fault) fault).end().stream()).mapToLong(Entry.Moment::position)
-                .max().orElse(-1);
+        boolean isRefused =
+                slice.entriesWith(Role.FAILURE)
+                        .anyMatch(entry ->
+                                entry.isError() || entry.isClientRequest() || entry instanceof Entry.Operation);
+        return !isRefused
+                ? -1
+                : slice.entries.stream()
+                        .filter(Entry.Fault.class::isInstance)
+                        .flatMap(fault -> ((Entry.Fault) fault).end().stream())
+                        .mapToLong(Entry.Moment::position)
+                        .max()
+                        .orElse(-1);
     }
 
     /** The operations that keep their own steps, even if they are like earlier ones. */
     private Set<Op> singledOperations() {
-        Set<Op> singled = new HashSet<>(
-                proof.passes() ? RepeatFolder.withNewAnswers(choice.entries()) : choice.failing);
+        Set<Op> singled =
+                new HashSet<>(proof.passes() ? RepeatFolder.withNewAnswers(choice.entries()) : choice.failing);
         if (proof.invocations.size() <= MAX_SINGLED_OPERATIONS) {
             singled.addAll(proof.invocations);
         }
@@ -88,16 +98,29 @@ public final class Folding {
 
     /** After the last change or mishap, a timer that does nothing shows why nothing is repaired. */
     private List<Fold> idleTimers(List<Fold> others) {
-        long since = others.stream().filter(Folding::bringsChange).mapToLong(fold -> fold.first().position())
-                .max().orElse(0);
-        Map<Map.Entry<String, String>, List<Entry>> byNode = choice.recorded.idle.stream()
-                .filter(entry -> entry.position() > since && precedesFailure(entry))
-                .collect(Collectors.groupingBy(entry -> Map.entry(entry.dest, entry.content()), LinkedHashMap::new,
-                        Collectors.<Entry>toList()));
+        long since =
+                others.stream()
+                        .filter(Folding::bringsChange)
+                        .mapToLong(fold -> fold.first().position())
+                        .max()
+                        .orElse(0);
+        Map<Map.Entry<String, String>, List<Entry>> byNode =
+                choice.recorded.idle.stream()
+                        .filter(entry -> entry.position() > since && precedesFailure(entry))
+                        .collect(
+                                Collectors.groupingBy(
+                                        entry -> Map.entry(entry.dest, entry.content()),
+                                        LinkedHashMap::new,
+                                        Collectors.<Entry>toList()));
         // Nodes share a step if they do the same equally often.
         Map<Map.Entry<String, Integer>, Fold> folds = new LinkedHashMap<>();
-        byNode.values().forEach(own -> folds.computeIfAbsent(Map.entry(own.getFirst().content(), own.size()),
-                _ -> new Fold(Fold.Form.NEW, false, choice.recorded)).entries.addAll(own));
+        byNode.values()
+                .forEach(own ->
+                        folds.computeIfAbsent(
+                                        Map.entry(own.getFirst().content(), own.size()),
+                                        _ -> new Fold(Fold.Form.NEW, false, choice.recorded))
+                                .entries
+                                .addAll(own));
         folds.values().forEach(fold -> fold.entries.sort(Entry.IN_ORDER));
         return List.copyOf(folds.values());
     }
@@ -105,7 +128,8 @@ public final class Folding {
     /** Whether a step before the failure gives the nodes something new to deal with. */
     private static boolean bringsChange(Fold fold) {
         boolean bringsWork = !fold.role().isProof() && isWork(fold.first());
-        return fold.form == Fold.Form.NEW && fold.role() != Role.FAILURE
+        return fold.form == Fold.Form.NEW
+                && fold.role() != Role.FAILURE
                 && (fold.first().isMishap() || !fold.effects().isEmpty() || bringsWork);
     }
 
@@ -115,7 +139,8 @@ public final class Folding {
     }
 
     private boolean precedesFailure(Entry entry) {
-        return entry.position() <= slice.end && !proof.isLeftOut(entry)
+        return entry.position() <= slice.end
+                && !proof.isLeftOut(entry)
                 && (choice.route.isEmpty() || !choice.route.get().isIrrelevant(entry))
                 && (proof.turn.isEmpty() || entry.nanos() < proof.turn.get().nanos());
     }

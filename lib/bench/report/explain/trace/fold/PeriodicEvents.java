@@ -19,6 +19,7 @@ final class PeriodicEvents {
 
     /** Fewer events of one type are shown one by one, and fewer in a stretch of the run join the fold before. */
     private static final int MIN_EVENTS = 6;
+
     /** A field that changes this often, and twice more for each operation, is a timestamp or counts rounds. */
     private static final int MIN_ROUNDS = 4;
 
@@ -27,15 +28,21 @@ final class PeriodicEvents {
 
     private final TurnEntries recorded;
     private final Map<String, List<MessageEntry.Field>> parsed = new HashMap<>();
+
     /** The fields of nodes and of messages that change in each round. */
     private final Set<String> counters = new HashSet<>();
+
     /** An operation has examples of its own, for each receiver. */
     private final Set<List<?>> examples = new HashSet<>();
+
     private final Set<Frame> lines = new HashSet<>();
+
     /** By node, the values that messages have brought. */
     private final Map<String, Set<MessageEntry.Field>> brought = new HashMap<>();
+
     /** The content of the last message of each shape between two servers. */
     private final Map<Shape.Link, List<MessageEntry.Field>> latest = new HashMap<>();
+
     /** All other events since the last request or fault, without their numbers. */
     private final Set<List<?>> seen = new HashSet<>();
 
@@ -57,15 +64,19 @@ final class PeriodicEvents {
                 CauseFinder.chainOf(entry).forEach(this::keep);
             }
         }
-        Map<String, Long> counts = idle.stream()
-                .collect(Collectors.groupingBy(entry -> entry.shape().type(), Collectors.counting()));
+        Map<String, Long> counts =
+                idle.stream().collect(Collectors.groupingBy(entry -> entry.shape().type(), Collectors.counting()));
         idle.removeIf(entry -> counts.get(entry.shape().type()) < MIN_EVENTS);
     }
 
     private void findCounters(List<Entry> entries) {
         long often = MIN_ROUNDS + 2 * entries.stream().filter(PeriodicEvents::beginsOperation).count();
-        Stream<String> ofMessages = MessageEntry.among(entries).filter(message -> !message.isOfClient())
-                .flatMap(message -> fieldsOf(message).stream()).distinct().map(MessageEntry.Field::name);
+        Stream<String> ofMessages =
+                MessageEntry.among(entries)
+                        .filter(message -> !message.isOfClient())
+                        .flatMap(message -> fieldsOf(message).stream())
+                        .distinct()
+                        .map(MessageEntry.Field::name);
         Map<String, Integer> changes = new HashMap<>();
         for (String field : Stream.concat(entries.stream().flatMap(this::changedFields), ofMessages).toList()) {
             if (changes.merge(field, 1, Integer::sum) >= often) {
@@ -88,14 +99,26 @@ final class PeriodicEvents {
             seen.clear();
         }
         Optional<Turn> turn = recorded.turnAt(entry);
-        boolean isFirst = examples.add(entry.owner.operation().isEmpty() ? List.of(entry.shape())
-                : List.of(entry.shape(), entry.owner.operation(), entry.dest));
-        boolean hasNewLine = lines.addAll(Stream.concat(turn.stream().flatMap(it -> it.lines().stream()),
-                recorded.furtherLinesOf(entry).stream()).toList());
-        boolean bringsValue = entry instanceof MessageEntry message && message.hasArrived()
-                && brought.computeIfAbsent(entry.dest, _ -> new HashSet<>()).addAll(contentOf(message));
+        boolean isFirst =
+                examples.add(
+                        entry.owner.operation().isEmpty()
+                                ? List.of(entry.shape())
+                                : List.of(entry.shape(), entry.owner.operation(), entry.dest));
+        boolean hasNewLine =
+                lines.addAll(
+                        Stream.concat(
+                                        turn.stream().flatMap(it -> it.lines().stream()),
+                                        recorded.furtherLinesOf(entry).stream())
+                                .toList());
+        boolean bringsValue =
+                entry instanceof MessageEntry message
+                        && message.hasArrived()
+                        && brought.computeIfAbsent(entry.dest, _ -> new HashSet<>()).addAll(contentOf(message));
         boolean differs = differs(entry);
-        return isFirst || hasNewLine || entry.isOfClient() || entry.isInjected()
+        return isFirst
+                || hasNewLine
+                || entry.isOfClient()
+                || entry.isInjected()
                 || switch (turn.map(Turn::change).orElse(Turn.Change.UNKNOWN)) {
                     case NONE -> differs && !(entry instanceof MessageEntry);
                     case UNKNOWN -> differs || bringsValue;
@@ -108,10 +131,14 @@ final class PeriodicEvents {
         if (!(entry instanceof MessageEntry message)) {
             return seen.add(List.of(entry.src, entry.content().replaceAll("\\d+", "")));
         }
-        List<MessageEntry.Field> content = Stream.concat(Stream.of(message), message.request.stream())
-                .flatMap(each -> contentOf(each).stream()).toList();
-        boolean isUnlikeLast = message.hasArrived() ? !content.equals(latest.put(message.link(), content))
-                : seen.add(List.of(entry.src, message.type(), content));
+        List<MessageEntry.Field> content =
+                Stream.concat(Stream.of(message), message.request.stream())
+                        .flatMap(each -> contentOf(each).stream())
+                        .toList();
+        boolean isUnlikeLast =
+                message.hasArrived()
+                        ? !content.equals(latest.put(message.link(), content))
+                        : seen.add(List.of(entry.src, message.type(), content));
         return isUnlikeLast && !content.isEmpty(); // one heartbeat says what all of them say
     }
 
@@ -146,8 +173,12 @@ final class PeriodicEvents {
         }
         borders.add(lastChange);
         List<Fold> folds = new ArrayList<>();
-        for (List<Entry> stretch : rest.stream().collect(Collectors.groupingBy(
-                entry -> borders.lower(entry.position()), TreeMap::new, Collectors.toList())).values()) {
+        for (List<Entry> stretch :
+                rest.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        entry -> borders.lower(entry.position()), TreeMap::new, Collectors.toList()))
+                        .values()) {
             if (folds.isEmpty() || Math.min(stretch.size(), folds.getLast().entries.size()) >= MIN_EVENTS) {
                 folds.add(new Fold(Fold.Form.PERIODIC, false, recorded));
             }

@@ -17,16 +17,21 @@ public final class Ranking {
 
     /** More than anybody reads. It bounds the work of the replay, and the size of the stored trace. */
     private static final int MAX_STEPS = 200;
+
     /** Of a longer proof, the first steps yield to the causes of the last ones. */
     private static final int MAX_PROOF_STEPS = 12;
+
     /** Enough to put the set-up behind all other steps. */
     private static final int SETUP_PENALTY = 200;
 
     private final Choice choice;
+
     /** The positions of the proof's events. */
     private final NavigableSet<Long> anchors = new TreeSet<>();
+
     /** The ranks before any step counts as essential, by role and then by the distance to the proof. */
     private final SequencedMap<Fold, Integer> plainRanks = new LinkedHashMap<>();
+
     /** The best step that has executed each line. */
     private final Set<Fold> covering;
 
@@ -34,8 +39,10 @@ public final class Ranking {
         this.choice = choice;
         choice.slice.entriesWith(Role.PROOF).forEach(entry -> anchors.add(entry.position()));
         Map<Shape, Integer> counts = new HashMap<>();
-        List<Fold> nearestFirst = folds.stream()
-                .sorted(Comparator.comparing(Fold::role).thenComparingLong(this::distanceToProof)).toList();
+        List<Fold> nearestFirst =
+                folds.stream()
+                        .sorted(Comparator.comparing(Fold::role).thenComparingLong(this::distanceToProof))
+                        .toList();
         for (Fold fold : nearestFirst) {
             int nearerEquals = fold.role().isProof() ? 0 : counts.merge(fold.first().shape(), 1, Integer::sum) - 1;
             plainRanks.put(fold, byWrite(fold, byRole(fold) + nearerEquals));
@@ -54,10 +61,12 @@ public final class Ranking {
         List<Fold> all = List.copyOf(plainRanks.keySet());
         List<Fold> withoutLogs = all.stream().filter(fold -> !isPlainLog(fold)).toList();
         boolean dropsLogs = all.size() > Trace.MAX_WHOLE_STEPS && withoutLogs.size() <= Trace.MAX_WHOLE_STEPS;
-        return (dropsLogs ? withoutLogs : all).stream()
-                .sorted(Comparator.comparingInt(fold -> fold.role().isProof() ? 0 : rankOf(fold)))
-                .limit(MAX_STEPS + anchors.size())
-                .sorted(Comparator.comparing(Fold::first, Entry.IN_ORDER)).toList();
+        return (dropsLogs ? withoutLogs : all)
+                .stream()
+                        .sorted(Comparator.comparingInt(fold -> fold.role().isProof() ? 0 : rankOf(fold)))
+                        .limit(MAX_STEPS + anchors.size())
+                        .sorted(Comparator.comparing(Fold::first, Entry.IN_ORDER))
+                        .toList();
     }
 
     private static boolean isPlainLog(Fold fold) {
@@ -89,8 +98,8 @@ public final class Ranking {
         } else if (fold.hasAny(choice.decisive)) {
             return Math.min(rank, Rank.of(Role.PROOF));
         }
-        boolean isUnrelated = !fold.role().isProof() && !fold.first().isFault()
-                && !choice.route.get().spans(fold.first());
+        boolean isUnrelated =
+                !fold.role().isProof() && !fold.first().isFault() && !choice.route.get().spans(fold.first());
         return isUnrelated ? rank + Rank.PER_ROLE : rank;
     }
 
@@ -109,11 +118,15 @@ public final class Ranking {
     /** In events. A fault has no distance if it lasts until an event of the proof. */
     private long distanceToProof(Fold fold) {
         long position = fold.first().position();
-        if (fold.first() instanceof Entry.Fault fault && fault.end().isPresent()
+        if (fold.first() instanceof Entry.Fault fault
+                && fault.end().isPresent()
                 && !anchors.subSet(position, fault.end().get().position()).isEmpty()) {
             return 0;
         }
-        return Stream.of(anchors.floor(position), anchors.ceiling(position)).filter(Objects::nonNull)
-                .mapToLong(anchor -> Math.abs(anchor - position)).min().orElse(0);
+        return Stream.of(anchors.floor(position), anchors.ceiling(position))
+                .filter(Objects::nonNull)
+                .mapToLong(anchor -> Math.abs(anchor - position))
+                .min()
+                .orElse(0);
     }
 }

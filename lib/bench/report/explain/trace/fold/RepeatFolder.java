@@ -16,6 +16,7 @@ import bench.report.explain.trace.timeline.TurnEntries;
 final class RepeatFolder {
     /** Fewer operations are shown one by one, because their values or their order may decide. */
     private static final int MIN_SERIES = 4;
+
     /** What tells the entries of a map apart, and the nodes, in the path of a field. */
     private static final Pattern KEYS = Pattern.compile("^[^.]*|\\[.*]");
 
@@ -24,13 +25,17 @@ final class RepeatFolder {
     private final Set<Fold> result;
     private final List<Op> series = new ArrayList<>();
 
-    private record Manner(Set<Shape> shapes, Set<Frame> lines, Set<String> fields) { }
+    private record Manner(Set<Shape> shapes, Set<Frame> lines, Set<String> fields) {}
 
     private RepeatFolder(List<Fold> folds, TurnEntries recorded) {
         this.recorded = recorded;
         this.result = new LinkedHashSet<>(folds);
-        folds.forEach(fold -> fold.first().owner.operation()
-                .ifPresent(operation -> byOperation.computeIfAbsent(operation, _ -> new ArrayList<>()).add(fold)));
+        folds.forEach(fold ->
+                fold.first()
+                        .owner
+                        .operation()
+                        .ifPresent(
+                                operation -> byOperation.computeIfAbsent(operation, _ -> new ArrayList<>()).add(fold)));
     }
 
     /**
@@ -43,7 +48,8 @@ final class RepeatFolder {
         for (Fold fold : folds) {
             Optional<Op> operation = fold.first().owner.operation();
             if (operation.isPresent() && like.byOperation.get(operation.get()).getFirst() == fold) {
-                if (known.add(like.mannerOf(operation.get())) || singled.contains(operation.get())
+                if (known.add(like.mannerOf(operation.get()))
+                        || singled.contains(operation.get())
                         || !fold.first().isClientRequest()) {
                     like.endSeries();
                 } else {

@@ -9,10 +9,13 @@ import bench.report.explain.trace.Trace.Code;
 public final class CodeExcerpts {
     /** The condition or the loop that decides about a send is rarely further from it. */
     public static final int LINES_AROUND_A_SEND = 3;
+
     /** So few lines take hardly more room than the mark of a gap. */
     private static final int MAX_BRIDGED_LINES = 2;
+
     /** In a narrower window, the terminal has to break the rows. */
     private static final int MIN_CODE_COLUMNS = 20;
+
     private static final Pattern ONLY_BRACKETS = Pattern.compile("[\\s{}()\\[\\];,]*");
 
     private final Map<Frame, String> code = new HashMap<>();
@@ -39,8 +42,10 @@ public final class CodeExcerpts {
         bridged(around(wanted, context)).stream()
                 .collect(Collectors.groupingBy(Frame::file, TreeMap::new, Collectors.toList()))
                 .forEach((file, lines) -> {
-                    String heading = "  " + Printable.text(file)
-                            + (rows.isEmpty() && !caption.isEmpty() ? " (" + caption + ")" : "");
+                    String heading =
+                            "  "
+                                    + Printable.text(file)
+                                    + (rows.isEmpty() && !caption.isEmpty() ? " (" + caption + ")" : "");
                     int room = Math.max(MIN_CODE_COLUMNS, columns);
                     rows.addAll(RowBreaker.rows(heading, room, room));
                     rows.addAll(rowsOfFile(lines));
@@ -55,8 +60,11 @@ public final class CodeExcerpts {
 
     /** These lines, and the statements among their neighbours. */
     List<Frame> around(Collection<Frame> wanted, int context) {
-        return wanted.stream().flatMap(line -> range(line.file(), line.line() - context, line.line() + context)
-                .filter(near -> near.equals(line) || hasStatement(near))).toList();
+        return wanted.stream()
+                .flatMap(line ->
+                        range(line.file(), line.line() - context, line.line() + context)
+                                .filter(near -> near.equals(line) || hasStatement(near)))
+                .toList();
     }
 
     /** These lines, and those in small gaps between them, as far as their text is known. */
@@ -64,7 +72,8 @@ public final class CodeExcerpts {
         NavigableSet<Frame> lines = new TreeSet<>(Comparator.comparing(Frame::file).thenComparingInt(Frame::line));
         wanted.stream().filter(code::containsKey).forEach(lines::add);
         for (Frame line : List.copyOf(lines)) {
-            if (lines.higher(line) instanceof Frame next && next.file().equals(line.file())
+            if (lines.higher(line) instanceof Frame next
+                    && next.file().equals(line.file())
                     && next.line() - line.line() - 1 <= MAX_BRIDGED_LINES) {
                 range(line.file(), line.line(), next.line()).filter(code::containsKey).forEach(lines::add);
             }
@@ -77,10 +86,19 @@ public final class CodeExcerpts {
     }
 
     private List<String> rowsOfFile(List<Frame> lines) {
-        int commonIndent = lines.stream().map(code::get).filter(text -> !text.isBlank())
-                .mapToInt(CodeExcerpts::indentOf).min().orElse(0);
-        String margin = "  %" + lines.stream().mapToInt(line -> label(line).length()).reduce(1, Math::max) + "s  %"
-                + Integer.toString(lines.getLast().line()).length() + "s ";
+        int commonIndent =
+                lines.stream()
+                        .map(code::get)
+                        .filter(text -> !text.isBlank())
+                        .mapToInt(CodeExcerpts::indentOf)
+                        .min()
+                        .orElse(0);
+        String margin =
+                "  %"
+                        + lines.stream().mapToInt(line -> label(line).length()).reduce(1, Math::max)
+                        + "s  %"
+                        + Integer.toString(lines.getLast().line()).length()
+                        + "s ";
         String emptyMargin = margin.formatted("", "");
         int room = Math.max(MIN_CODE_COLUMNS, columns - (emptyMargin + "| ").length());
         List<String> rows = new ArrayList<>();

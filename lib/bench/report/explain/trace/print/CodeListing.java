@@ -23,9 +23,12 @@ import bench.report.explain.trace.Trace.Step;
 final class CodeListing {
     /** If the steps have executed at most this many lines, the program may never have set up the handler they need. */
     private static final int FEW_LINES = 4;
+
     /** More numbers would push the code to the right. */
     private static final int MAX_STEPS_IN_MARGIN = 3;
+
     private static final Pattern NAME = Pattern.compile("\\w+");
+
     /** The variable of an assignment. {@code this.node = node} does not count, because it only hands a value on. */
     private static final Pattern ASSIGNED_NAME = Pattern.compile("\\b(\\w+)(?= *:?=(?![=>]| *\\1;?$))");
 
@@ -35,6 +38,7 @@ final class CodeListing {
     private final boolean hasOnlySends;
     private final Map<Frame, Code> code = new HashMap<>();
     private final CodeExcerpts excerpts;
+
     /** The lines of rule 1, without their neighbours. */
     private final List<Frame> executed;
 
@@ -50,16 +54,20 @@ final class CodeListing {
             step.execution().source().ifPresent(this::addCode);
         }
         this.excerpts = new CodeExcerpts(code.values(), labels(), columns);
-        Stream<Step> work = Stream.concat(this.shown.stream().filter(CodeListing::isWork),
-                failsWithoutHandler() ? setupSteps() : Stream.empty());
-        this.executed = Stream.concat(marked.stream(), work.flatMap(Step::allLines).filter(excerpts::hasStatement))
-                .distinct().toList();
+        Stream<Step> work =
+                Stream.concat(
+                        this.shown.stream().filter(CodeListing::isWork),
+                        failsWithoutHandler() ? setupSteps() : Stream.empty());
+        this.executed =
+                Stream.concat(marked.stream(), work.flatMap(Step::allLines).filter(excerpts::hasStatement))
+                        .distinct()
+                        .toList();
     }
 
     List<String> rows() {
         List<Frame> setup = decidingSetup();
-        List<Frame> lines = new ArrayList<>(
-                excerpts.around(executed, hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : 1));
+        List<Frame> lines =
+                new ArrayList<>(excerpts.around(executed, hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : 1));
         lines.addAll(setup);
         lines.addAll(outlined(setup));
         String heading = "steps on the left" + (shown.size() < trace.steps().size() ? ", also some left out" : "");
@@ -68,9 +76,13 @@ final class CodeListing {
 
     /** Whether the failing message has executed no line at all. */
     private boolean failsWithoutHandler() {
-        return trace.coverage() == Coverage.EXECUTED && marked.isEmpty() && shown.stream().anyMatch(step ->
-                step.role() == Trace.Role.FAILURE && !step.place().messages().isEmpty()
-                        && step.allLines().findAny().isEmpty());
+        return trace.coverage() == Coverage.EXECUTED
+                && marked.isEmpty()
+                && shown.stream()
+                        .anyMatch(step ->
+                                step.role() == Trace.Role.FAILURE
+                                        && !step.place().messages().isEmpty()
+                                        && step.allLines().findAny().isEmpty());
     }
 
     /** A step of the set-up counts like any other if it is a part of the proof, or its handler has changed a field. */
@@ -91,11 +103,14 @@ final class CodeListing {
     private void addCode(SourceExcerpt excerpt) {
         Map<Frame, String> lines = new LinkedHashMap<>();
         excerpt.code().forEach(text -> lines.put(new Frame(excerpt.file(), excerpt.firstLine() + lines.size()), text));
-        int indent = lines.keySet().stream().filter(code::containsKey)
-                .mapToInt(line -> CodeExcerpts.indentOf(code.get(line).text()) - CodeExcerpts.indentOf(lines.get(line)))
-                .reduce(0, Math::max);
-        lines.forEach((line, text) ->
-                code.putIfAbsent(line, new Code(line.file(), line.line(), " ".repeat(indent) + text)));
+        int indent =
+                lines.keySet().stream()
+                        .filter(code::containsKey)
+                        .mapToInt(line ->
+                                CodeExcerpts.indentOf(code.get(line).text()) - CodeExcerpts.indentOf(lines.get(line)))
+                        .reduce(0, Math::max);
+        lines.forEach(
+                (line, text) -> code.putIfAbsent(line, new Code(line.file(), line.line(), " ".repeat(indent) + text)));
     }
 
     /** The lines of rule 2. A deadlock needs none, because its waits are its whole cause. */
@@ -104,8 +119,9 @@ final class CodeListing {
             return List.of();
         }
         List<Frame> setup = setupSteps().flatMap(Step::allLines).filter(excerpts::hasStatement).toList();
-        boolean knowsAllHandlers = trace.coverage() == Coverage.EXECUTED
-                || trace.coverage() == Coverage.WITH_READ_LOOP && !shows(Kind.TASK);
+        boolean knowsAllHandlers =
+                trace.coverage() == Coverage.EXECUTED
+                        || trace.coverage() == Coverage.WITH_READ_LOOP && !shows(Kind.TASK);
         if (knowsAllHandlers && marked.isEmpty() && executed.size() <= FEW_LINES) {
             return setup;
         }
@@ -117,8 +133,11 @@ final class CodeListing {
     private List<Frame> outlined(List<Frame> decidingSetup) {
         List<Frame> lines = new ArrayList<>(executed);
         if (!hasOnlySends) {
-            List<Frame> ofHandlers = setupSteps().flatMap(Step::allLines)
-                    .filter(line -> outlineOf(line).filter(outline -> !outline.inMain()).isPresent()).toList();
+            List<Frame> ofHandlers =
+                    setupSteps()
+                            .flatMap(Step::allLines)
+                            .filter(line -> outlineOf(line).filter(outline -> !outline.inMain()).isPresent())
+                            .toList();
             lines.addAll(decidingSetup);
             lines.addAll(excerpts.around(ofHandlers, 1));
         }
@@ -174,9 +193,12 @@ final class CodeListing {
             step.allLines().forEach(line -> numbers.computeIfAbsent(line, _ -> new TreeSet<>()).add(number));
         }
         Map<Frame, String> labels = new HashMap<>();
-        numbers.forEach((line, own) -> labels.put(line, own.size() > MAX_STEPS_IN_MARGIN
-                ? own.first() + ",…," + own.last()
-                : own.stream().map(String::valueOf).collect(Collectors.joining(","))));
+        numbers.forEach((line, own) ->
+                labels.put(
+                        line,
+                        own.size() > MAX_STEPS_IN_MARGIN
+                                ? own.first() + ",…," + own.last()
+                                : own.stream().map(String::valueOf).collect(Collectors.joining(","))));
         return labels;
     }
 }

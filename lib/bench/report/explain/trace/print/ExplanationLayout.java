@@ -19,14 +19,15 @@ public final class ExplanationLayout {
     private ExplanationLayout(Explanation explanation, StepSelection steps, int maxListingLines) {
         this.explanation = explanation;
         this.table = new TraceTable(explanation.trace(), explanation.sourceBesideTrace(), steps);
-        this.hasListing = !steps.steps().isEmpty()
-                && table.listing(TraceTable.COUNTED_COLUMNS).size() <= maxListingLines;
+        this.hasListing =
+                !steps.steps().isEmpty() && table.listing(TraceTable.COUNTED_COLUMNS).size() <= maxListingLines;
     }
 
     public static ExplanationLayout ofFailure(Explanation failure) {
         Trace trace = failure.trace();
         ExplanationLayout usual = new ExplanationLayout(failure, StepSelection.byRank(trace), Integer.MAX_VALUE);
-        return usual.lineCount() <= MAX_LINES ? usual
+        return usual.lineCount() <= MAX_LINES
+                ? usual
                 : new ExplanationLayout(failure, StepSelection.ofProof(trace), MAX_LINES);
     }
 

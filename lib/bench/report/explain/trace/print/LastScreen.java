@@ -16,8 +16,10 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
 
     /** A screen has 40 rows. Eight of them are left for the commands that follow, which may wrap. */
     public static final int ROWS = 32;
+
     /** Usually the request that fails, and what came before it. */
     private static final int STEPS_BEFORE_FAILURE = 2;
+
     /** The first row of a step has its number and its time, and a mark if it fails. */
     private static final Pattern STEP = Pattern.compile("[✗ ] +\\d+ +\\d+\\.\\d+  .*");
 
@@ -52,14 +54,15 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
     /** The last failing step and those just before it, if later steps push them out of this many rows. */
     private List<String> hiddenFailure(int room) {
         List<String> steps = steps();
-        List<Integer> starts = IntStream.range(0, steps.size()).filter(row -> STEP.matcher(steps.get(row)).matches())
-                .boxed().toList();
+        List<Integer> starts =
+                IntStream.range(0, steps.size()).filter(row -> STEP.matcher(steps.get(row)).matches()).boxed().toList();
         int failing = starts.indexOf(failingRow(steps));
         if (failing < 0 || failing == starts.size() - 1) {
             return List.of();
         }
         int first = starts.get(Math.max(0, failing - STEPS_BEFORE_FAILURE));
-        return steps.size() - first <= room ? List.of()
+        return steps.size() - first <= room
+                ? List.of()
                 : Stream.concat(Stream.of(""), steps.subList(first, starts.get(failing + 1)).stream()).toList();
     }
 
@@ -93,7 +96,9 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
     }
 
     private static int emptyRowAfter(int start, List<String> rows) {
-        return IntStream.range(start, rows.size()).filter(row -> rows.get(row).isBlank()).findFirst()
+        return IntStream.range(start, rows.size())
+                .filter(row -> rows.get(row).isBlank())
+                .findFirst()
                 .orElse(rows.size());
     }
 

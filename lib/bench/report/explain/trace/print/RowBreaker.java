@@ -6,13 +6,14 @@ import bench.base.text.Printable;
 /** Breaks a step or a line of code into rows. Unlike prose, these can go on for a whole row without a blank. */
 final class RowBreaker {
     private static final String INDENT = "    ";
+
     /** Before a reply or an outcome, at a blank, and after a comma. A value stays with its count. */
     private static final List<Pattern> GOOD_BREAKS =
             Stream.of(" ⇒| \\((?!\\d+×\\))", " (?!\\(\\d+×\\))", "(?<=,)").map(Pattern::compile).toList();
+
     private static final Pattern OUTSIDE_A_WORD = Pattern.compile("(?U) |(?<=[^\\w.\"'-])|(?=\\.\\p{L})");
 
-    private RowBreaker() {
-    }
+    private RowBreaker() {}
 
     /** All rows but the first are indented. A word is only broken if it is longer than its row. */
     static List<String> rows(String text, int firstColumns, int columns) {
@@ -43,7 +44,11 @@ final class RowBreaker {
     }
 
     private static int last(Pattern place, String text, int limit) {
-        return place.matcher(text).results().mapToInt(MatchResult::start).takeWhile(start -> start <= limit).max()
+        return place.matcher(text)
+                .results()
+                .mapToInt(MatchResult::start)
+                .takeWhile(start -> start <= limit)
+                .max()
                 .orElse(0);
     }
 }

@@ -19,8 +19,10 @@ final class StepRows {
     private final boolean namesFiles;
     private final String head;
     private final int indent;
+
     /** The names that several files have. Those files are named by their paths. */
     private final Set<String> ambiguousNames;
+
     private final int placeColumns;
 
     /** @param namesFiles false to give only the number of each line */
@@ -28,13 +30,24 @@ final class StepRows {
         this.trace = trace;
         this.columns = columns;
         this.namesFiles = namesFiles;
-        this.head = "%s %" + Integer.toString(trace.steps().size()).length() + "s  %"
-                + widest(trace.steps().stream().map(step -> Times.exact(step.place().nanos()))) + "s  %-"
-                + widest(trace.steps().stream().map(step -> step.wording().actors())) + "s  ";
+        this.head =
+                "%s %"
+                        + Integer.toString(trace.steps().size()).length()
+                        + "s  %"
+                        + widest(trace.steps().stream().map(step -> Times.exact(step.place().nanos())))
+                        + "s  %-"
+                        + widest(trace.steps().stream().map(step -> step.wording().actors()))
+                        + "s  ";
         this.indent = head.formatted(" ", "", "", "").length();
         Set<String> names = new HashSet<>();
-        this.ambiguousNames = trace.steps().stream().flatMap(Step::namedLines).map(Frame::file).distinct()
-                .map(StepRows::nameOf).filter(name -> !names.add(name)).collect(Collectors.toSet());
+        this.ambiguousNames =
+                trace.steps().stream()
+                        .flatMap(Step::namedLines)
+                        .map(Frame::file)
+                        .distinct()
+                        .map(StepRows::nameOf)
+                        .filter(name -> !names.add(name))
+                        .collect(Collectors.toSet());
         this.placeColumns = widest(trace.steps().stream().flatMap(Step::namedLines).map(this::place));
     }
 
@@ -46,13 +59,20 @@ final class StepRows {
     List<String> of(Step step) {
         Optional<Frame> source = step.execution().source().map(SourceExcerpt::frame);
         List<String> changes = step.execution().changes();
-        List<Optional<Frame>> changedAt = changes.stream()
-                .map(change -> Optional.ofNullable(step.execution().changedAt().get(change))).toList();
-        String start = head.formatted(step.role() == Trace.Role.FAILURE ? "✗" : " ", trace.steps().indexOf(step) + 1,
-                Times.exact(step.place().nanos()), step.wording().actors());
-        String text = step.wording().text() + (step.wording().reply().isEmpty() ? "" : " ⇒ " + step.wording().reply())
-                + (step.wording().outcome().isEmpty() ? "" : " (" + step.wording().outcome() + ")");
-        if (step.execution().changes().size() == 1 && changedAt.equals(List.of(source))
+        List<Optional<Frame>> changedAt =
+                changes.stream().map(change -> Optional.ofNullable(step.execution().changedAt().get(change))).toList();
+        String start =
+                head.formatted(
+                        step.role() == Trace.Role.FAILURE ? "✗" : " ",
+                        trace.steps().indexOf(step) + 1,
+                        Times.exact(step.place().nanos()),
+                        step.wording().actors());
+        String text =
+                step.wording().text()
+                        + (step.wording().reply().isEmpty() ? "" : " ⇒ " + step.wording().reply())
+                        + (step.wording().outcome().isEmpty() ? "" : " (" + step.wording().outcome() + ")");
+        if (step.execution().changes().size() == 1
+                && changedAt.equals(List.of(source))
                 && Printable.width(text + CHANGE + changes.getFirst()) <= room(source)) {
             return cell(start, text + CHANGE + changes.getFirst(), source);
         }
@@ -84,14 +104,19 @@ final class StepRows {
         List<String> rows = wrap(text, room(line));
         rows.replaceAll(" ".repeat(indent)::concat);
         rows.set(0, start + rows.getFirst().substring(indent));
-        line.map(this::place).ifPresent(place -> {
-            String margin = " ".repeat(Math.max(0, columns - placeColumns));
-            if (isNarrow()) {
-                rows.add(margin + place);
-            } else {
-                rows.set(0, rows.getFirst() + " ".repeat(margin.length() - Printable.width(rows.getFirst())) + place);
-            }
-        });
+        line.map(this::place)
+                .ifPresent(place -> {
+                    String margin = " ".repeat(Math.max(0, columns - placeColumns));
+                    if (isNarrow()) {
+                        rows.add(margin + place);
+                    } else {
+                        rows.set(
+                                0,
+                                rows.getFirst()
+                                        + " ".repeat(margin.length() - Printable.width(rows.getFirst()))
+                                        + place);
+                    }
+                });
         return rows;
     }
 

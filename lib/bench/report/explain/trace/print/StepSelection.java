@@ -16,12 +16,16 @@ record StepSelection(Set<Step> steps, boolean marksGaps) {
 
     /** Of a large run, most steps are far from the failure. */
     private static final int MIN_SELECTED_STEPS = 15;
+
     /** Beside the essential steps, there is room for a few that led to them, such as a competing write. */
     private static final int MIN_CAUSES = 3;
+
     /** The way of a write to a majority and out of it again, with a change of the leader in between. */
     private static final int MIN_TRAIL_STEPS = 30;
+
     /** If the step that causes a failure is not in its proof, it is mostly among this many before the failure. */
     private static final int LAST_STEPS = 10;
+
     /** Among the last steps, these are printed, but do not count. */
     private static final Set<Kind> UNCOUNTED = EnumSet.of(Kind.LOG, Kind.SETUP, Kind.SERIES, Kind.PERIODIC);
 
@@ -31,9 +35,12 @@ record StepSelection(Set<Step> steps, boolean marksGaps) {
 
     /** Every step of a small run, and the most important ones of a large run. */
     static StepSelection byRank(Trace trace) {
-        return new StepSelection(trace.byRank().stream()
-                .sorted(Comparator.comparing(step -> step.role() != Role.FAILURE))
-                .limit(room(trace)).collect(Collectors.toSet()), false);
+        return new StepSelection(
+                trace.byRank().stream()
+                        .sorted(Comparator.comparing(step -> step.role() != Role.FAILURE))
+                        .limit(room(trace))
+                        .collect(Collectors.toSet()),
+                false);
     }
 
     private static int room(Trace trace) {
@@ -42,8 +49,10 @@ record StepSelection(Set<Step> steps, boolean marksGaps) {
         return switch (trace.extent()) {
             case WHOLE -> Trace.MAX_WHOLE_STEPS;
             case LONG -> trace.namesStoringSteps() ? ofTrail : Trace.MAX_WHOLE_STEPS;
-            case SELECTION -> trace.trail().isPresent() ? ofTrail
-                    : Math.clamp(essential + MIN_CAUSES, MIN_SELECTED_STEPS, Trace.MAX_WHOLE_STEPS);
+            case SELECTION ->
+                    trace.trail().isPresent()
+                            ? ofTrail
+                            : Math.clamp(essential + MIN_CAUSES, MIN_SELECTED_STEPS, Trace.MAX_WHOLE_STEPS);
         };
     }
 
@@ -54,7 +63,8 @@ record StepSelection(Set<Step> steps, boolean marksGaps) {
      */
     static StepSelection ofProof(Trace trace) {
         Set<Step> steps = new HashSet<>(lastSteps(trace));
-        byRank(trace).steps.stream().filter(step -> step.role().isProof() || step.rank() <= Rank.TRAIL)
+        byRank(trace).steps.stream()
+                .filter(step -> step.role().isProof() || step.rank() <= Rank.TRAIL)
                 .forEach(steps::add);
         trace.steps().stream().filter(step -> step.kind() == Kind.FAULT).forEach(steps::add);
         return new StepSelection(steps, true);

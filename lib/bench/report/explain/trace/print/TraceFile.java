@@ -40,8 +40,10 @@ public record TraceFile(Path file) {
         } catch (IOException e) {
             return "what is left out could not be stored: " + Store.reason(e);
         }
-        return "%s (%s%s)".formatted(context.shown(file),
-                Nouns.count(explanation.trace().steps().size(), "step"),
-                explanation.trace().listing().isEmpty() ? "" : ", with the code");
+        return "%s (%s%s)"
+                .formatted(
+                        context.shown(file),
+                        Nouns.count(explanation.trace().steps().size(), "step"),
+                        explanation.trace().listing().isEmpty() ? "" : ", with the code");
     }
 }

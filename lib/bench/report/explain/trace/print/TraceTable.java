@@ -68,8 +68,11 @@ record TraceTable(Trace trace, List<SourceExcerpt> ofFinding, StepSelection sele
         }
         rows.addAll(gapRow(withFiles, gap));
         if (hasAllSteps() ? trace.extent() == Extent.SELECTION : !selection.marksGaps()) {
-            String note = "  (%s of a run with %s; the report has the rest)".formatted(
-                    Nouns.count(selection.steps().size(), "step"), Nouns.count(trace.messageCount(), "message"));
+            String note =
+                    "  (%s of a run with %s; the report has the rest)"
+                            .formatted(
+                                    Nouns.count(selection.steps().size(), "step"),
+                                    Nouns.count(trace.messageCount(), "message"));
             rows.addAll(RowBreaker.rows(note, columns, columns));
         }
         return rows;
@@ -104,8 +107,9 @@ record TraceTable(Trace trace, List<SourceExcerpt> ofFinding, StepSelection sele
     }
 
     private boolean hasOneFile() {
-        Stream<Frame> lines = Stream.concat(trace.steps().stream().flatMap(Step::allLines),
-                ofFinding.stream().map(SourceExcerpt::frame));
+        Stream<Frame> lines =
+                Stream.concat(
+                        trace.steps().stream().flatMap(Step::allLines), ofFinding.stream().map(SourceExcerpt::frame));
         return lines.map(Frame::file).distinct().count() == 1;
     }
 }

@@ -11,22 +11,30 @@ import bench.node.stack.Stall;
 import bench.report.explain.trace.Trace;
 
 /** Something that a trace can show: an event of the journal, or what a replay has recorded between two of them. */
-public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault, Entry.NodeChange, Entry.PowerLoss,
-        Entry.Operation, Entry.Replayed {
+public abstract sealed class Entry
+        permits MessageEntry,
+                Entry.Log,
+                Entry.Fault,
+                Entry.NodeChange,
+                Entry.PowerLoss,
+                Entry.Operation,
+                Entry.Replayed {
 
-    public static final Comparator<Entry> IN_ORDER = Comparator.comparingLong(Entry::position)
-            .thenComparing(entry -> !(entry instanceof Replayed)).thenComparingLong(Entry::nanos)
-            .thenComparingInt(entry -> entry instanceof Replayed replayed ? replayed.order : 0);
+    public static final Comparator<Entry> IN_ORDER =
+            Comparator.comparingLong(Entry::position)
+                    .thenComparing(entry -> !(entry instanceof Replayed))
+                    .thenComparingLong(Entry::nanos)
+                    .thenComparingInt(entry -> entry instanceof Replayed replayed ? replayed.order : 0);
 
     /** The sender and the receiver of a message. For other events, both are the node, or empty for the nemesis. */
     public final String src;
+
     public final String dest;
     public final Moment begin;
     public final Owner owner;
 
     /** @param position the number of an event in the journal */
-    public record Moment(long position, long nanos) {
-    }
+    public record Moment(long position, long nanos) {}
 
     Entry(String src, String dest, Moment begin, Owner owner) {
         this.src = src;
@@ -54,8 +62,10 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
             case Log _ -> Trace.Kind.LOG;
             case Fault _, NodeChange _, PowerLoss _ -> Trace.Kind.FAULT;
             case Operation _ -> Trace.Kind.OPERATION;
-            case Replayed replayed -> replayed.activity instanceof Waits(var chain) && chain.isCycle()
-                    ? Trace.Kind.DEADLOCK : Trace.Kind.TASK;
+            case Replayed replayed ->
+                    replayed.activity instanceof Waits(var chain) && chain.isCycle()
+                            ? Trace.Kind.DEADLOCK
+                            : Trace.Kind.TASK;
         };
     }
 
@@ -68,19 +78,27 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
             case NodeChange change -> change.event.toString();
             case PowerLoss loss -> loss.events.toString();
             case Operation operation -> operation.op.toString();
-            case Replayed replayed -> switch (replayed.activity) {
-                case Runs(Turn turn) -> List.of(turn.cause(), turn.lines(), turn.timeout()).toString();
-                case Waits(WaitGraph.Chain chain) -> chain.first().waitsFor().toString();
-                case Stalls(Stall stall) -> stall.toString();
-            };
+            case Replayed replayed ->
+                    switch (replayed.activity) {
+                        case Runs(Turn turn) -> List.of(turn.cause(), turn.lines(), turn.timeout()).toString();
+                        case Waits(WaitGraph.Chain chain) -> chain.first().waitsFor().toString();
+                        case Stalls(Stall stall) -> stall.toString();
+                    };
         };
     }
 
     public final Shape shape() {
         return switch (this) {
-            case MessageEntry message -> new Shape(getClass(), message.type(), message.hasArrived(), message.loss(),
-                    message.isDelayed(), message.isCopy, !message.surprise.isEmpty(),
-                    message.reply.map(MessageEntry::type));
+            case MessageEntry message ->
+                    new Shape(
+                            getClass(),
+                            message.type(),
+                            message.hasArrived(),
+                            message.loss(),
+                            message.isDelayed(),
+                            message.isCopy,
+                            !message.surprise.isEmpty(),
+                            message.reply.map(MessageEntry::type));
             case Log _, Operation _ -> new Shape(getClass(), isError() ? "error" : "");
             case Fault fault -> new Shape(getClass(), fault.event.name());
             case NodeChange change -> new Shape(getClass(), change.event.state().name());
@@ -122,14 +140,16 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
 
     /** Whether a line of a scenario can make it happen: a fault, or a message that is lost, late or duplicated. */
     public final boolean isInjected() {
-        return isFault() || this instanceof MessageEntry message
-                && (message.isLate || message.isCopy || message.loss().equals(Optional.of(Event.Loss.LOSS)));
+        return isFault()
+                || this instanceof MessageEntry message
+                        && (message.isLate || message.isCopy || message.loss().equals(Optional.of(Event.Loss.LOSS)));
     }
 
     /** Whether it wakes the node for this turn, is the turn, or is sent in it. */
     public final boolean isOf(Violation.NodeTurn turn) {
         boolean arrives = this instanceof MessageEntry message && message.hasArrived() && dest.equals(turn.node());
-        return arrives ? nanos() == turn.nanos()
+        return arrives
+                ? nanos() == turn.nanos()
                 : !(this instanceof Log) && src.equals(turn.node()) && begin.nanos == turn.nanos();
     }
 
@@ -143,11 +163,14 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
 
     /** What a node has printed on stderr in one step. */
     public static final class Log extends Entry {
-        private static final Pattern ERROR = Pattern.compile("(?i)error|exception|^\\[handler]"
-                + "|\\b(?:err\\b|fail|fatal|panic|cannot|can't|could not|couldn't|unable to)");
+        private static final Pattern ERROR =
+                Pattern.compile(
+                        "(?i)error|exception|^\\[handler]"
+                                + "|\\b(?:err\\b|fail|fatal|panic|cannot|can't|could not|couldn't|unable to)");
 
         /** Its most serious line. */
         public final Event.Log event;
+
         public final List<String> lines;
         private final Optional<MessageEntry> cause;
         private final boolean isError;
@@ -186,6 +209,7 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
     /** The start of a fault. */
     public static final class Fault extends Entry {
         public final Event.Fault event;
+
         /** Where it ends, or where the next one of its kind replaces it. */
         Optional<Moment> end = Optional.empty();
 
@@ -202,6 +226,7 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
     /** A node restarts, goes deaf, or crashes. */
     public static final class NodeChange extends Entry {
         public final Event.NodeChange event;
+
         /** What a node gets first after its start. */
         Optional<MessageEntry> init = Optional.empty();
 
@@ -249,6 +274,7 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
     /** What only a replay shows. It comes before the event of the journal whose position it has. */
     public static final class Replayed extends Entry {
         public final Activity activity;
+
         /** Decides among those at one moment. */
         private final int order;
 
@@ -264,17 +290,13 @@ public abstract sealed class Entry permits MessageEntry, Entry.Log, Entry.Fault,
         }
     }
 
-    public sealed interface Activity {
-    }
+    public sealed interface Activity {}
 
     /** A timer fires, a task goes on after a wait, or a node reads a message that has lain in its inbox. */
-    public record Runs(Turn turn) implements Activity {
-    }
+    public record Runs(Turn turn) implements Activity {}
 
     /** A task waits for a lock, or blocks its node. */
-    public record Waits(WaitGraph.Chain chain) implements Activity {
-    }
+    public record Waits(WaitGraph.Chain chain) implements Activity {}
 
-    public record Stalls(Stall stall) implements Activity {
-    }
+    public record Stalls(Stall stall) implements Activity {}
 }

@@ -27,12 +27,16 @@ public record LineUse(Set<Frame> plumbing, Set<Frame> ofStart, Map<Frame, Set<St
         });
         // A line that sets a timer during init can also be the whole function of that timer.
         linesOf(turns, turn -> turn.cause() == Cause.TIMER && turn.lines().size() == 1)
-                .filter(line -> !types.containsKey(line)).forEach(plumbing::remove);
+                .filter(line -> !types.containsKey(line))
+                .forEach(plumbing::remove);
         Set<Frame> ofStart = new LinkedHashSet<>(linesOf(turns, turn -> turn.cause() == Cause.START).toList());
         if (hasOwnLoop) { // a line that registers a lambda also runs it, and must not look like a part of the loop
             linesOf(turns, turn -> turn.cause() != Cause.START).forEach(ofStart::remove);
         }
-        return new LineUse(plumbing, ofStart, types,
+        return new LineUse(
+                plumbing,
+                ofStart,
+                types,
                 linesOf(turns, _ -> true).collect(Collectors.groupingBy(line -> line, Collectors.counting())));
     }
 
@@ -42,8 +46,10 @@ public record LineUse(Set<Frame> plumbing, Set<Frame> ofStart, Map<Frame, Set<St
 
     /** Of the lines that the fewest types of message share, and then the fewest turns, the last. */
     public Optional<Frame> mostSpecific(Turn turn) {
-        return turn.lines().reversed().stream().filter(line -> !plumbing.contains(line))
-                .min(Comparator.<Frame>comparingInt(line -> types.getOrDefault(line, Set.of()).size())
-                        .thenComparing(counts::get));
+        return turn.lines().reversed().stream()
+                .filter(line -> !plumbing.contains(line))
+                .min(
+                        Comparator.<Frame>comparingInt(line -> types.getOrDefault(line, Set.of()).size())
+                                .thenComparing(counts::get));
     }
 }

@@ -9,14 +9,19 @@ import bench.run.log.LogReader;
 final class LogEntries {
 
     /** Maelstrom's libraries log init and each message, which the journal has. Indented lines are stack traces. */
-    private static final Pattern NOISE = Pattern.compile("(?i)$|\\s|\\[blocked]|\\[error-reply (?!n\\d+ 1[02]])"
-            + "|Exception in thread .*:$|[\\d/:. ]*Node \\S+ initialized$"
-            + "|[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *\\{(?:$|.*(?:type|body|\\b[cn]\\d))");
+    private static final Pattern NOISE =
+            Pattern.compile(
+                    "(?i)$|\\s|\\[blocked]|\\[error-reply (?!n\\d+ 1[02]])"
+                            + "|Exception in thread .*:$|[\\d/:. ]*Node \\S+ initialized$"
+                            + "|[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *\\{(?:$|.*(?:type|body|\\b[cn]\\d))");
+
     private static final Pattern OPENS_OBJECT = Pattern.compile("(?s).*[{\\[(,]");
     private static final Pattern CONTINUES_OBJECT = Pattern.compile("[\\s}\\])]");
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\d]+");
+
     /** The words that a printed message has besides those of its body. */
     private static final String ENVELOPE = "id src dest body from to Object Array None nil null map ";
+
     /** A line is compared with this many messages of its node before it, and as many after it. */
     private static final int NEAR_MESSAGES = 8;
 
@@ -28,10 +33,10 @@ final class LogEntries {
      *
      * @param messagesBefore how many its node had sent and received by then
      */
-    private record Printed(Entry.Log first, StringBuilder text, int messagesBefore) { }
+    private record Printed(Entry.Log first, StringBuilder text, int messagesBefore) {}
 
     /** @param label the words before the message, such as {@code out} */
-    private record Copy(String label, String type) { }
+    private record Copy(String label, String type) {}
 
     private static final class NodeLog {
         final List<MessageEntry> messages = new ArrayList<>();
@@ -66,7 +71,8 @@ final class LogEntries {
             return false;
         }
         Entry.Log entry = asEntry.get();
-        if (node.step.isEmpty() || node.step.getFirst().first.nanos() != entry.nanos()
+        if (node.step.isEmpty()
+                || node.step.getFirst().first.nanos() != entry.nanos()
                 || !node.step.getFirst().first.owner.equals(entry.owner)) {
             node.step = new ArrayList<>();
             steps.add(node.step);
@@ -79,10 +85,12 @@ final class LogEntries {
     List<Entry.Log> entries() {
         Map<Printed, Copy> copies = new IdentityHashMap<>();
         steps.forEach(step -> step.forEach(printed -> asCopy(printed).ifPresent(copy -> copies.put(printed, copy))));
-        Map<String, Long> typesByLabel = copies.values().stream().distinct()
-                .collect(Collectors.groupingBy(Copy::label, Collectors.counting()));
-        steps.forEach(step -> step.removeIf(printed -> copies.get(printed) instanceof Copy(String label, _)
-                && (label.isBlank() || typesByLabel.get(label) > 1)));
+        Map<String, Long> typesByLabel =
+                copies.values().stream().distinct().collect(Collectors.groupingBy(Copy::label, Collectors.counting()));
+        steps.forEach(step ->
+                step.removeIf(printed ->
+                        copies.get(printed) instanceof Copy(String label, _)
+                                && (label.isBlank() || typesByLabel.get(label) > 1)));
         return steps.stream().filter(step -> !step.isEmpty()).map(LogEntries::join).toList();
     }
 
@@ -94,7 +102,11 @@ final class LogEntries {
                 return printed.first.withLines(texts(step.subList(0, step.indexOf(printed) + 1)));
             }
         }
-        return step.stream().map(Printed::first).filter(Entry::isError).findFirst().orElse(step.getFirst().first)
+        return step.stream()
+                .map(Printed::first)
+                .filter(Entry::isError)
+                .findFirst()
+                .orElse(step.getFirst().first)
                 .withLines(texts(step));
     }
 
@@ -105,13 +117,16 @@ final class LogEntries {
     private Optional<Copy> asCopy(Printed printed) {
         String text = printed.text.toString();
         List<MessageEntry> all = of(printed.first.src).messages;
-        for (MessageEntry message : all.subList(Math.max(0, printed.messagesBefore - NEAR_MESSAGES),
-                Math.min(all.size(), printed.messagesBefore + NEAR_MESSAGES))) {
+        for (MessageEntry message :
+                all.subList(
+                        Math.max(0, printed.messagesBefore - NEAR_MESSAGES),
+                        Math.min(all.size(), printed.messagesBefore + NEAR_MESSAGES))) {
             int type = message.type().isEmpty() ? -1 : text.indexOf(message.type());
             int begin = Math.min(type, (text + "{").indexOf('{'));
             if (begin >= 0 && hasOnlyWordsOf(message, text.substring(begin))) {
                 String label = text.substring(0, begin);
-                return Entry.Log.soundsLikeError(label) || label.matches("(?s).*=\\s*[\\d\\[].*") ? Optional.empty()
+                return Entry.Log.soundsLikeError(label) || label.matches("(?s).*=\\s*[\\d\\[].*")
+                        ? Optional.empty()
                         : Optional.of(new Copy(label.replaceAll("\\P{L}+", " "), message.type()));
             }
         }

@@ -17,63 +17,74 @@ public final class MessageEntry extends Entry {
 
     public final LinkedMessage linked;
     public final String text;
+
     /** The message that it answers. */
     public final Optional<MessageEntry> request;
+
     /** Whether it is init, the workload's setup, or a reply to one of these. */
     public final boolean isSetup;
+
     /** Whether this is the second arrival of a message that the network has duplicated. */
     public final boolean isCopy;
+
     public final boolean wantsReply;
 
     Fate fate = new UnderWay();
     boolean isLate;
+
     /**
      * Whether it may serve another request than its cause does. If a node does not report its tasks, the reply for one
      * request may let another one go on, which has waited for a lock or in a queue.
      */
     boolean hasDoubtfulOwner;
+
     Optional<MessageEntry> reply = Optional.empty();
     Optional<MessageEntry> duplicate = Optional.empty();
 
     /** For a request to a store, the last one before it that changed its key. */
     Optional<MessageEntry> lastWrite = Optional.empty();
+
     /** What its sender did not know of the store: see {@link StoreModel}. */
     String surprise = "";
+
     /** Whether it has replaced a value that its sender had not seen with a different one. */
     boolean destroys;
 
     private final Optional<MessageEntry> cause;
 
     /** A single value in a body. Its name has the message's type and the path, without indexes. */
-    public record Field(String name, String value) {
-    }
+    public record Field(String name, String value) {}
 
-    public sealed interface Fate {
-    }
+    public sealed interface Fate {}
 
-    record UnderWay() implements Fate {
-    }
+    record UnderWay() implements Fate {}
 
     /** @param isOvertaken whether a later message between the same two has arrived before it */
-    record Arrived(Moment moment, boolean isOvertaken) implements Fate {
-    }
+    record Arrived(Moment moment, boolean isOvertaken) implements Fate {}
 
     /** @param why empty if the bench has stopped the receiver at the end of the run, which is no fault */
-    record Lost(Moment moment, Optional<Event.Loss> why) implements Fate {
-    }
+    record Lost(Moment moment, Optional<Event.Loss> why) implements Fate {}
 
-    MessageEntry(Event.Send send, LinkedMessage linked, Moment sent, Optional<MessageEntry> cause,
-                 Optional<MessageEntry> request) {
+    MessageEntry(
+            Event.Send send,
+            LinkedMessage linked,
+            Moment sent,
+            Optional<MessageEntry> cause,
+            Optional<MessageEntry> request) {
         super(send.src(), send.dest(), sent, Owner.of(linked));
         this.linked = linked;
         this.text = send.body();
         this.cause = cause;
         this.request = request;
-        this.isSetup = request.isPresent() ? request.get().isSetup
-                : linked.isClientRequest() && linked.operation().isEmpty() && SETUP.contains(linked.type());
+        this.isSetup =
+                request.isPresent()
+                        ? request.get().isSetup
+                        : linked.isClientRequest() && linked.operation().isEmpty() && SETUP.contains(linked.type());
         this.isCopy = false;
-        this.wantsReply = !linked.header().msgId().isEmpty() && !linked.header().isReply()
-                && (linked.isClientRequest() || !Message.isClient(send.claimedSrc()));
+        this.wantsReply =
+                !linked.header().msgId().isEmpty()
+                        && !linked.header().isReply()
+                        && (linked.isClientRequest() || !Message.isClient(send.claimedSrc()));
     }
 
     /** Makes the duplicate of a message. */
@@ -145,14 +156,19 @@ public final class MessageEntry extends Entry {
 
     /** All values but those of the protocol. */
     public List<Field> fields() {
-        return body().propertyStream().filter(field -> !Header.NAMES.contains(field.getKey()))
-                .flatMap(field -> fieldsOf(type() + "." + field.getKey(), field.getValue())).toList();
+        return body().propertyStream()
+                .filter(field -> !Header.NAMES.contains(field.getKey()))
+                .flatMap(field -> fieldsOf(type() + "." + field.getKey(), field.getValue()))
+                .toList();
     }
 
     private static Stream<Field> fieldsOf(String name, JsonNode value) {
-        return value.isArray() ? value.valueStream().flatMap(item -> fieldsOf(name, item))
-                : !value.isObject() ? Stream.of(new Field(name, value.toString()))
-                : value.propertyStream().flatMap(field -> fieldsOf(name + "." + field.getKey(), field.getValue()));
+        return value.isArray()
+                ? value.valueStream().flatMap(item -> fieldsOf(name, item))
+                : !value.isObject()
+                        ? Stream.of(new Field(name, value.toString()))
+                        : value.propertyStream()
+                                .flatMap(field -> fieldsOf(name + "." + field.getKey(), field.getValue()));
     }
 
     /** A value of a message, shortened for a remark. */

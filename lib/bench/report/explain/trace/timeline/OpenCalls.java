@@ -7,18 +7,20 @@ import bench.history.Cause;
 public final class OpenCalls {
     /** By a client's request, the call for whose reply its node was waiting when it came. */
     public final Map<Entry, MessageEntry> interrupted = new HashMap<>();
+
     /** Different requests of one node that had the same msg_id at the same time. */
     public final Set<Entry> withEqualIds = new HashSet<>();
 
     private final Map<String, MessageEntry> lastOfNode = new HashMap<>();
     private final Map<CallId, MessageEntry> lastWithId = new HashMap<>();
+
     /** By client, its request until that is answered, or the client gives up. */
     private final Map<String, MessageEntry> ofClients = new HashMap<>();
+
     /** By client, the last message that its node has sent for that request. */
     private final Map<String, MessageEntry> lastForClient = new HashMap<>();
 
-    private record CallId(String node, String msgId) {
-    }
+    private record CallId(String node, String msgId) {}
 
     /** @param origin the client's request that the message serves */
     void note(MessageEntry message, Optional<MessageEntry> origin) {
@@ -50,7 +52,8 @@ public final class OpenCalls {
     private void noteCall(MessageEntry call) {
         lastOfNode.put(call.src, call);
         if (lastWithId.put(new CallId(call.src, call.linked.header().msgId()), call) instanceof MessageEntry earlier
-                && isOpen(earlier) && (!earlier.content().equals(call.content()) || isForOtherClient(earlier, call))) {
+                && isOpen(earlier)
+                && (!earlier.content().equals(call.content()) || isForOtherClient(earlier, call))) {
             withEqualIds.addAll(List.of(earlier, call));
         }
     }
@@ -66,8 +69,11 @@ public final class OpenCalls {
             return false;
         }
         MessageEntry cause = message.cause().get();
-        return cause.hasDoubtfulOwner || !cause.isClientRequest() && ofClients.values().stream()
-                .anyMatch(other -> other != origin && other.dest.equals(message.src) && waitsWithinNode(other));
+        return cause.hasDoubtfulOwner
+                || !cause.isClientRequest()
+                        && ofClients.values().stream()
+                                .anyMatch(other ->
+                                        other != origin && other.dest.equals(message.src) && waitsWithinNode(other));
     }
 
     private boolean waitsWithinNode(MessageEntry request) {

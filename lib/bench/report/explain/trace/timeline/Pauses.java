@@ -26,7 +26,8 @@ record Pauses(Replay replay, TurnPlaces places, Set<Frame> plumbing) {
             var lines = linesOfTasks.computeIfAbsent(Map.entry(turn.node(), turn.task()), _ -> new LinkedHashSet<>());
             lines.addAll(turn.lines());
             if (stalls.containsKey(turn)) {
-                entries.put(places.entryAfter(turn, new Entry.Stalls(stalls.get(turn))),
+                entries.put(
+                        places.entryAfter(turn, new Entry.Stalls(stalls.get(turn))),
                         turn.task().origin() instanceof Cause.Arrival ? List.of() : List.copyOf(lines));
             } else if (turn.waitsFor().filter(Pauses::isWorthAStep).isPresent() && !waits.from(turn).endsWithStall()) {
                 entries.put(places.entryAfter(turn, new Entry.Waits(waits.from(turn))), List.copyOf(lines));
@@ -43,19 +44,31 @@ record Pauses(Replay replay, TurnPlaces places, Set<Frame> plumbing) {
 
     /** By the turn that each ends. */
     private Map<Turn, Stall> ofThreads() {
-        List<ThreadStall> all = IntStream.range(0, replay.turns().size()).boxed()
-                .flatMap(index -> ThreadStall.following(replay.turns(), index).stream()).toList();
+        List<ThreadStall> all =
+                IntStream.range(0, replay.turns().size())
+                        .boxed()
+                        .flatMap(index -> ThreadStall.following(replay.turns(), index).stream())
+                        .toList();
         Map<Turn, Stall> shown = new IdentityHashMap<>();
-        all.stream().filter(it -> all.size() <= FEW_STALLS && it.letsAnotherRun() || it.matters(plumbing))
+        all.stream()
+                .filter(it -> all.size() <= FEW_STALLS && it.letsAnotherRun() || it.matters(plumbing))
                 .forEach(it -> shown.put(it.before(), it.stall()));
         return shown;
     }
 
     /** Those during which their node has taken a turn. */
     private Stream<Stall> ofGoroutines() {
-        Map<String, TreeSet<Long>> times = replay.turns().stream().collect(Collectors.groupingBy(Turn::node,
-                Collectors.mapping(Turn::nanos, Collectors.toCollection(TreeSet::new))));
-        return replay.stalls().stream().filter(stall -> !stall.stack().isEmpty() && times.containsKey(stall.node())
-                && times.get(stall.node()).higher(stall.beginNanos()) instanceof Long next && next < stall.endNanos());
+        Map<String, TreeSet<Long>> times =
+                replay.turns().stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Turn::node,
+                                        Collectors.mapping(Turn::nanos, Collectors.toCollection(TreeSet::new))));
+        return replay.stalls().stream()
+                .filter(stall ->
+                        !stall.stack().isEmpty()
+                                && times.containsKey(stall.node())
+                                && times.get(stall.node()).higher(stall.beginNanos()) instanceof Long next
+                                && next < stall.endNanos());
     }
 }

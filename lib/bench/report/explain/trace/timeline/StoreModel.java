@@ -15,14 +15,15 @@ final class StoreModel {
     final Map<Op, Map<Key, Long>> shortfalls = new HashMap<>();
 
     private final Map<Key, Version> newest = new HashMap<>();
+
     /** The version that each has last read or written. */
     private final Map<Reader, Version> seen = new HashMap<>();
 
     private final Set<Map.Entry<Key, JsonNode>> writtenValues = new HashSet<>();
 
-    record Key(String service, JsonNode name) { }
+    record Key(String service, JsonNode name) {}
 
-    private record Reader(Key key, String node, Owner owner) { }
+    private record Reader(Key key, String node, Owner owner) {}
 
     /** @param isCertain false if seq-kv may have applied the write to an old state, which had its value already */
     private record Version(JsonNode value, Optional<MessageEntry> write, boolean isCertain) {
@@ -42,16 +43,23 @@ final class StoreModel {
             if (isStale) {
                 request.surprise = "stale: the newest is " + MessageEntry.brief(current.value);
             }
-            request.owner.operation().ifPresent(operation -> shortfalls.computeIfAbsent(operation, _ -> new HashMap<>())
-                    .put(key, isStale ? current.value.asLong(0) - reply.path("value").asLong(0) : 0));
+            request.owner
+                    .operation()
+                    .ifPresent(operation ->
+                            shortfalls
+                                    .computeIfAbsent(operation, _ -> new HashMap<>())
+                                    .put(key, isStale ? current.value.asLong(0) - reply.path("value").asLong(0) : 0));
         } else if (body.has("key") && !reply.path("type").asString("").equals("error")) {
             boolean isBlind = request.type().equals("write");
             JsonNode value = body.path(isBlind ? "value" : "to");
             if (!isBlind && current.write.isPresent() && value.equals(body.path("from"))) {
                 return; // it changes nothing, whichever state it has met
             }
-            boolean isCertain = writtenValues.add(Map.entry(key, value)) || !isBlind || !request.dest.equals("seq-kv")
-                    || current.isCertain && current.value.equals(value);
+            boolean isCertain =
+                    writtenValues.add(Map.entry(key, value))
+                            || !isBlind
+                            || !request.dest.equals("seq-kv")
+                            || current.isCertain && current.value.equals(value);
             if (isBlind && isCertain && current.isCertain && !seen.getOrDefault(reader, current).equals(current)) {
                 request.surprise = "overwrites " + MessageEntry.brief(current.value);
                 request.destroys = !current.value.equals(value);

@@ -33,7 +33,11 @@ record ThreadStall(Turn before, List<Turn> meanwhile, Turn after) {
     }
 
     Stall stall() {
-        return new Stall(before.node(), before.nanos(), after.nanos(), before.task().origin(),
+        return new Stall(
+                before.node(),
+                before.nanos(),
+                after.nanos(),
+                before.task().origin(),
                 before.waitsFor().orElseThrow().stack());
     }
 
@@ -47,12 +51,15 @@ record ThreadStall(Turn before, List<Turn> meanwhile, Turn after) {
      * @param plumbing the lines that take any message and send any reply, which rarely use shared data
      */
     boolean matters(Set<Frame> plumbing) {
-        boolean acts = !after.effects().isEmpty() || !after.logged().isEmpty()
-                || after.waitsFor().filter(wait -> wait.target() instanceof Wait.Lock).isPresent();
+        boolean acts =
+                !after.effects().isEmpty()
+                        || !after.logged().isEmpty()
+                        || after.waitsFor().filter(wait -> wait.target() instanceof Wait.Lock).isPresent();
         if (meanwhile.stream().anyMatch(other -> !other.effects().isEmpty())) {
             return acts || !plumbing.containsAll(stall().stack());
         }
-        return acts && !plumbing.containsAll(stall().stack())
+        return acts
+                && !plumbing.containsAll(stall().stack())
                 && meanwhile.stream().anyMatch(other -> !plumbing.containsAll(other.lines()));
     }
 }

@@ -15,10 +15,12 @@ public final class Timeline {
 
     /** About 100 MB. Of a longer journal, only faults and the part around the proof are kept. */
     private static final long MAX_CHARACTERS = 100_000_000;
+
     private static final int ENTRY_CHARACTERS = 400;
 
     public final List<Entry> entries = new ArrayList<>();
     public final boolean isScenario;
+
     /** The types of message that have got a reply at least once. */
     public final Set<String> answeredTypes = new HashSet<>();
 
@@ -27,13 +29,18 @@ public final class Timeline {
     private final Set<Op> proof;
     private final OptionalLong lastMessage;
     private final Map<Long, MessageEntry> messages = new HashMap<>();
+
     /** By client, the operation that it waits for. */
     private final Map<String, Op> open = new HashMap<>();
+
     /** By node, its last start. */
     private final Map<String, Entry.NodeChange> starts = new HashMap<>();
+
     private final Map<String, Entry.Fault> activeFaults = new HashMap<>();
+
     /** The time of each event, by its position. */
     private final long[] times;
+
     private Entry.Moment now = new Entry.Moment(-1, 0);
     private LogEntries logs = new LogEntries();
     private OpenCalls calls = new OpenCalls();
@@ -143,8 +150,8 @@ public final class Timeline {
             case Event.Send send -> send(send);
             case Event.Recv recv -> message(recv.id()).ifPresent(this::arrive);
             case Event.Lost lost -> message(lost.id()).ifPresent(message -> lose(message, lost.why()));
-            case Event.Late late -> message(late.id())
-                    .ifPresent(message -> message.isLate = graph.fates.isDelay(now.position()));
+            case Event.Late late ->
+                    message(late.id()).ifPresent(message -> message.isLate = graph.fates.isDelay(now.position()));
             case Event.Log log -> log(log);
             case Event.Operation operation -> operate(operation);
             case Event.Fault fault -> fault(fault);
@@ -155,8 +162,9 @@ public final class Timeline {
 
     private void send(Event.Send send) {
         LinkedMessage linked = graph.get(send.id());
-        MessageEntry entry = new MessageEntry(send, linked, now, lastArrivalOf(linked.attribution().cause()),
-                message(linked.request()));
+        MessageEntry entry =
+                new MessageEntry(
+                        send, linked, now, lastArrivalOf(linked.attribution().cause()), message(linked.request()));
         if (entry.request.isPresent()) {
             answer(entry.request.get(), entry);
         } else if (entry.isInit() && starts.containsKey(entry.dest)) {
@@ -164,8 +172,11 @@ public final class Timeline {
         } else if (entry.isClientRequest() && linked.operation().isEmpty() && !entry.isSetup) {
             auditPosition = Math.min(auditPosition, now.position() - 1);
         }
-        if (characters <= MAX_CHARACTERS || entry.request.isPresent() || entry.isToService()
-                || entry.owner.isOneOf(proof) || endsWith(entry)) {
+        if (characters <= MAX_CHARACTERS
+                || entry.request.isPresent()
+                || entry.isToService()
+                || entry.owner.isOneOf(proof)
+                || endsWith(entry)) {
             characters += send.body().length();
             messages.put(send.id(), add(entry));
             calls.note(entry, originOf(entry));
@@ -197,14 +208,22 @@ public final class Timeline {
 
     private void lose(MessageEntry message, Event.Loss why) {
         if (!graph.fates.isOfCopy(now.position())) {
-            message.fate = new MessageEntry.Lost(now,
-                    graph.fates.isFaultless(now.position()) ? Optional.empty() : Optional.of(why));
+            message.fate =
+                    new MessageEntry.Lost(
+                            now, graph.fates.isFaultless(now.position()) ? Optional.empty() : Optional.of(why));
         }
     }
 
     private void log(Event.Log log) {
-        if (characters <= MAX_CHARACTERS && logs.add(log, () -> new Entry.Log(log, now,
-                ownerOf(log.attribution().owner()), lastArrivalOf(log.attribution().cause())))) {
+        if (characters <= MAX_CHARACTERS
+                && logs.add(
+                        log,
+                        () ->
+                                new Entry.Log(
+                                        log,
+                                        now,
+                                        ownerOf(log.attribution().owner()),
+                                        lastArrivalOf(log.attribution().cause())))) {
             characters += log.line().length() + ENTRY_CHARACTERS;
         }
     }
@@ -228,7 +247,8 @@ public final class Timeline {
     }
 
     private void endFaults(Predicate<Event.Fault> isOver) {
-        activeFaults.values().stream().filter(fault -> isOver.test(fault.event))
+        activeFaults.values().stream()
+                .filter(fault -> isOver.test(fault.event))
                 .forEach(fault -> fault.end = Optional.of(now));
         activeFaults.values().removeIf(fault -> fault.end.isPresent());
     }
@@ -244,7 +264,7 @@ public final class Timeline {
                 }
             }
             case DEAF, CRASHED -> add(entry);
-            case KILLED, PAUSED, RESUMED -> { }
+            case KILLED, PAUSED, RESUMED -> {}
         }
     }
 

@@ -11,15 +11,19 @@ import bench.report.explain.trace.Replay;
 /** Links the turns of a replay to the entries of a timeline, and makes entries of what the journal does not have. */
 public final class TurnEntries {
     public final LineUse lines;
+
     /** The turns that have changed something or timed out, the waits, and the stalls in which their node went on. */
     public final List<Entry.Replayed> active = new ArrayList<>();
+
     /** The timers that have executed lines, but have neither changed nor sent anything. */
     public final List<Entry.Replayed> idle = new ArrayList<>();
 
     private final Timeline timeline;
     private final TurnPlaces places;
+
     /** By message, what its receiver did for it when it arrived. */
     private final Map<MessageEntry, Turn> deliveries = new HashMap<>();
+
     private final Map<Entry, Turn> senders = new HashMap<>();
     private final Map<Entry, Set<Frame>> furtherLines = new HashMap<>();
 
@@ -31,10 +35,12 @@ public final class TurnEntries {
         List<Turn> withoutDelivery = linkToMessages(turns);
         this.lines = LineUse.of(turns, deliveries, replay.hasOwnLoop());
         withoutDelivery.forEach(this::addOwnEntry);
-        new Pauses(replay, places, lines.plumbing()).entries().forEach((pause, leading) -> {
-            active.add(pause);
-            addLines(pause, leading);
-        });
+        new Pauses(replay, places, lines.plumbing())
+                .entries()
+                .forEach((pause, leading) -> {
+                    active.add(pause);
+                    addLines(pause, leading);
+                });
     }
 
     /** Whether the replay has recorded which lines were executed. */
@@ -45,7 +51,8 @@ public final class TurnEntries {
     /** What a node did at this entry. */
     public Optional<Turn> turnAt(Entry entry) {
         return entry instanceof Entry.Replayed replayed && replayed.activity instanceof Entry.Runs(Turn turn)
-                ? Optional.of(turn) : Optional.ofNullable(deliveries.get(entry));
+                ? Optional.of(turn)
+                : Optional.ofNullable(deliveries.get(entry));
     }
 
     /** Whether an event is known to have left its node as it was. */

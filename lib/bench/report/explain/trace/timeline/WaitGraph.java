@@ -14,6 +14,7 @@ public final class WaitGraph {
 
     /** The last turn of each task that waits. */
     private final Map<TaskId, Turn> waiting = new LinkedHashMap<>();
+
     /** By message, the task that handles it. */
     private final Map<Long, TaskId> handlers = new HashMap<>();
 
@@ -24,8 +25,7 @@ public final class WaitGraph {
         }
     }
 
-    public record Link(String node, Task task, Wait waitsFor) {
-    }
+    public record Link(String node, Task task, Wait waitsFor) {}
 
     /**
      * Tasks of which each waits for the next.
@@ -87,20 +87,30 @@ public final class WaitGraph {
     }
 
     private static Chain chain(List<Turn> path, boolean isCycle) {
-        return new Chain(path.stream().map(turn -> new Link(turn.node(), turn.task(), turn.waitsFor().orElseThrow()))
-                .toList(), isCycle);
+        return new Chain(
+                path.stream().map(turn -> new Link(turn.node(), turn.task(), turn.waitsFor().orElseThrow())).toList(),
+                isCycle);
     }
 
     /** The tasks that must go on before this one can, and that wait themselves. */
     private List<Turn> awaitedBy(Turn turn) {
-        Stream<Turn> awaited = switch (turn.waitsFor().orElseThrow().target()) {
-            case Wait.Lock lock -> Stream.ofNullable(waiting.get(new TaskId(turn.node(), lock.holder())));
-            case Wait.Reply _ -> turn.sent().reversed().stream().limit(1).map(handlers::get).map(waiting::get)
-                    .filter(Objects::nonNull);
-            case Wait.Children _ -> waiting.values().stream().filter(other -> other.node().equals(turn.node())
-                    && other.task().parent() == turn.task().number() && other.task().setAt().isEmpty());
-            case Wait.BlockingSleep _, Wait.Stalled _, Wait.Other _ -> Stream.empty();
-        };
+        Stream<Turn> awaited =
+                switch (turn.waitsFor().orElseThrow().target()) {
+                    case Wait.Lock lock -> Stream.ofNullable(waiting.get(new TaskId(turn.node(), lock.holder())));
+                    case Wait.Reply _ ->
+                            turn.sent().reversed().stream()
+                                    .limit(1)
+                                    .map(handlers::get)
+                                    .map(waiting::get)
+                                    .filter(Objects::nonNull);
+                    case Wait.Children _ ->
+                            waiting.values().stream()
+                                    .filter(other ->
+                                            other.node().equals(turn.node())
+                                                    && other.task().parent() == turn.task().number()
+                                                    && other.task().setAt().isEmpty());
+                    case Wait.BlockingSleep _, Wait.Stalled _, Wait.Other _ -> Stream.empty();
+                };
         return awaited.toList();
     }
 }
