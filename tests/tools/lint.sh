@@ -1,14 +1,13 @@
 #!/bin/sh
 # Looks for mistakes, and prints each with its file and line: in shell scripts with shellcheck, in lib/ with javac's
-# warnings, in tools and benchmarks with javac, and with Checkstyle in the Java files that are newer than the commit
-# `old`. It follows each file through the history, commit by commit, so an older file stays out however often it moves,
-# and there is no list to keep.
+# warnings, in tools and benchmarks with javac, and in the newer Java files with Checkstyle and the formatter.
 set -eu
 cd "$(dirname "$0")/../.."
 # shellcheck source=SCRIPTDIR/../../lib/bin/common.sh
 . lib/bin/common.sh
+# shellcheck source=SCRIPTDIR/newer-files.sh
+. tests/tools/newer-files.sh
 
-old=cb090b7
 checkstyle=com.puppycrawl.tools:checkstyle:14.4.0
 
 command -v shellcheck >/dev/null || {
@@ -28,32 +27,17 @@ libraries=$(lib/bin/jbang --quiet info classpath --deps-only lib/bench/Bench.jav
 checkstyle_jars=$(lib/bin/jbang --quiet info classpath "$checkstyle")
 find_jdk # there is one now: JBang has run
 
-# Prints the Java files that are newer than the commit `old`. What earlier releases offered stays as it was.
-new_files() {
-  {
-    git log --reverse --topo-order --format= --find-renames -l0 --name-status "$old..HEAD" -- '*.java'
-    git diff --find-renames -l0 --name-status HEAD -- '*.java'
-    git ls-files --others --exclude-standard -- '*.java' | awk '{ print "A\t" $0 }'
-  } | awk -F '\t' '
-    $1 == "A" { new[$2] = 1 }
-    $1 == "D" { delete new[$2] }
-    $1 ~ /^R/ && $2 in new { delete new[$2]; new[$3] = 1 }
-    END { for (file in new) if (file !~ /^tests\/released\//) print file }'
-}
-
 check_style() {
-  if ! git cat-file -e "$old" 2>/dev/null; then
-    echo "lint: Checkstyle is left out, because this clone has no commit $old (git fetch --unshallow gets it)" >&2
-    return
-  fi
+  has_history_for 'lint: Checkstyle' || return 0
   status=0
-  new_files | tr '\n' '\0' | xargs -0 "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xms1g -cp "$checkstyle_jars" \
+  newer_files | tr '\n' '\0' | xargs -0 "$JAVA_HOME/bin/java" -XX:+UseSerialGC -Xms1g -cp "$checkstyle_jars" \
     com.puppycrawl.tools.checkstyle.Main -c tests/tools/checkstyle.xml >"$work/found" || status=1
   sed "/^Starting audit/d; /^Audit done/d; s|$PWD/||" "$work/found"
+  tests/tools/format.sh --check || status=1
   return "$status"
 }
 
-# Checkstyle takes about as long as all compilers together, and each of them uses only one core.
+# These checks take about as long as all compilers together, and each of them uses only one core.
 check_style &
 style_check=$!
 
