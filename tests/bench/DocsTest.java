@@ -276,15 +276,16 @@ class DocsTest {
                 Scripts.compile(
                         "examples",
                         String.join("", examples)
-                                + """
-                                void main() {
-                                    Maelstrom.serve(node -> {
-                                        node.on(Ballot.class, ballot -> ballot.term() > 1 ? new Granted() : new Denied(1));
-                                        node.after(0, () -> node.log(List.of(add(node, 1), add(node, 2), add(node, 1),
-                                                votesForMe(node, "n0", 1), votesForMe(node, "n0", 2)).toString()));
-                                    });
-                                }
-                                """,
+                                +
+"""
+void main() {
+    Maelstrom.serve(node -> {
+        node.on(Ballot.class, ballot -> ballot.term() > 1 ? new Granted() : new Denied(1));
+        node.after(0, () -> node.log(List.of(add(node, 1), add(node, 2), add(node, 1),
+                votesForMe(node, "n0", 1), votesForMe(node, "n0", 2)).toString()));
+    });
+}
+""",
                         WORKPLACE.folder());
         List<String> log = new ArrayList<>();
         script.run(

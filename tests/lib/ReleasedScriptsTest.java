@@ -21,7 +21,8 @@ class ReleasedScriptsTest {
                     "counter", "-w g-counter --node-count 3 --rate 50 --time-limit 10 --nemesis partition",
                     "kafka", "-w kafka --node-count 2 --concurrency 2n --rate 100 --time-limit 5",
                     "txn",
-                            "-w txn-rw-register --node-count 2 --concurrency 2n --rate 100 --time-limit 5 --nemesis partition "
+                            "-w txn-rw-register --node-count 2 --concurrency 2n --rate 100 "
+                                    + "--time-limit 5 --nemesis partition "
                                     + "--consistency-models read-committed");
 
     static List<Release> releases() {
@@ -116,12 +117,12 @@ class ReleasedScriptsTest {
         Path user =
                 Files.writeString(
                         folder.resolve("User.java"),
-                        """
-                        package user;
-                        class User {
-                            int read(helper.Maelstrom.Node node) { return node.linKv().readOr(node.seqKv().service(), 0); }
-                        }
-                        """);
+"""
+package user;
+class User {
+    int read(helper.Maelstrom.Node node) { return node.linKv().readOr(node.seqKv().service(), 0); }
+}
+""");
         assertCompiles(folder, helper, user);
     }
 

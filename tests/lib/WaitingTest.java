@@ -117,32 +117,7 @@ class WaitingTest {
     @Test
     void aHandlerThatWouldWaitForItselfIsTold() {
         HandHeldNode node =
-                HandHeldNode.started(n ->
-                        n.on(
-                                Work.class,
-                                work ->
-                                        n.withLock(
-                                                "a",
-                                                () -> {
-                                                    n.together(
-                                                            List.of(1, 2),
-                                                            _ ->
-                                                                    n.withLock(
-                                                                            work.key(),
-                                                                            () -> n.waitUntil(() -> false, 10)));
-                                                    n.withLock(
-                                                            "c",
-                                                            () ->
-                                                                    n.after(
-                                                                            0,
-                                                                            () ->
-                                                                                    n.withLock(
-                                                                                            "a",
-                                                                                            () ->
-                                                                                                    events.add(
-                                                                                                            "a timer may wait"))));
-                                                    return n.withLock(work.millis() > 0 ? "a" : "b", WorkOk::new);
-                                                })));
+                HandHeldNode.started(n -> n.on(Work.class, work -> n.withLock("a", () -> takeMoreLocks(n, work))));
         for (Work work : List.of(new Work("a", 0), new Work("b", 1), new Work("b", 0))) {
             work(node, "c1", work.key(), work.millis());
             node.pass(100);
@@ -150,6 +125,14 @@ class WaitingTest {
         String error = ".*holds the lock a, and would wait for itself.*";
         assertLinesMatch(List.of(error, error, ".*work_ok.*"), node.sent());
         assertEquals(2, events.size());
+    }
+
+    /** While the handler holds the lock "a", takes locks in parallel tasks, in a timer, and in the handler itself. */
+    private WorkOk takeMoreLocks(Maelstrom.Node node, Work work) {
+        node.together(List.of(1, 2), _ -> node.withLock(work.key(), () -> node.waitUntil(() -> false, 10)));
+        Maelstrom.Action timer = () -> node.withLock("a", () -> events.add("a timer may wait"));
+        node.withLock("c", () -> node.after(0, timer));
+        return node.withLock(work.millis() > 0 ? "a" : "b", WorkOk::new);
     }
 
     @Test

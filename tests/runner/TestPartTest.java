@@ -30,7 +30,7 @@ class TestPartTest {
     @Test
     void aGroupCompilesOnlyItsOwnClasses() throws IOException {
         assertEquals(
-                Stream.of("LayersTest", "ExpectedOutputTest", "RecordedRunsTest")
+                Stream.of("DeterminismRulesTest", "LayersTest", "ExpectedOutputTest", "RecordedRunsTest")
                         .map(project.testClasses()::get)
                         .toList(),
                 part("slow:gate").sources());

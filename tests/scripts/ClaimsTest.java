@@ -66,7 +66,8 @@ class ClaimsTest extends ScriptPromise {
                 results(
                         "leader_log",
                         KAFKA,
-                        "1.5 s n1 assign [\"a\"]; 2.07 s n1 send [[:send \"a\" 7]]; 2.1 s n1 poll nil; 2.2 s n1 poll nil");
+                        "1.5 s n1 assign [\"a\"]; 2.07 s n1 send [[:send \"a\" 7]]; "
+                                + "2.1 s n1 poll nil; 2.2 s n1 poll nil");
         assertEquals(List.of(false, true), results.subList(2, 4).stream().map(poll -> poll.contains("[0 7]")).toList());
     }
 

@@ -19,15 +19,15 @@ class WrongLinesTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    unique_ids | duplicate-id      | -w unique-ids --node-count 3 --rate 100 --nemesis kill
-                    broadcast  | lost              | -w broadcast --node-count 25 --rate 100 --latency 100 --nemesis partition
-                    counter    | wrong-total       | -w g-counter --node-count 3 --rate 100 --nemesis partition
-                    kafka      | inconsistent-offsets | -w kafka --node-count 2 --concurrency 2n --rate 1000 \
-                    --nemesis partition
-                    txn        | diverged-replicas | -w txn-rw-register --node-count 2 --concurrency 2n --rate 1000
-                    lib/examples/leader_log | duplicate | -w kafka --node-count 2 --concurrency 2n --rate 1000 --latency 100
-                    """)
+"""
+unique_ids | duplicate-id      | -w unique-ids --node-count 3 --rate 100 --nemesis kill
+broadcast  | lost              | -w broadcast --node-count 25 --rate 100 --latency 100 --nemesis partition
+counter    | wrong-total       | -w g-counter --node-count 3 --rate 100 --nemesis partition
+kafka      | inconsistent-offsets | -w kafka --node-count 2 --concurrency 2n --rate 1000 \
+--nemesis partition
+txn        | diverged-replicas | -w txn-rw-register --node-count 2 --concurrency 2n --rate 1000
+lib/examples/leader_log | duplicate | -w kafka --node-count 2 --concurrency 2n --rate 1000 --latency 100
+""")
     void aWrongLineIsFound(String path, String anomaly, String options, @TempDir Path folder) throws IOException {
         String name = Path.of(path).getFileName().toString();
         String page = Files.readString(Shell.home().resolve(path + ".java"));

@@ -44,10 +44,10 @@ final class KindTally {
     String table() {
         StringBuilder table =
                 new StringBuilder(
-                        """
-                        | kind of run | runs per search | estimated cost (ms) | first detections | nodes | latest occurrence |
-                        | --- | ---: | ---: | ---: | ---: | ---: |
-                        """);
+"""
+| kind of run | runs per search | estimated cost (ms) | first detections | nodes | latest occurrence |
+| --- | ---: | ---: | ---: | ---: | ---: |
+""");
         kinds.forEach((name, counts) ->
                 table.append(
                         "| %s | %.0f | %.0f | %d | %d | %s |\n"

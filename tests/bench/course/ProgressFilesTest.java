@@ -30,10 +30,10 @@ class ProgressFilesTest {
         Path file =
                 Files.writeString(
                         Files.createDirectory(folder.resolve("store")).resolve("progress.json"),
-                        """
-                        {"passed": {"1": {"file": "echo.java", "at": "2026-01-02T03:04", "engine": "sim", "msgsPerOp": 0.5}},
-                         "hints": {"2": 3}, "last": "2", "version": 1}\
-                        """);
+"""
+{"passed": {"1": {"file": "echo.java", "at": "2026-01-02T03:04", "engine": "sim", "msgsPerOp": 0.5}},
+ "hints": {"2": 3}, "last": "2", "version": 1}\
+""");
         Progress expected = files().read().withHint("4", 1).withHint("5a", 1);
         hint("4");
         FileTree.delete(file.getParent());

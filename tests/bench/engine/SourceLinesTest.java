@@ -342,10 +342,10 @@ class SourceLinesTest {
                         unnamedHandler("reply(request, type='echo_ok', echo='x')")
                                 .replace(
                                         "def on_init(request):",
-                                        """
-                                        def on_init(request):
-                                            import time; time.sleep(0.01 * (request["dest"] == "n0" and "faulthandler" in sys.modules))\
-                                        """));
+"""
+def on_init(request):
+    import time; time.sleep(0.01 * (request["dest"] == "n0" and "faulthandler" in sys.modules))\
+"""));
         assertNames(
                 run(TWO_ECHOES.replace("--nodes n0", "--nodes n0,n1"), "python3 node.py"), "→", program, "echo='x'");
     }
@@ -400,25 +400,25 @@ class SourceLinesTest {
         Path program =
                 Files.writeString(
                         folder.resolve(name),
-                        """
-                        let src;
-                        const messages = [];
-                        const send = (dest, body) => console.log(JSON.stringify({ src, dest, body }));
-                        const handlers = {
-                          news({ message }) {
-                            messages.push(message);
-                          },
-                          init: (body) => void (src = body.node_id),
-                          read: () => ({ messages }),
-                          broadcast({ message }) {
-                            setTimeout(() => send("n1", { type: "news", message }), 50);
-                          },
-                        };
-                        import("node:readline").then((lines) => lines.createInterface(process.stdin).on("line", (line) => {
-                          const { src, body } = JSON.parse(line);
-                          send(src, { ...handlers[body.type]?.(body), type: body.type + "_ok", in_reply_to: body.msg_id });
-                        }));
-                        """);
+"""
+let src;
+const messages = [];
+const send = (dest, body) => console.log(JSON.stringify({ src, dest, body }));
+const handlers = {
+  news({ message }) {
+    messages.push(message);
+  },
+  init: (body) => void (src = body.node_id),
+  read: () => ({ messages }),
+  broadcast({ message }) {
+    setTimeout(() => send("n1", { type: "news", message }), 50);
+  },
+};
+import("node:readline").then((lines) => lines.createInterface(process.stdin).on("line", (line) => {
+  const { src, body } = JSON.parse(line);
+  send(src, { ...handlers[body.type]?.(body), type: body.type + "_ok", in_reply_to: body.msg_id });
+}));
+""");
 
         String out = run(LOST_IN_A_PARTITION, "node '" + name + "'");
 

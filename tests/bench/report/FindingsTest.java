@@ -134,10 +134,10 @@ class FindingsTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    (news, _) -> messages.add(news.message()) | (news, _) -> List.of().getFirst() | exception | node.java
-                    new News(request.message())               | new BroadcastOk()                 | unhandled-message | ''
-                    """)
+"""
+(news, _) -> messages.add(news.message()) | (news, _) -> List.of().getFirst() | exception | node.java
+new News(request.message())               | new BroadcastOk()                 | unhandled-message | ''
+""")
     void aLoggedMistakeThatLosesAValueLeads(String correct, String buggy, String code, String file) throws IOException {
         String flooding = Files.readString(Shell.home().resolve("lib/examples/flooding.java"));
         Files.writeString(

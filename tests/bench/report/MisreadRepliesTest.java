@@ -63,15 +63,12 @@ class MisreadRepliesTest {
                 folder.resolve("node.java"),
                 SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java"), value, reply, retries));
 
-        String screen =
-                MaelstromCommand.run(
-                                folder,
-                                ("test -w "
-                                                + workload
-                                                + " --bin node.java --node-count 3 "
-                                                + "--time-limit 10 --rate 10 --nemesis partition --nemesis-interval 2 --search-seed 1 --json r.json")
-                                        .split(" "))
-                        .toString();
+        String command =
+                "test -w "
+                        + workload
+                        + " --bin node.java --node-count 3 --time-limit 10 --rate 10"
+                        + " --nemesis partition --nemesis-interval 2 --search-seed 1 --json r.json";
+        String screen = MaelstromCommand.run(folder, command.split(" ")).toString();
 
         JsonNode result = JsonMapper.shared().readTree(folder.resolve("r.json"));
         assertEquals(code, result.at("/findings/0/code").asString(), screen);

@@ -60,25 +60,25 @@ class AllowSlowTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    if (adds % 3 > 0) throw busy                                | valid
-                    if (adds > 50 && seconds < 40) throw busy                   | valid
-                    if (adds == 50) node.sleep(6_000)                           | valid
-                    if (adds == 50) node.linKv().read("none", Long.class)       | valid
-                    if (adds == 50) { node.sleep(900); throw gaveUp; }          | valid
-                    if (adds == 50) { node.linKv().readOr(1, 0L); node.sleep(5); throw gaveUp; } | valid
-                    if (adds == 50) { node.linKv().write(1, 0L); node.sleep(5); throw gaveUp; }  | invalid: failed-handler
-                    if (adds == 50) throw new IllegalStateException("full")     | invalid: failed-handler
-                    if (adds == 50) { node.sleep(5); all.get(-1); }             | invalid: failed-handler
-                    if (adds == 50) throw cancelled                             | invalid: failed-handler
-                    if (adds == 50) throw new TimeoutException()                | invalid: failed-handler
-                    if (adds == 50) { node.sleep(1); throw cancelled; }         | valid
-                    if (adds == 50) { node.linKv().write(1, 0L); throw cancelled; } | valid
-                    if (adds == 50) return new ReadOk(0)                        | invalid: failed-handler
-                    if (adds > 50) throw busy                                   | invalid: failed-requests
-                    if (adds > 50) return null                                  | invalid: no-answers
-                    if (adds == 50) return new AddOk()                          | invalid: lost
-                    """)
+"""
+if (adds % 3 > 0) throw busy                                | valid
+if (adds > 50 && seconds < 40) throw busy                   | valid
+if (adds == 50) node.sleep(6_000)                           | valid
+if (adds == 50) node.linKv().read("none", Long.class)       | valid
+if (adds == 50) { node.sleep(900); throw gaveUp; }          | valid
+if (adds == 50) { node.linKv().readOr(1, 0L); node.sleep(5); throw gaveUp; } | valid
+if (adds == 50) { node.linKv().write(1, 0L); node.sleep(5); throw gaveUp; }  | invalid: failed-handler
+if (adds == 50) throw new IllegalStateException("full")     | invalid: failed-handler
+if (adds == 50) { node.sleep(5); all.get(-1); }             | invalid: failed-handler
+if (adds == 50) throw cancelled                             | invalid: failed-handler
+if (adds == 50) throw new TimeoutException()                | invalid: failed-handler
+if (adds == 50) { node.sleep(1); throw cancelled; }         | valid
+if (adds == 50) { node.linKv().write(1, 0L); throw cancelled; } | valid
+if (adds == 50) return new ReadOk(0)                        | invalid: failed-handler
+if (adds > 50) throw busy                                   | invalid: failed-requests
+if (adds > 50) return null                                  | invalid: no-answers
+if (adds == 50) return new AddOk()                          | invalid: lost
+""")
     void onlyAHandlerThatIsWrongOrStuckFails(String statement, String expected) throws IOException {
         assertEquals(expected, verdict(SET.formatted(statement, "all"), "-w g-set --node-count 1"));
     }

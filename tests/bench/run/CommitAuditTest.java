@@ -18,27 +18,27 @@ class CommitAuditTest {
         Path script =
                 Files.writeString(
                         folder.resolve("script.java"),
-                        """
-                        void main(String[] args) {
-                            Maelstrom.serve(node -> new Logs(node) {
-                                final long start = node.now();
-                                {
-                                    if (args[0].equals("forgets")) node.after(8_000, committed::clear);
-                                }
-                                void commit(Map<String, Long> offsets) {
-                                    long lag = args.length > 1 ? 1_000 * Long.parseLong(args[1]) : 0;
-                                    node.after(lag, () -> offsets.forEach((key, it) -> committed.merge(key, it, Math::max)));
-                                }
-                                Map<String, Long> list(List<String> keys) {
-                                    if (args[0].equals("refuses") && node.now() - start > 20_000) {
-                                        throw new Maelstrom.RpcError(Maelstrom.Code.TEMPORARILY_UNAVAILABLE, "busy");
-                                    }
-                                    if (args[0].equals("crawls") && node.now() - start > 10_000) node.sleep(700L * keys.size());
-                                    return super.list(keys);
-                                }
-                            });
-                        }
-                        """);
+"""
+void main(String[] args) {
+    Maelstrom.serve(node -> new Logs(node) {
+        final long start = node.now();
+        {
+            if (args[0].equals("forgets")) node.after(8_000, committed::clear);
+        }
+        void commit(Map<String, Long> offsets) {
+            long lag = args.length > 1 ? 1_000 * Long.parseLong(args[1]) : 0;
+            node.after(lag, () -> offsets.forEach((key, it) -> committed.merge(key, it, Math::max)));
+        }
+        Map<String, Long> list(List<String> keys) {
+            if (args[0].equals("refuses") && node.now() - start > 20_000) {
+                throw new Maelstrom.RpcError(Maelstrom.Code.TEMPORARILY_UNAVAILABLE, "busy");
+            }
+            if (args[0].equals("crawls") && node.now() - start > 10_000) node.sleep(700L * keys.size());
+            return super.list(keys);
+        }
+    });
+}
+""");
         scripts = Scripts.compile(List.of(script, Shell.home().resolve("tests/broken/Logs.java")), folder);
     }
 

@@ -25,27 +25,27 @@ class HeldInitTest {
         scripts =
                 Scripts.compile(
                         "starter",
-                        """
-                        record Ts() {}
-                        record Read(int key) {}
-                        record TsOk(long ts) {}
-                        record Plan(int before, int after) {}
-                        record PlanOk() {}
-                        void main() {
-                            Maelstrom.serve(node -> {
-                                Path file = node.disk().resolve("plan");
-                                String[] seconds = (Files.exists(file) ? Files.readString(file) : "0 0").split(" ");
-                                node.sleep(1000L * Integer.parseInt(seconds[0]));
-                                node.rpc("lin-tso", new Ts(), TsOk.class, 1_000_000);
-                                node.sleep(1000L * Integer.parseInt(seconds[1]));
-                                node.on(Plan.class, plan -> {
-                                    Files.writeString(file, plan.before() + " " + plan.after());
-                                    node.after(0, () -> node.rpc("lin-kv", new Read(1), Object.class)); // outlives the node
-                                    return new PlanOk();
-                                });
-                            });
-                        }
-                        """,
+"""
+record Ts() {}
+record Read(int key) {}
+record TsOk(long ts) {}
+record Plan(int before, int after) {}
+record PlanOk() {}
+void main() {
+    Maelstrom.serve(node -> {
+        Path file = node.disk().resolve("plan");
+        String[] seconds = (Files.exists(file) ? Files.readString(file) : "0 0").split(" ");
+        node.sleep(1000L * Integer.parseInt(seconds[0]));
+        node.rpc("lin-tso", new Ts(), TsOk.class, 1_000_000);
+        node.sleep(1000L * Integer.parseInt(seconds[1]));
+        node.on(Plan.class, plan -> {
+            Files.writeString(file, plan.before() + " " + plan.after());
+            node.after(0, () -> node.rpc("lin-kv", new Read(1), Object.class)); // outlives the node
+            return new PlanOk();
+        });
+    });
+}
+""",
                         folder);
     }
 

@@ -31,15 +31,15 @@ class CustomRequestsTest {
             delimiter = '|',
             quoteCharacter = '`',
             textBlock =
-                    """
-                    {"type":"lock"}                                       | {"type":"lock"}
-                    { "type" : "lock", "a":[1, 2.5, null] }   # a comment | {"type":"lock","a":[1,2.5,null]}
-                    {"type":"read"}->{"type":"ok","v":"a -> b"}           | {"type":"read"} -> {"type":"ok","v":"a -> b"}
-                    {"type":"read"} → {"type":"a"} OR {"type":"b"}        | {"type":"read"} -> {"type":"a"} or {"type":"b"}
-                    {“type”:“read”} => {"type":"a","v":[]} in any order   | {"type":"read"} -> {"type":"a","v":[]} in any order
-                    {"type":"read"} -> the same answer everywhere         | {"type":"read"} -> same
-                    {"type":"read"} ->SAME  in any order final?           | {"type":"read"} -> same in any order :final?
-                    """)
+"""
+{"type":"lock"}                                       | {"type":"lock"}
+{ "type" : "lock", "a":[1, 2.5, null] }   # a comment | {"type":"lock","a":[1,2.5,null]}
+{"type":"read"}->{"type":"ok","v":"a -> b"}           | {"type":"read"} -> {"type":"ok","v":"a -> b"}
+{"type":"read"} → {"type":"a"} OR {"type":"b"}        | {"type":"read"} -> {"type":"a"} or {"type":"b"}
+{“type”:“read”} => {"type":"a","v":[]} in any order   | {"type":"read"} -> {"type":"a","v":[]} in any order
+{"type":"read"} -> the same answer everywhere         | {"type":"read"} -> same
+{"type":"read"} ->SAME  in any order final?           | {"type":"read"} -> same in any order :final?
+""")
     void aRequestIsReadAndWrittenBack(String typed, String written) {
         assertEquals(scenario(written), Scripts.scenario(scenario(typed)).write());
     }

@@ -41,29 +41,30 @@ class CommandsAgreeTest {
                             """,
                     "tests/good/broadcast_every_5_s",
                     HEAD
-                            + """
-                            record Topology() {}
-                            record TopologyOk() {}
-                            record Broadcast(long message) {}
-                            record BroadcastOk() {}
-                            record Read() {}
-                            record ReadOk(Set<Long> messages) {}
-                            record Gossip(List<Long> messages) {}
-                            Set<Long> seen = new TreeSet<>();
-                            void main() {
-                                Maelstrom.serve(node -> {
-                                    node.on(Topology.class, _ -> new TopologyOk());
-                                    node.on(Read.class, _ -> new ReadOk(seen));
-                                    node.on(Broadcast.class, request -> {
-                                        seen.add(request.message());
-                                        return new BroadcastOk();
-                                    });
-                                    node.hear(Gossip.class, (gossip, _) -> seen.addAll(gossip.messages()));
-                                    node.every(5_000, () ->
-                                            node.peers().forEach(peer -> node.send(peer, new Gossip(List.copyOf(seen)))));
-                                });
-                            }
-                            """);
+                            +
+"""
+record Topology() {}
+record TopologyOk() {}
+record Broadcast(long message) {}
+record BroadcastOk() {}
+record Read() {}
+record ReadOk(Set<Long> messages) {}
+record Gossip(List<Long> messages) {}
+Set<Long> seen = new TreeSet<>();
+void main() {
+    Maelstrom.serve(node -> {
+        node.on(Topology.class, _ -> new TopologyOk());
+        node.on(Read.class, _ -> new ReadOk(seen));
+        node.on(Broadcast.class, request -> {
+            seen.add(request.message());
+            return new BroadcastOk();
+        });
+        node.hear(Gossip.class, (gossip, _) -> seen.addAll(gossip.messages()));
+        node.every(5_000, () ->
+                node.peers().forEach(peer -> node.send(peer, new Gossip(List.copyOf(seen)))));
+    });
+}
+""");
 
     @TempDir private Path folder;
 
@@ -146,7 +147,8 @@ class CommandsAgreeTest {
                 Files.readString(node)
                         .replace(
                                 "void main() {",
-                                "void main() { assert !System.getProperty(\"java.class.path\").contains(\"script.jar\");"));
+                                "void main() { assert "
+                                        + "!System.getProperty(\"java.class.path\").contains(\"script.jar\");"));
         Shell.Result result = run(255, command.formatted(node.getFileName()));
         assertTrue((result.out() + result.err()).contains("As a process,"), result::toString);
     }

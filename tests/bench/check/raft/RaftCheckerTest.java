@@ -90,23 +90,23 @@ class RaftCheckerTest {
             delimiter = '|',
             quoteCharacter = '`',
             textBlock =
-                    """
-                    Election Safety      | -          | 0>1 append 1 0@0 0; 2>1 append 1 0@0 0
-                    stale terms          | replicated | 1>2 ask 2 2@1; kill 1; 0>1 append 1 2@1 0; 1>0 ack 1 yes
-                    one vote per term    | elected    | kill 1; 2>1 ask 1 0@0; 1>2 vote 1 yes
-                    one vote per term    | elected    | 2>0 ask 1 0@0; 0>2 vote 1 yes
-                    majority of votes    | -          | 0>1 ask 1 0@0; 1-0 vote 1 yes; 0-1 ask 2 0@0; arrive; 0>1 append 2 0@0 0
-                    majority of votes    | -          | 0>1 ask 1 0@0; 1-0 vote 1 yes; 0>1 append 1 0@0 0
-                    election restriction | replicated | 2>1 ask 2 1@1; 1>2 vote 2 yes
-                    election restriction | replaced   | 2>1 append 2 0@0 0 2; 1>2 ack 2 yes; 0>1 ask 3 2@1; 1>0 vote 3 yes
-                    Log Matching         | replicated | 0>2 {'type':'append_entries','term':1,'entries':[{'term':1,'x':2}]}
-                    consistency check    | replicated | 0>2 append 1 2@1 0; 2>0 ack 1 yes
-                    persistent log       | replicated | 0>1 append 1 0@0 0 1; 1>0 ack 1 yes; 0>1 append 1 2@1 2; 1>0 ack 1 no
-                    commitment           | replicated | 0>1 append 1 2@1 0 1; 1-0 ack 1 yes; 0>2 append 1 0@0 3
-                    commitment           | elected    | 0-2 append 1 0@0 0 1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
-                                                        0>1 append 2 0@0 0 1; 1>0 ack 2 yes; 0>1 append 2 1@1 1
-                    Leader Completeness  | replicated | 0>1 append 1 2@1 2; 2>0 ask 2 0@0; 0>2 vote 2 yes; 2>0 append 2 0@0 0 2
-                    """)
+"""
+Election Safety      | -          | 0>1 append 1 0@0 0; 2>1 append 1 0@0 0
+stale terms          | replicated | 1>2 ask 2 2@1; kill 1; 0>1 append 1 2@1 0; 1>0 ack 1 yes
+one vote per term    | elected    | kill 1; 2>1 ask 1 0@0; 1>2 vote 1 yes
+one vote per term    | elected    | 2>0 ask 1 0@0; 0>2 vote 1 yes
+majority of votes    | -          | 0>1 ask 1 0@0; 1-0 vote 1 yes; 0-1 ask 2 0@0; arrive; 0>1 append 2 0@0 0
+majority of votes    | -          | 0>1 ask 1 0@0; 1-0 vote 1 yes; 0>1 append 1 0@0 0
+election restriction | replicated | 2>1 ask 2 1@1; 1>2 vote 2 yes
+election restriction | replaced   | 2>1 append 2 0@0 0 2; 1>2 ack 2 yes; 0>1 ask 3 2@1; 1>0 vote 3 yes
+Log Matching         | replicated | 0>2 {'type':'append_entries','term':1,'entries':[{'term':1,'x':2}]}
+consistency check    | replicated | 0>2 append 1 2@1 0; 2>0 ack 1 yes
+persistent log       | replicated | 0>1 append 1 0@0 0 1; 1>0 ack 1 yes; 0>1 append 1 2@1 2; 1>0 ack 1 no
+commitment           | replicated | 0>1 append 1 2@1 0 1; 1-0 ack 1 yes; 0>2 append 1 0@0 3
+commitment           | elected    | 0-2 append 1 0@0 0 1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
+                                    0>1 append 2 0@0 0 1; 1>0 ack 2 yes; 0>1 append 2 1@1 1
+Leader Completeness  | replicated | 0>1 append 1 2@1 2; 2>0 ask 2 0@0; 0>2 vote 2 yes; 2>0 append 2 0@0 0 2
+""")
     void theLastMessageBreaksTheRule(String rule, String start, String steps) {
         RaftChecker checker = after(start, steps);
         assertTrue(headline(checker).contains("\"" + rule + "\""), headline(checker));
@@ -120,36 +120,36 @@ class RaftCheckerTest {
             delimiter = '|',
             quoteCharacter = '`',
             textBlock =
-                    """
-                    a deposed leader goes on     | replaced   | 2>1 append 2 0@0 0; 0>1 append 1 2@1 2; 1>0 ack 2 no
-                    a reply leaves late          | replicated | 0>1 append 1 2@1 0; 1>2 ask 2 2@1; 1>0 ack 1 yes
-                    a vote is repeated           | elected    | 0>1 ask 1 0@0; 1>0 vote 1 yes
-                    a pre-vote is granted        | elected    | 2>1 poll 1 0@0; 1>2 vote 1 yes; 2>0 poll 5 0@0; \
-                                                                0>2 append 1 0@0 0; 2>0 ack 1 yes
-                    a later leader cuts the log  | replaced   | 2>1 append 2 0@0 0; 1>2 ack 2 yes; 2>1 ask 3 0@0; 1>2 vote 3 yes
-                    a kill hides that cut        | replaced   | 2>1 append 2 0@0 0 2; kill 1; 0>1 ask 3 1@1; 1>0 vote 3 yes
-                    a refusal cuts the log       | replaced   | 2>1 append 2 2@2 0; 1>2 ack 2 no; 0>1 ask 3 1@1; 1>0 vote 3 yes
-                    a silent leader is killed    | elected    | kill 0; 0>1 ask 2 1@1; 1>0 vote 2 yes; 0>1 append 2 0@0 0 1; \
-                                                                1>0 ack 2 yes; 1>2 ask 3 1@1; 2>1 vote 3 yes; \
-                                                                1>0 append 3 1@1 0; 0>1 ack 3 yes
-                    a term is saved lazily       | replaced   | 2>1 append 2 0@0 0; 1>2 ack 2 yes; kill 1; \
-                                                                0>1 append 1 2@1 0; 1>0 ack 1 yes
-                    a commit is inherited        | replicated | 1>2 ask 2 2@1; 2>1 vote 2 yes; 1>2 append 2 2@1 2
-                    an old entry is on all nodes | elected    | 0-2 append 1 0@0 0 1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
-                                                                0>1 append 2 0@0 0 1; 1>0 ack 2 yes; 0>2 append 2 0@0 0 1; \
-                                                                2>0 ack 2 yes; 0>1 append 2 1@1 1
-                    a snapshot fills the gap     | replicated | 0>2 snapshot 1 2@1; 2>0 ack 1 yes; 0>2 append 1 2@1 2; \
-                                                                2>0 ack 1 yes
-                    a compacted entry is refused | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 1@1 0; \
-                                                                1>0 ack 1 no
-                    the log begins with a dummy  | elected    | 0>1 append 1 1@0 1 1; 1>0 ack 1 yes; 0>1 append 1 2@1 2
-                    the first index is 0         | -          | 0>1 ask 1 -1@-1; 1>0 vote 1 yes; 0>1 append 1 -1@-1 -1 1; \
-                                                                1>0 ack 1 yes; 0>1 append 1 0@1 0; 1>0 ack 1 yes
-                    keys have another order      | elected    | 0>1 {'type':'AppendEntries','Term':1,'prevLogIndex':0,\
-                                                                'prevLogTerm':0,'Entries':[{'Term':1,'x':2}]}; \
-                                                                0>2 {'type':'appendEntries','term':1,\
-                                                                'entries':[{'x':2.0,'Term':1}]}
-                    """)
+"""
+a deposed leader goes on     | replaced   | 2>1 append 2 0@0 0; 0>1 append 1 2@1 2; 1>0 ack 2 no
+a reply leaves late          | replicated | 0>1 append 1 2@1 0; 1>2 ask 2 2@1; 1>0 ack 1 yes
+a vote is repeated           | elected    | 0>1 ask 1 0@0; 1>0 vote 1 yes
+a pre-vote is granted        | elected    | 2>1 poll 1 0@0; 1>2 vote 1 yes; 2>0 poll 5 0@0; \
+                                            0>2 append 1 0@0 0; 2>0 ack 1 yes
+a later leader cuts the log  | replaced   | 2>1 append 2 0@0 0; 1>2 ack 2 yes; 2>1 ask 3 0@0; 1>2 vote 3 yes
+a kill hides that cut        | replaced   | 2>1 append 2 0@0 0 2; kill 1; 0>1 ask 3 1@1; 1>0 vote 3 yes
+a refusal cuts the log       | replaced   | 2>1 append 2 2@2 0; 1>2 ack 2 no; 0>1 ask 3 1@1; 1>0 vote 3 yes
+a silent leader is killed    | elected    | kill 0; 0>1 ask 2 1@1; 1>0 vote 2 yes; 0>1 append 2 0@0 0 1; \
+                                            1>0 ack 2 yes; 1>2 ask 3 1@1; 2>1 vote 3 yes; \
+                                            1>0 append 3 1@1 0; 0>1 ack 3 yes
+a term is saved lazily       | replaced   | 2>1 append 2 0@0 0; 1>2 ack 2 yes; kill 1; \
+                                            0>1 append 1 2@1 0; 1>0 ack 1 yes
+a commit is inherited        | replicated | 1>2 ask 2 2@1; 2>1 vote 2 yes; 1>2 append 2 2@1 2
+an old entry is on all nodes | elected    | 0-2 append 1 0@0 0 1; 0>1 ask 2 1@1; 1>0 vote 2 yes; \
+                                            0>1 append 2 0@0 0 1; 1>0 ack 2 yes; 0>2 append 2 0@0 0 1; \
+                                            2>0 ack 2 yes; 0>1 append 2 1@1 1
+a snapshot fills the gap     | replicated | 0>2 snapshot 1 2@1; 2>0 ack 1 yes; 0>2 append 1 2@1 2; \
+                                            2>0 ack 1 yes
+a compacted entry is refused | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 1@1 0; \
+                                            1>0 ack 1 no
+the log begins with a dummy  | elected    | 0>1 append 1 1@0 1 1; 1>0 ack 1 yes; 0>1 append 1 2@1 2
+the first index is 0         | -          | 0>1 ask 1 -1@-1; 1>0 vote 1 yes; 0>1 append 1 -1@-1 -1 1; \
+                                            1>0 ack 1 yes; 0>1 append 1 0@1 0; 1>0 ack 1 yes
+keys have another order      | elected    | 0>1 {'type':'AppendEntries','Term':1,'prevLogIndex':0,\
+                                            'prevLogTerm':0,'Entries':[{'Term':1,'x':2}]}; \
+                                            0>2 {'type':'appendEntries','term':1,\
+                                            'entries':[{'x':2.0,'Term':1}]}
+""")
     void aCorrectNodeMaySendThis(String what, String start, String steps) {
         RaftChecker checker = after(start, steps);
         assertEquals("none", headline(checker));
@@ -217,20 +217,20 @@ class RaftCheckerTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    a length, wait | elected    | 0>1 append 1 0@0 1 1; 1>0 ack 1 yes
-                    a length, wait | replicated | 0>1 append 1 2@1 3
-                    wait           | elected    | 0>1 append 1 0@0 0; 1>0 ack 1 yes; 0>1 append 1 0@0 1 1
-                    wait           | replicated | 0>2 append 1 0@0 3 1 1 1
-                    wait           | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 2@1 3 1
-                    wait           | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 2@1 3
-                    wait           | replicated | 0-1 append 1 2@1 2 1; 0>2 append 1 2@1 3 1
-                    matchIndex     | replicated | 0>1 append 1 2@1 2; 0-1 append 1 2@1 2 1; 1>0 ack 1 yes; 0>2 append 1 3@1 3
-                    differently    | replicated | 0>1 ask 2 1@1; 1>0 vote 2 yes
-                    differently    | replicated | 0>2 ask 2 1@1; 0>1 ask 3 1@1; 1>0 vote 3 yes
-                    -              | replicated | kill 0; 0>1 ask 2 1@1; 1>0 vote 2 yes
-                    -              | replicated | 1>2 ask 2 2@1; 0>1 ask 3 1@1; 1>0 vote 3 yes
-                    """)
+"""
+a length, wait | elected    | 0>1 append 1 0@0 1 1; 1>0 ack 1 yes
+a length, wait | replicated | 0>1 append 1 2@1 3
+wait           | elected    | 0>1 append 1 0@0 0; 1>0 ack 1 yes; 0>1 append 1 0@0 1 1
+wait           | replicated | 0>2 append 1 0@0 3 1 1 1
+wait           | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 2@1 3 1
+wait           | replicated | 0>1 append 1 2@1 2; 1>0 ack 1 yes; 0>1 append 1 2@1 3
+wait           | replicated | 0-1 append 1 2@1 2 1; 0>2 append 1 2@1 3 1
+matchIndex     | replicated | 0>1 append 1 2@1 2; 0-1 append 1 2@1 2 1; 1>0 ack 1 yes; 0>2 append 1 3@1 3
+differently    | replicated | 0>1 ask 2 1@1; 1>0 vote 2 yes
+differently    | replicated | 0>2 ask 2 1@1; 0>1 ask 3 1@1; 1>0 vote 3 yes
+-              | replicated | kill 0; 0>1 ask 2 1@1; 1>0 vote 2 yes
+-              | replicated | 1>2 ask 2 2@1; 0>1 ask 3 1@1; 1>0 vote 3 yes
+""")
     void adviceAgreesWithEarlierMessages(String advice, String start, String steps) {
         String proof =
                 after(start, steps).violation().orElseThrow().proof().lines(Violation.Clients.BY_PROCESS).toString();
@@ -245,21 +245,21 @@ class RaftCheckerTest {
             delimiter = '|',
             quoteCharacter = '`',
             textBlock =
-                    """
-                    v has term and ok, but needs vote_granted \
-                        | 0>1 {'type':'request_vote','term':1,'msg_id':7}; 1>0 {'type':'v','term':1,'ok':true,'in_reply_to':7}
-                    RequestVote has term, li and lt, but needs last_log_index and last_log_term \
-                        | 0>1 {'type':'RequestVote','term':2,'li':4,'lt':1}
-                    append_entries has term and prev_log_index, but needs prev_log_term and leader_commit \
-                        | 0>1 {'type':'append_entries','term':1,'prev_log_index':0}
-                    an entry has t, but needs term \
-                        | 0>1 {'type':'append_entries','term':1,'entries':[{'t':1}]}
-                    request_vote_ok has vote_granted, but needs vote_granted as a JSON boolean \
-                        | 1>0 {'type':'request_vote_ok','vote_granted':1}
-                    ``  | 0>1 {'type':'append_entries','term':1,'leader_id':0,'key':0,'round':3,'entries':null}
-                    ``  | 0>1 {'type':'request_vote','term':1,'msg_id':0}; 1>0 {'type':'error','in_reply_to':0,'final':true}
-                    ``  | 0>1 ask 1 0@0; 1>0 {'type':'request_vote_ok','term':1}
-                    """)
+"""
+v has term and ok, but needs vote_granted \
+    | 0>1 {'type':'request_vote','term':1,'msg_id':7}; 1>0 {'type':'v','term':1,'ok':true,'in_reply_to':7}
+RequestVote has term, li and lt, but needs last_log_index and last_log_term \
+    | 0>1 {'type':'RequestVote','term':2,'li':4,'lt':1}
+append_entries has term and prev_log_index, but needs prev_log_term and leader_commit \
+    | 0>1 {'type':'append_entries','term':1,'prev_log_index':0}
+an entry has t, but needs term \
+    | 0>1 {'type':'append_entries','term':1,'entries':[{'t':1}]}
+request_vote_ok has vote_granted, but needs vote_granted as a JSON boolean \
+    | 1>0 {'type':'request_vote_ok','vote_granted':1}
+``  | 0>1 {'type':'append_entries','term':1,'leader_id':0,'key':0,'round':3,'entries':null}
+``  | 0>1 {'type':'request_vote','term':1,'msg_id':0}; 1>0 {'type':'error','in_reply_to':0,'final':true}
+``  | 0>1 ask 1 0@0; 1>0 {'type':'request_vote_ok','term':1}
+""")
     void fieldsUnderOtherNamesAreNamedAndOmittedZerosAreNot(String unread, String steps) {
         assertEquals(unread, String.join("; ", play(steps).unreadFields()));
     }

@@ -40,10 +40,10 @@ class JUnitCommandTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    kv.write("sum", kv.readOr("sum", 0L) + add.delta())                          | expected: <3> but was: <2>
-                    node.withLock(1, () -> kv.write("sum", kv.readOr("sum", 0L) + add.delta()))  | 1 passed, 0 failed
-                    """)
+"""
+kv.write("sum", kv.readOr("sum", 0L) + add.delta())                          | expected: <3> but was: <2>
+node.withLock(1, () -> kv.write("sum", kv.readOr("sum", 0L) + add.delta()))  | 1 passed, 0 failed
+""")
     void theManualsLostUpdateNeedsALock(String addition, String expected) throws IOException {
         JUnitExample.writeTo(folder, UnaryOperator.identity());
         String records = "record Add(long delta) {} record AddOk() {} record Read() {} record ReadOk(long value) {}";

@@ -14,13 +14,10 @@ class CounterexamplePrinterTest {
 
     @Test
     void aShortenedRunShowsAllMetricsBesideTheOfficialLimits(@TempDir Path folder) {
-        TestOptions official =
-                Scripts.parse(
-                        List.of(
-                                ("-w broadcast --node-count 5 --topology "
-                                                + "line --rate 100 --latency 100 --max-msgs-per-op 30 --max-median 50 --max-latency 200")
-                                        .split(" ")),
-                        1);
+        String options =
+                "-w broadcast --node-count 5 --topology line --rate 100 --latency 100"
+                        + " --max-msgs-per-op 30 --max-median 50 --max-latency 200";
+        TestOptions official = Scripts.parse(List.of(options.split(" ")), 1);
         TestOptions shortened = official.shortened(2);
         RunResult run = Specimen.compiled().run("broadcast_sent_once", shortened, Journal.NOBODY).outcome();
         ByteArrayOutputStream out = new ByteArrayOutputStream();

@@ -44,9 +44,11 @@ class SoakTableTest {
         assertTrue(lines.getFirst().endsWith("| violations |"), lines::toString);
         assertEquals(
                 List.of(
-                        "  Note: upstream Maelstrom has a weaker check of causality for registers, so it would not report "
+                        "  Note: upstream Maelstrom has a weaker check of causality "
+                                + "for registers, so it would not report "
                                 + "fractured-read and stale-read (1 of the 3 runs that are not valid)",
-                        "  Note: upstream Maelstrom ignores a request that finds no key, so it would not report forgotten-key "
+                        "  Note: upstream Maelstrom ignores a request that finds no "
+                                + "key, so it would not report forgotten-key "
                                 + "(1 of the 3 runs that are not valid)"),
                 lines.stream().filter(line -> line.contains("Note")).toList());
     }

@@ -272,12 +272,12 @@ class PackageTest {
                 List.of(
                         "sh",
                         "-c",
-                        """
-                        for java in "$1" /usr/lib/jvm "$2"; do [ ! -d "$java" ] || mount -t tmpfs none "$java" || exit; done
-                        test() { "$home"/bin/maelstrom test --time-limit 1 --rate 50 --node-count 2 "$@"; }
-                        home=$3
-                        test -w broadcast --bin "$4" && test --bin "$home"/broadcast.java
-                        """,
+"""
+for java in "$1" /usr/lib/jvm "$2"; do [ ! -d "$java" ] || mount -t tmpfs none "$java" || exit; done
+test() { "$home"/bin/maelstrom test --time-limit 1 --rate 50 --node-count 2 "$@"; }
+home=$3
+test -w broadcast --bin "$4" && test --bin "$home"/broadcast.java
+""",
                         "sh",
                         JDK,
                         hidden,

@@ -107,7 +107,8 @@ class JepsenOptionsTest {
         Shell.Result result =
                 run(
                         ("challenge 1 --seed 1v5 --nodes-file nodes --json out.json --junit out.xml --no-ssh "
-                                        + "--username me --password %1$s --password=%1$s --ssh-private-key none --strict-host-key-checking "
+                                        + "--username me --password %1$s --password=%1$s --ssh-private-key none "
+                                        + "--strict-host-key-checking "
                                         + "--leave-db-running --logging-json")
                                 .formatted(SECRET),
                         buggy);

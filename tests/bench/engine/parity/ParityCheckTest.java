@@ -149,7 +149,8 @@ class ParityCheckTest {
             strings = {
                 "new Maelstrom.RpcError(20, \"key does not exist\").printStackTrace();",
                 "new TimeoutException().printStackTrace();",
-                "if (!shared && count++ == 0) { new TimeoutException().printStackTrace(); Thread.sleep(200); return echo; }"
+                "if (!shared && count++ == 0) { new TimeoutException().printStackTrace(); "
+                        + "Thread.sleep(200); return echo; }"
             })
     void nothingElseInTheLogExcusesAFailureOfTheProcess(String logs) throws IOException {
         write(Form.SCRIPT, "", logs + "if (!shared) List.of().getFirst();");
@@ -219,13 +220,13 @@ class ParityCheckTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    0 | if (!shared && count++ == 0) Thread.sleep(6_000);
-                    0 | if (!shared) throw new TimeoutException();
-                    0 | if (Math.random() < 0.3) new IllegalStateException().printStackTrace();
-                    0 | int now = (int) (System.nanoTime() / 1_000_000); if (shared && now == count) throw null; count = now;
-                    1 | new Thread(() -> count = 1).start(); while (!shared && count == 0) { } if (count == 0) return "early";
-                    """)
+"""
+0 | if (!shared && count++ == 0) Thread.sleep(6_000);
+0 | if (!shared) throw new TimeoutException();
+0 | if (Math.random() < 0.3) new IllegalStateException().printStackTrace();
+0 | int now = (int) (System.nanoTime() / 1_000_000); if (shared && now == count) throw null; count = now;
+1 | new Thread(() -> count = 1).start(); while (!shared && count == 0) { } if (count == 0) return "early";
+""")
     void theseAreNoDifferences(int status, String handler) throws IOException {
         write(Form.ORDINARY, "", handler);
         assertInJvm(run(status, ONCE));

@@ -15,18 +15,18 @@ class UnusualJavaTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    concurrent_collector | not as a process, a node wrongly answers read with read_ok {"value":[]}
-                    deep_stack           | not as a process, a node logs: Exception in thread "deep" java.lang.StackOverflow
-                    hook_on_a_timer      | status 9
-                    marked_input         | mark/reset not supported
-                    named_classes        | java.lang.SecurityException: sim.java.util
-                    piped_elements       | uses PipedOutputStream
-                    off_heap             |
-                    proxied_handle       |
-                    published_elements   |
-                    zipped_elements      |
-                    """)
+"""
+concurrent_collector | not as a process, a node wrongly answers read with read_ok {"value":[]}
+deep_stack           | not as a process, a node logs: Exception in thread "deep" java.lang.StackOverflow
+hook_on_a_timer      | status 9
+marked_input         | mark/reset not supported
+named_classes        | java.lang.SecurityException: sim.java.util
+piped_elements       | uses PipedOutputStream
+off_heap             |
+proxied_handle       |
+published_elements   |
+zipped_elements      |
+""")
     void itPasses(String name, String reason, @TempDir Path folder) {
         Shell.assumeThereIs("cc");
         String words = "test -w g-set --node-count 2 --time-limit 3 --engine sim --search-seed 1 --other-runs 1 --bin";

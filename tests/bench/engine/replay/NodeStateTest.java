@@ -38,13 +38,13 @@ class NodeStateTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    node.every(900, () -> { });                      | copy.value()                              | true
-                    ''                                               | node.after(60_000, () -> copy.value())    | false
-                    ''                                               | node.sleep(60_000)                        | false
-                    var bytes = ByteBuffer.allocate(8);              | bytes.putLong(copy.value())               | false
-                    Files.writeString(node.disk().resolve("f"), "0"); | Files.writeString(node.disk().resolve("f"), "1") | false
-                    """)
+"""
+node.every(900, () -> { });                      | copy.value()                              | true
+''                                               | node.after(60_000, () -> copy.value())    | false
+''                                               | node.sleep(60_000)                        | false
+var bytes = ByteBuffer.allocate(8);              | bytes.putLong(copy.value())               | false
+Files.writeString(node.disk().resolve("f"), "0"); | Files.writeString(node.disk().resolve("f"), "1") | false
+""")
     void stateThatIsNotReadIsUnknown(String setup, String handler, boolean isKnown) throws IOException {
         String screen =
                 LostValue.run(folder, SEND, setup + "node.hear(Copy.class, (copy, _) -> " + handler + ");").out();

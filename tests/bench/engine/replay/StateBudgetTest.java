@@ -29,12 +29,9 @@ class StateBudgetTest {
     void theFailingStepKeepsItsChangeAndItsLine(@TempDir Path folder) throws IOException {
         Files.writeString(folder.resolve("node.java"), SCRIPT.formatted(Shell.home().resolve("lib/Maelstrom.java")));
 
-        String screen =
-                MaelstromCommand.run(
-                                folder,
-                                "test -w echo --bin node.java --node-count 1 --rate 200 --time-limit 6 --seed 1v5 --json r.json"
-                                        .split(" "))
-                        .toString();
+        String command =
+                "test -w echo --bin node.java --node-count 1 --rate 200 --time-limit 6 --seed 1v5 --json r.json";
+        String screen = MaelstromCommand.run(folder, command.split(" ")).toString();
 
         JsonNode findings = JsonMapper.shared().readTree(folder.resolve("r.json")).path("findings");
         JsonNode failing = findings.at("/0/trace/steps").valueStream().toList().getLast();

@@ -366,6 +366,7 @@ class JvmProbeTest {
                 "needs the class Echo$1Odd, which the simulator cannot rewrite");
     }
 
+    /** A bare seed means an older version, for which other Java programs get the advice to choose a newer one. */
     @Tag("slow")
     @ParameterizedTest
     @CsvSource({"JAVA -cp classes clojure.main, --seed 1", "./run.sh, --once", "./run.sh, --seed 1"})
@@ -526,14 +527,14 @@ class JvmProbeTest {
                 List.of(
                         Files.writeString(
                                 folder.resolve("JarLauncher.java"),
-                                """
-                                package org.springframework.boot.loader;
-                                public class JarLauncher {
-                                    public static void main(String[] args) throws Exception {
-                                        Class.forName("Echo").getMethod("main", String[].class).invoke(null, (Object) args);
-                                    }
-                                }
-                                """)),
+"""
+package org.springframework.boot.loader;
+public class JarLauncher {
+    public static void main(String[] args) throws Exception {
+        Class.forName("Echo").getMethod("main", String[].class).invoke(null, (Object) args);
+    }
+}
+""")),
                 classes);
         jar(
                 "boot.jar",

@@ -427,15 +427,17 @@ class SimulationProbeTest {
     @Test
     void aProgramThatGoHasBuiltIsBuiltAgainWithItsFlagsAndWithoutItsNeighbours() throws IOException {
         Shell.assumeThereIs("go");
-        Path source =
-                goModule(
-                                "node",
-                                Files.readString(Path.of(source("gossip.go")))
-                                        .replace(
-                                                "func main() {",
-                                                "var level, mode string\n\nfunc main() {\n"
-                                                        + "\tif level != \"3 a\" || mode != \"b\\\"\" {\n\t\tpanic(level + mode)\n\t}"))
-                        .getParent();
+        String checksItsFlags =
+                """
+                var level, mode string
+
+                func main() {
+                    if level != "3 a" || mode != "b\\"" {
+                        panic(level + mode)
+                    }
+                """;
+        String program = Files.readString(Path.of(source("gossip.go"))).replace("func main() {", checksItsFlags);
+        Path source = goModule("node", program).getParent();
         Files.writeString(source.resolve("other.go"), "package main\n\nfunc main() {}\n");
         Shell.Result build =
                 Shell.in(source)
@@ -467,7 +469,8 @@ class SimulationProbeTest {
                                 .formatted(folder.resolve("echoed"))
                         + Python.ECHO.replace(
                                 "    print(",
-                                "    if is_first and 'echo' in body: echoed.touch(); body['echo'] = 'wrong'\n    print("));
+                                "    if is_first and 'echo' in body: echoed.touch(); "
+                                        + "body['echo'] = 'wrong'\n    print("));
         String said = test("python3 moody.py", ECHO, "--rate", "20", "--shrink").out();
         assertFinds("not reproducible.* invalid.* valid", said);
     }
@@ -673,7 +676,8 @@ class SimulationProbeTest {
                 folder.resolve("social.py"),
                 Python.ECHO.replace(
                         "    body[\"in_reply_to\"]",
-                        "    if body[\"type\"] == \"init\": friend = body[\"node_ids\"][1]\n    body[\"in_reply_to\"]"));
+                        "    if body[\"type\"] == \"init\": friend = body[\"node_ids\"][1]\n"
+                                + "    body[\"in_reply_to\"]"));
         String echo = valid("python3 social.py", List.of("-w", "echo", "--node-count", "2", "--time-limit", "1")).out();
         assertTrue(echo.startsWith("Engine: sim "), echo);
     }
@@ -706,14 +710,14 @@ class SimulationProbeTest {
                 folder.resolve("busy.py"),
                 Python.ECHO.replace(
                         "import json, sys\n",
-                        """
-                        import json, sys, threading, time
-                        def compute():
-                            while True:
-                                sum(range(2_000_000)) # far more than a millisecond on any machine, and far less than a second
-                                time.sleep(0.001)
-                        threading.Thread(target=compute, daemon=True).start()
-                        """));
+"""
+import json, sys, threading, time
+def compute():
+    while True:
+        sum(range(2_000_000)) # far more than a millisecond on any machine, and far less than a second
+        time.sleep(0.001)
+threading.Thread(target=compute, daemon=True).start()
+"""));
         assertValidInRealTime("python3 busy.py", ECHO, "one second");
     }
 
@@ -776,30 +780,30 @@ class SimulationProbeTest {
         Path spinner =
                 Files.writeString(
                         folder.resolve("spinner.c"),
-                        """
-                        #include <pthread.h>
-                        #include <stdio.h>
-                        #include <string.h>
-                        #include <unistd.h>
-                        static volatile int ready;
-                        static void *prepare(void *unused) { usleep(1000); ready = 1; return unused; }
-                        int main(void) {
-                            char line[10000];
-                            pthread_t thread;
-                            pthread_create(&thread, 0, prepare, 0);
-                            while (!ready) { }
-                            while (fgets(line, sizeof line, stdin)) {
-                                int id = 1, msg = strstr(line, "\\"init\\"") != 0;
-                                char text[10000] = "\\"\\"", from[10] = "c0";
-                                sscanf(strstr(line, "\\"src\\":\\"") + 7, "%9[^\\"]", from);
-                                sscanf(strstr(line, "\\"msg_id\\":") + 9, "%d", &id);
-                                if (!msg) sscanf(strstr(line, "\\"echo\\":") + 7, "%9999[^,}]", text);
-                                printf("{\\"src\\":\\"n0\\",\\"dest\\":\\"%s\\",\\"body\\":{\\"type\\":\\"%s_ok\\","
-                                        "\\"in_reply_to\\":%d,\\"echo\\":%s}}\\n", from, msg ? "init" : "echo", id, text);
-                                fflush(stdout);
-                            }
-                        }
-                        """);
+"""
+#include <pthread.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+static volatile int ready;
+static void *prepare(void *unused) { usleep(1000); ready = 1; return unused; }
+int main(void) {
+    char line[10000];
+    pthread_t thread;
+    pthread_create(&thread, 0, prepare, 0);
+    while (!ready) { }
+    while (fgets(line, sizeof line, stdin)) {
+        int id = 1, msg = strstr(line, "\\"init\\"") != 0;
+        char text[10000] = "\\"\\"", from[10] = "c0";
+        sscanf(strstr(line, "\\"src\\":\\"") + 7, "%9[^\\"]", from);
+        sscanf(strstr(line, "\\"msg_id\\":") + 9, "%d", &id);
+        if (!msg) sscanf(strstr(line, "\\"echo\\":") + 7, "%9999[^,}]", text);
+        printf("{\\"src\\":\\"n0\\",\\"dest\\":\\"%s\\",\\"body\\":{\\"type\\":\\"%s_ok\\","
+                "\\"in_reply_to\\":%d,\\"echo\\":%s}}\\n", from, msg ? "init" : "echo", id, text);
+        fflush(stdout);
+    }
+}
+""");
         compile(List.of("cc", "-o", "spinner", spinner.toString(), "-lpthread"));
         assertValidInRealTime(built.resolve("spinner").toString(), ECHO, " 2 s .*break");
     }

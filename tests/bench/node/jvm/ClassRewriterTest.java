@@ -77,7 +77,8 @@ class ClassRewriterTest {
                 List.of(
                         Files.writeString(
                                 folder.resolve("Tool.java"),
-                                "package other; public interface Tool { static double draw() { return Math.random(); } }")),
+                                "package other; public interface Tool { static double draw() { return Math.random(); "
+                                        + "} }")),
                 library);
         Scripts scripts = compile("static final long ID = new Random().nextLong();", logging(draws), library);
         assertEquals(List.of(), Purity.impureCalls(folder));

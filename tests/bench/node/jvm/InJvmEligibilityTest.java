@@ -60,7 +60,8 @@ class InJvmEligibilityTest {
                 List.of(
                         Files.writeString(
                                 folder.resolve("Ids.java"),
-                                "class MaelstromProtocol { static int n; } class Ids { int id = MaelstromProtocol.n++; }")),
+                                "class MaelstromProtocol { static int n; "
+                                        + "} class Ids { int id = MaelstromProtocol.n++; }")),
                 classes);
         assertEquals(1, InJvmEligibility.reasons(List.of(classes), new JavaOptions(List.of())).size());
     }

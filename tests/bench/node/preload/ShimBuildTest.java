@@ -114,32 +114,32 @@ class ShimBuildTest {
         Path node =
                 Files.writeString(
                         folder.resolve("node.c"),
-                        """
-                        #include <dlfcn.h>
-                        #include <pthread.h>
-                        #include <stdio.h>
-                        #include <string.h>
-                        #include <unistd.h>
-                        static int ends[2];
-                        static void *prepare(void *unused) { usleep(100000); write(ends[1], "!", 1); return unused; }
-                        int main(void) {
-                            char line[10000], byte;
-                            int (*create)() = dlsym(dlopen("libc.so.6", RTLD_LAZY), "pthread_create");
-                            pipe(ends);
-                            while (fgets(line, sizeof line, stdin)) {
-                                int id = 1, isInit = strstr(line, "\\"init\\"") != 0;
-                                char text[10000] = "\\"\\"", from[10] = "c0";
-                                pthread_t thread;
-                                if (!isInit) create(&thread, 0, prepare, 0), read(ends[0], &byte, 1);
-                                sscanf(strstr(line, "\\"src\\":\\"") + 7, "%9[^\\"]", from);
-                                sscanf(strstr(line, "\\"msg_id\\":") + 9, "%d", &id);
-                                if (!isInit) sscanf(strstr(line, "\\"echo\\":") + 7, "%9999[^,}]", text);
-                                printf("{\\"src\\":\\"n0\\",\\"dest\\":\\"%s\\",\\"body\\":{\\"type\\":\\"%s_ok\\","
-                                        "\\"in_reply_to\\":%d,\\"echo\\":%s}}\\n", from, isInit ? "init" : "echo", id, text);
-                                fflush(stdout);
-                            }
-                        }
-                        """);
+"""
+#include <dlfcn.h>
+#include <pthread.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+static int ends[2];
+static void *prepare(void *unused) { usleep(100000); write(ends[1], "!", 1); return unused; }
+int main(void) {
+    char line[10000], byte;
+    int (*create)() = dlsym(dlopen("libc.so.6", RTLD_LAZY), "pthread_create");
+    pipe(ends);
+    while (fgets(line, sizeof line, stdin)) {
+        int id = 1, isInit = strstr(line, "\\"init\\"") != 0;
+        char text[10000] = "\\"\\"", from[10] = "c0";
+        pthread_t thread;
+        if (!isInit) create(&thread, 0, prepare, 0), read(ends[0], &byte, 1);
+        sscanf(strstr(line, "\\"src\\":\\"") + 7, "%9[^\\"]", from);
+        sscanf(strstr(line, "\\"msg_id\\":") + 9, "%d", &id);
+        if (!isInit) sscanf(strstr(line, "\\"echo\\":") + 7, "%9999[^,}]", text);
+        printf("{\\"src\\":\\"n0\\",\\"dest\\":\\"%s\\",\\"body\\":{\\"type\\":\\"%s_ok\\","
+                "\\"in_reply_to\\":%d,\\"echo\\":%s}}\\n", from, isInit ? "init" : "echo", id, text);
+        fflush(stdout);
+    }
+}
+""");
         compile("-o", "node", node, "-lpthread", "-ldl");
         Shell.Result result = echo("./node");
         assertEquals(0, result.status(), () -> result.out() + result.err());

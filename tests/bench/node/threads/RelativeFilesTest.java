@@ -27,18 +27,18 @@ class RelativeFilesTest {
                 List.of(
                         Files.writeString(
                                 folder.resolve("Scratch.java"),
-                                """
-                                interface Opener { Object open(String name) throws IOException; }
-                                void main() throws Exception {
-                                    for (String name : List.of("%s")) {
-                                        %s
-                                    }
-                                    while (IO.readln() instanceof String line) {
-                                        IO.println(line.replace("src", "@").replace("dest", "src").replace("@", "dest")
-                                                .replace("msg_id", "in_reply_to").replaceFirst("(type.:.[a-z]+)", "$1_ok"));
-                                    }
-                                }
-                                """
+"""
+interface Opener { Object open(String name) throws IOException; }
+void main() throws Exception {
+    for (String name : List.of("%s")) {
+        %s
+    }
+    while (IO.readln() instanceof String line) {
+        IO.println(line.replace("src", "@").replace("dest", "src").replace("@", "dest")
+                .replace("msg_id", "in_reply_to").replaceFirst("(type.:.[a-z]+)", "$1_ok"));
+    }
+}
+"""
                                         .formatted(name, statement))),
                 folder);
         return new SampleProgram("Scratch", Stream.concat(Stream.of(folder), Stream.of(libraries)).toList()).load();
@@ -75,19 +75,19 @@ class RelativeFilesTest {
                 List.of(
                         Files.writeString(
                                 library.resolve("OurLogger.java"),
-                                """
-                                import module java.base;
-                                class OurLogger {
-                                    static final InputStream SETTINGS = OurLogger.class.getResourceAsStream("/our-logger.properties");
-                                    static {
-                                        try {
-                                            new FileWriter(new String(SETTINGS.readAllBytes()));
-                                        } catch (IOException e) {
-                                            throw new UncheckedIOException(e);
-                                        }
-                                    }
-                                }
-                                """)),
+"""
+import module java.base;
+class OurLogger {
+    static final InputStream SETTINGS = OurLogger.class.getResourceAsStream("/our-logger.properties");
+    static {
+        try {
+            new FileWriter(new String(SETTINGS.readAllBytes()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
+""")),
                 library);
         try (FileSystem jar = FileSystems.newFileSystem(library.resolve("logger.jar"), Map.of("create", true))) {
             Files.copy(library.resolve("OurLogger.class"), jar.getPath("OurLogger.class"));
@@ -105,7 +105,8 @@ class RelativeFilesTest {
             strings = {
                 "Files.createFile(Path.of(name).toAbsolutePath());",
                 "new File(System.getProperty(\"user.dir\"), new File(name).getName()).createNewFile();",
-                "if (Stream.of(Path.of(\"Scratch.java\")).allMatch(Files::exists)) new File(name).getAbsoluteFile().mkdir();",
+                "if (Stream.of(Path.of(\"Scratch.java\")).allMatch(Files::exists)) "
+                        + "new File(name).getAbsoluteFile().mkdir();",
                 "Files.createSymbolicLink(Path.of(name).toAbsolutePath(), Path.of(\"Scratch.java\"));"
             })
     void questionsAreAnsweredForTheFolderOfTheProcess(String statement) throws IOException {

@@ -148,11 +148,11 @@ class HopWaitsTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    a timer                 | node.every(700, () -> gossip(node)); node.sleep(60_000);
-                    node.sleep              | node.sleep(700);
-                    the timeout of node.rpc | try { node.rpc(peer, new Ping(), Ping.class, 700); } catch (Exception e) { }
-                    """)
+"""
+a timer                 | node.every(700, () -> gossip(node)); node.sleep(60_000);
+node.sleep              | node.sleep(700);
+the timeout of node.rpc | try { node.rpc(peer, new Ping(), Ping.class, 700); } catch (Exception e) { }
+""")
     void inAScript(String waker, String wait) throws IOException {
         assertWaitsFor(
                 waker,

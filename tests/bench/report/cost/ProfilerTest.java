@@ -56,13 +56,13 @@ class ProfilerTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    lib/examples/retry       | -w broadcast --node-count 3 --rate 10 --latency 700 --nemesis partition,loss
-                    broadcast                | -w broadcast --node-count 4 --rate 20 --latency 20 --nemesis kill,duplicate
-                    lib/examples/stored_logs | -w kafka --node-count 2 --concurrency 2n --rate 40 --latency 20 --key-count 2
-                    lib/examples/leader_log  | -w kafka --node-count 2 --concurrency 2n --rate 60 --latency 50
-                    counter                  | -w g-counter --node-count 3 --rate 30 --latency 10 --nemesis pause
-                    """)
+"""
+lib/examples/retry       | -w broadcast --node-count 3 --rate 10 --latency 700 --nemesis partition,loss
+broadcast                | -w broadcast --node-count 4 --rate 20 --latency 20 --nemesis kill,duplicate
+lib/examples/stored_logs | -w kafka --node-count 2 --concurrency 2n --rate 40 --latency 20 --key-count 2
+lib/examples/leader_log  | -w kafka --node-count 2 --concurrency 2n --rate 60 --latency 50
+counter                  | -w g-counter --node-count 3 --rate 30 --latency 10 --nemesis pause
+""")
     void eachFigureIsWhatTheJournalHas(String script, String options, @TempDir Path classes) throws IOException {
         Scripts scripts = Scripts.compile(List.of(Shell.home().resolve(script + ".java")), classes);
         for (int seed = 1; seed <= SEEDS; seed++) {

@@ -30,15 +30,15 @@ class FactsTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    return null;                                                     | gives up: no reply from n0
-                    node.sleep(4900); return new EchoOk(request.echo());             | error 0 the handler still waits
-                    Thread.sleep(4900); return new EchoOk(request.echo());           | the request was 4.90 s old
-                    throw new IllegalStateException();                               | error 13 java.lang.IllegalStateException
-                    return new EchoOk(node.seqKv().read("x", Long.class));           | read key="x" ⇒ error 20
-                    throw new Maelstrom.RpcError(Maelstrom.Code.ABORT, "\\033[2Jno");  | error 14 \\u001b[2Jno
-                    node.send("n9", request); return null;                           | had stopped reading
-                    """)
+"""
+return null;                                                     | gives up: no reply from n0
+node.sleep(4900); return new EchoOk(request.echo());             | error 0 the handler still waits
+Thread.sleep(4900); return new EchoOk(request.echo());           | the request was 4.90 s old
+throw new IllegalStateException();                               | error 13 java.lang.IllegalStateException
+return new EchoOk(node.seqKv().read("x", Long.class));           | read key="x" ⇒ error 20
+throw new Maelstrom.RpcError(Maelstrom.Code.ABORT, "\\033[2Jno");  | error 14 \\u001b[2Jno
+node.send("n9", request); return null;                           | had stopped reading
+""")
     void aFailedRequestShowsHowItEnded(String handler, String fact) throws IOException {
         String text =
                 text(tell(ECHO.formatted(handler), "-w", "echo", "--node-count", "1", "--time-limit", "1").getFirst());

@@ -64,6 +64,7 @@ class StarvationNoteTest {
         assertEquals(status, result.status(), result::toString);
     }
 
+    /** An older version has no recovery phase, so the option cannot help there. */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -107,11 +107,11 @@ class RunBudgetTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    chatty | --node-count 5 --time-limit 5 --rate 10
-                    flood  | --node-count 25 --time-limit 2 --rate 30 --latency 100
-                    retry  | --node-count 5 --time-limit 10 --rate 100 --nemesis partition --nemesis-interval 20 --stress
-                    """)
+"""
+chatty | --node-count 5 --time-limit 5 --rate 10
+flood  | --node-count 25 --time-limit 2 --rate 30 --latency 100
+retry  | --node-count 5 --time-limit 10 --rate 100 --nemesis partition --nemesis-interval 20 --stress
+""")
     void aWastefulNodePasses(String mode, String options) {
         Shell.Result result = run("test --engine sim -w broadcast " + options, "java", mode);
         assertEquals(0, result.status(), result::toString);

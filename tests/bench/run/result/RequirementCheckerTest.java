@@ -273,7 +273,8 @@ class RequirementCheckerTest {
         Scripts.Run run =
                 FakeNode.run(
                         "-w lin-kv --node-count 3 --concurrency 2n --rate 2 --time-limit 2000 "
-                                + "--nemesis partition --nemesis-interval 30 --stress --require liveness,safety,majority",
+                                + "--nemesis partition --nemesis-interval 30 --stress "
+                                + "--require liveness,safety,majority",
                         () -> cluster);
         assertEquals(List.of("stalled-majority"), anomalies(run.verdicts()), run.complaints()::toString);
     }

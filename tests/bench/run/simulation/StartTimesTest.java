@@ -48,33 +48,33 @@ class StartTimesTest {
         scripts =
                 Scripts.compile(
                         "relay",
-                        """
-                        record Topology(Map<String, List<String>> topology) {}
-                        record TopologyOk() {}
-                        record Broadcast(long message) {}
-                        record BroadcastOk() {}
-                        record Read() {}
-                        record ReadOk(Set<Long> messages) {}
-                        record Relay(List<Long> values) {}
-                        final Set<Long> seen = new TreeSet<>();
-                        List<String> neighbours = List.of();
-                        void main(String[] args) {
-                            Maelstrom.serve(node -> {
-                                node.on(Topology.class, request -> {
-                                    neighbours = request.topology().get(node.id());
-                                    return new TopologyOk();
-                                });
-                                node.on(Read.class, _ -> new ReadOk(seen));
-                                node.on(Broadcast.class, request -> {
-                                    seen.add(request.message());
-                                    return new BroadcastOk();
-                                });
-                                node.hear(Relay.class, (relay, _) -> seen.addAll(relay.values()));
-                                node.every(Integer.parseInt(args[0]),
-                                        () -> neighbours.forEach(peer -> node.send(peer, new Relay(List.copyOf(seen)))));
-                            });
-                        }
-                        """,
+"""
+record Topology(Map<String, List<String>> topology) {}
+record TopologyOk() {}
+record Broadcast(long message) {}
+record BroadcastOk() {}
+record Read() {}
+record ReadOk(Set<Long> messages) {}
+record Relay(List<Long> values) {}
+final Set<Long> seen = new TreeSet<>();
+List<String> neighbours = List.of();
+void main(String[] args) {
+    Maelstrom.serve(node -> {
+        node.on(Topology.class, request -> {
+            neighbours = request.topology().get(node.id());
+            return new TopologyOk();
+        });
+        node.on(Read.class, _ -> new ReadOk(seen));
+        node.on(Broadcast.class, request -> {
+            seen.add(request.message());
+            return new BroadcastOk();
+        });
+        node.hear(Relay.class, (relay, _) -> seen.addAll(relay.values()));
+        node.every(Integer.parseInt(args[0]),
+                () -> neighbours.forEach(peer -> node.send(peer, new Relay(List.copyOf(seen)))));
+    });
+}
+""",
                         folder);
     }
 

@@ -107,21 +107,21 @@ class PostRecoveryRequestsTest {
     @ParameterizedTest
     @CsvSource(
             textBlock =
-                    """
-                    unique-ids,      stays silent, never-succeeded, --nemesis partition
-                    unique-ids,      stays busy,   unavailable,     --nemesis partition --availability 0.3
-                    broadcast,       stays silent, never-succeeded, --nemesis partition
-                    g-counter,       stays busy,   never-succeeded, --nemesis partition
-                    g-counter,       stays silent, no-answers,      --nemesis kill --require liveness
-                    kafka,           stays busy,   never-succeeded, --nemesis partition
-                    kafka,           stays silent, no-answers,      --nemesis pause --require liveness
-                    lin-kv,          stays silent, never-succeeded, --nemesis partition
-                    lin-kv,          stays busy,   never-succeeded, --nemesis loss
-                    lin-kv,          never serves, never-succeeded, ''
-                    txn-rw-register, stays busy,   failed-requests, --nemesis partition --nemesis-interval 25 --require liveness
-                    txn-rw-register, stays silent, never-succeeded, --nemesis partition
-                    txn-list-append, stays busy,   never-succeeded, --nemesis pause
-                    """)
+"""
+unique-ids,      stays silent, never-succeeded, --nemesis partition
+unique-ids,      stays busy,   unavailable,     --nemesis partition --availability 0.3
+broadcast,       stays silent, never-succeeded, --nemesis partition
+g-counter,       stays busy,   never-succeeded, --nemesis partition
+g-counter,       stays silent, no-answers,      --nemesis kill --require liveness
+kafka,           stays busy,   never-succeeded, --nemesis partition
+kafka,           stays silent, no-answers,      --nemesis pause --require liveness
+lin-kv,          stays silent, never-succeeded, --nemesis partition
+lin-kv,          stays busy,   never-succeeded, --nemesis loss
+lin-kv,          never serves, never-succeeded, ''
+txn-rw-register, stays busy,   failed-requests, --nemesis partition --nemesis-interval 25 --require liveness
+txn-rw-register, stays silent, never-succeeded, --nemesis partition
+txn-list-append, stays busy,   never-succeeded, --nemesis pause
+""")
     void theTwinPasses(String workload, String bug, String anomaly, String options) throws IOException {
         Player buggy = player("buggy", workload, BUGS.get(bug));
         Player twin = player("twin", workload, "");

@@ -22,7 +22,8 @@ class RunWindowsTest {
     private static final List<String> CHAOS =
             List.of(
                     ("-w lin-kv --node-count 3 --concurrency 2n --time-limit 20 "
-                                    + "--rate 50 --nemesis partition --nemesis-interval 1 --stress --chaos --latency 20 "
+                                    + "--rate 50 --nemesis partition --nemesis-interval 1 "
+                                    + "--stress --chaos --latency 20 "
                                     + "--latency-dist exponential --require safety")
                             .split(" "));
 

@@ -171,13 +171,13 @@ class SwarmSearchTest {
         Scripts scripts =
                 Scripts.compile(
                         "bulky",
-                        """
-                        record Echo(Object echo) {}
-                        record EchoOk(Object echo, String padding) {}
-                        void main() {
-                            Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 19))));
-                        }\
-                        """,
+"""
+record Echo(Object echo) {}
+record EchoOk(Object echo, String padding) {}
+void main() {
+    Maelstrom.serve(node -> node.on(Echo.class, it -> new EchoOk(it.echo(), "x".repeat(1 << 19))));
+}\
+""",
                         folder);
         TestOptions official =
                 Scripts.parse(List.of("-w", "echo", "--node-count", "1", "--time-limit", "2", "--seed", seed), 1);

@@ -38,44 +38,44 @@ class PlannerTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    test                    |        | no   | remembered early official search summary (quiet)
-                    test                    |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
-                    test                    | sim    | both | remembered early official search summary (quiet)
-                    test                    | live   | both | official@live
-                    test                    | jepsen | both | (remembered) (search) (summary) (quiet) official@jepsen
-                    test --once             |        | no   | official
-                    test --once             |        | yes  | official@jepsen
-                    test --seed             |        | both | official
-                    test --watch            |        | both | remembered early official search summary (quiet)
-                    test --seeds            | sim    | both | official
-                    test --exhaustive       | sim    | both | official
-                    test --shrink           | sim    | both | official
-                    test --shrink-time      |        | no   | remembered early official search summary (quiet)
-                    test --shrink-time      |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
-                    test --require          | sim    | both | official quiet
-                    test --without          |        | both | official
-                    why                     | sim    | both | official
-                    challenge               |        | no   | Quiet remembered early official search summary quiet
-                    challenge               |        | yes  | Quiet remembered early official search summary quiet \
-                    official@jepsen
-                    challenge               | sim    | both | Quiet remembered early official search summary quiet
-                    challenge               | live   | both | Quiet@live official@live quiet@live
-                    challenge               | jepsen | both | (Quiet) (remembered) (search) (summary) (quiet) official@jepsen
-                    challenge --once        |        | no   | Quiet official quiet
-                    challenge --once        |        | yes  | Quiet official@jepsen quiet
-                    challenge --seed        |        | both | Quiet official quiet
-                    challenge --search-seed |        | no   | Quiet early official search remembered summary quiet
-                    challenge --seeds       | sim    | both | Quiet official quiet
-                    challenge --shrink      | sim    | both | Quiet official quiet
-                    watch                   |        | both | Quiet remembered early official search summary quiet
-                    scorecard               |        | no   | Quiet remembered early official search summary quiet
-                    scorecard               |        | yes  | Quiet remembered early official search summary quiet \
-                    official@jepsen
-                    scorecard CLASS         |        | no   | Quiet early official search summary quiet
-                    soak                    | sim    | both | Quiet early official search summary quiet
-                    Levels                  | sim    | both | Quiet early official search summary quiet
-                    """)
+"""
+test                    |        | no   | remembered early official search summary (quiet)
+test                    |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
+test                    | sim    | both | remembered early official search summary (quiet)
+test                    | live   | both | official@live
+test                    | jepsen | both | (remembered) (search) (summary) (quiet) official@jepsen
+test --once             |        | no   | official
+test --once             |        | yes  | official@jepsen
+test --seed             |        | both | official
+test --watch            |        | both | remembered early official search summary (quiet)
+test --seeds            | sim    | both | official
+test --exhaustive       | sim    | both | official
+test --shrink           | sim    | both | official
+test --shrink-time      |        | no   | remembered early official search summary (quiet)
+test --shrink-time      |        | yes  | (remembered) (search) (summary) (quiet) official@jepsen
+test --require          | sim    | both | official quiet
+test --without          |        | both | official
+why                     | sim    | both | official
+challenge               |        | no   | Quiet remembered early official search summary quiet
+challenge               |        | yes  | Quiet remembered early official search summary quiet \
+official@jepsen
+challenge               | sim    | both | Quiet remembered early official search summary quiet
+challenge               | live   | both | Quiet@live official@live quiet@live
+challenge               | jepsen | both | (Quiet) (remembered) (search) (summary) (quiet) official@jepsen
+challenge --once        |        | no   | Quiet official quiet
+challenge --once        |        | yes  | Quiet official@jepsen quiet
+challenge --seed        |        | both | Quiet official quiet
+challenge --search-seed |        | no   | Quiet early official search remembered summary quiet
+challenge --seeds       | sim    | both | Quiet official quiet
+challenge --shrink      | sim    | both | Quiet official quiet
+watch                   |        | both | Quiet remembered early official search summary quiet
+scorecard               |        | no   | Quiet remembered early official search summary quiet
+scorecard               |        | yes  | Quiet remembered early official search summary quiet \
+official@jepsen
+scorecard CLASS         |        | no   | Quiet early official search summary quiet
+soak                    | sim    | both | Quiet early official search summary quiet
+Levels                  | sim    | both | Quiet early official search summary quiet
+""")
     void hasThesePlans(String command, String engine, String upstream, String plan) throws IOException {
         for (String installed : upstream.equals("both") ? List.of("no", "yes") : List.of(upstream)) {
             assertEquals(
@@ -91,47 +91,47 @@ class PlannerTest {
     @CsvSource(
             delimiter = '|',
             textBlock =
-                    """
-                    challenge        |        | yes | Quiet FOUND, counterexample FAILED        |
-                    challenge        |        | yes | Quiet STOPPED                             | traffic
-                    challenge        |        | yes | remembered FOUND, counterexample FAILED   |
-                    challenge        |        | yes | early FOUND, counterexample FAILED        |
-                    challenge        |        | yes | early DISTURBED                           |
-                    challenge        |        | yes | official FAILED                           | summary
-                    challenge        |        | yes | official FOUND, counterexample FAILED     |
-                    challenge        |        | yes | search FAILED                             | summary
-                    challenge        |        | yes | search FOUND, counterexample STOPPED      | traffic
-                    challenge        |        | yes | quiet FOUND, counterexample FAILED        |
-                    test --once      |        | no  | official FOUND                            | counterexample
+"""
+challenge        |        | yes | Quiet FOUND, counterexample FAILED        |
+challenge        |        | yes | Quiet STOPPED                             | traffic
+challenge        |        | yes | remembered FOUND, counterexample FAILED   |
+challenge        |        | yes | early FOUND, counterexample FAILED        |
+challenge        |        | yes | early DISTURBED                           |
+challenge        |        | yes | official FAILED                           | summary
+challenge        |        | yes | official FOUND, counterexample FAILED     |
+challenge        |        | yes | search FAILED                             | summary
+challenge        |        | yes | search FOUND, counterexample STOPPED      | traffic
+challenge        |        | yes | quiet FOUND, counterexample FAILED        |
+test --once      |        | no  | official FOUND                            | counterexample
 
-                    challenge        |        | yes | official OVER_LIMITS                      | search summary quiet
-                    challenge        |        | yes | search FOUND, counterexample OVER_LIMITS  | search summary quiet
-                    challenge        |        | yes | remembered FOUND, counterexample OVER_LIMITS | early official search \
-                    summary quiet
-                    challenge --search-seed | | no  | remembered FOUND, counterexample OVER_LIMITS | quiet
-                    challenge --seed |        | no  | official OVER_LIMITS                      | quiet
-                    test             |        | no  | official OVER_LIMITS                      | search summary
+challenge        |        | yes | official OVER_LIMITS                      | search summary quiet
+challenge        |        | yes | search FOUND, counterexample OVER_LIMITS  | search summary quiet
+challenge        |        | yes | remembered FOUND, counterexample OVER_LIMITS | early official search \
+summary quiet
+challenge --search-seed | | no  | remembered FOUND, counterexample OVER_LIMITS | quiet
+challenge --seed |        | no  | official OVER_LIMITS                      | quiet
+test             |        | no  | official OVER_LIMITS                      | search summary
 
-                    challenge        |        | no  | official STOPPED                          | summary traffic
-                    challenge        |        | no  | official STOPPED, traffic FAILED          |
-                    challenge        |        | no  | official STOPPED, traffic STOPPED         | restart@live
-                    challenge        |        | yes | official STOPPED, traffic STOPPED         | restart@jepsen
-                    challenge        | sim    | no  | official STOPPED, traffic STOPPED         |
-                    challenge --seed |        | no  | official STOPPED, traffic STOPPED         |
-                    challenge        |        | no  | official STOPPED, traffic STOPPED, restart STOPPED, traffic STOPPED |
+challenge        |        | no  | official STOPPED                          | summary traffic
+challenge        |        | no  | official STOPPED, traffic FAILED          |
+challenge        |        | no  | official STOPPED, traffic STOPPED         | restart@live
+challenge        |        | yes | official STOPPED, traffic STOPPED         | restart@jepsen
+challenge        | sim    | no  | official STOPPED, traffic STOPPED         |
+challenge --seed |        | no  | official STOPPED, traffic STOPPED         |
+challenge        |        | no  | official STOPPED, traffic STOPPED, restart STOPPED, traffic STOPPED |
 
-                    challenge --once |        | yes | official REFUSED                          | official
-                    challenge --once | jepsen | yes | official REFUSED                          |
-                    test --once      |        | yes | official REFUSED                          |
-                    challenge        |        | yes | official STOPPED, traffic STOPPED, restart REFUSED | official@live
+challenge --once |        | yes | official REFUSED                          | official
+challenge --once | jepsen | yes | official REFUSED                          |
+test --once      |        | yes | official REFUSED                          |
+challenge        |        | yes | official STOPPED, traffic STOPPED, restart REFUSED | official@live
 
-                    test             |        | yes | search FAILED                             | (summary) official@jepsen
-                    test             |        | yes | search FOUND, counterexample FAILED       | official@jepsen
-                    test             |        | yes | search FOUND, counterexample STOPPED      | official@jepsen
-                    test             |        | yes | search FOUND, counterexample OVER_LIMITS  | (search) (summary) \
-                    official@jepsen
-                    challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | official@jepsen
-                    """)
+test             |        | yes | search FAILED                             | (summary) official@jepsen
+test             |        | yes | search FOUND, counterexample FAILED       | official@jepsen
+test             |        | yes | search FOUND, counterexample STOPPED      | official@jepsen
+test             |        | yes | search FOUND, counterexample OVER_LIMITS  | (search) (summary) \
+official@jepsen
+challenge        | jepsen | yes | Quiet FOUND, counterexample FAILED        | official@jepsen
+""")
     void goesOnLikeThis(String command, String engine, String upstream, String outcomes, String remaining)
             throws IOException {
         Transitions transitions = transitions(command, engine, upstream);
@@ -193,14 +193,11 @@ class PlannerTest {
             case "--shrink", "why" -> spec.with(Policy.ONCE).askingForShrink();
             case "--shrink-time" -> spec.withShrinkTime(Duration.ofSeconds(1));
             case "--require" -> spec.with(Policy.ONCE).withOptions(level.test().withLatestSimVersion());
-            case "--without" ->
-                    spec.with(Policy.ONCE)
-                            .withOptions(
-                                    CommandReader.parse(
-                                                    List.of(
-                                                            "-w lin-kv --concurrency 2n --without cas --require liveness"
-                                                                    .split(" ")))
-                                            .withLatestSimVersion());
+            case "--without" -> {
+                String options = "-w lin-kv --concurrency 2n --without cas --require liveness";
+                yield spec.with(Policy.ONCE)
+                        .withOptions(CommandReader.parse(List.of(options.split(" "))).withLatestSimVersion());
+            }
             case "--search-seed" -> spec.with(Policy.REPEAT);
             case "--watch" -> spec.avoidingUpstream();
             case "watch" -> level.benchSpec(context, ECHO, 1);

@@ -99,17 +99,12 @@ class PlanRunnerTest {
                 }
                 """
                         .formatted(Shell.home()));
+        String command =
+                "test -w broadcast --node-count 2 --rate 10 --time-limit 5 --engine sim --max-latency 300"
+                        + " --other-runs 40 --bin moody.java --search-seed ";
         String out =
                 IntStream.rangeClosed(1, 20)
-                        .mapToObj(seed ->
-                                MaelstromCommand.run(
-                                                folder,
-                                                ("test -w broadcast "
-                                                                + "--node-count 2 --rate 10 --time-limit 5 --engine sim --max-latency 300 --other-runs 40 "
-                                                                + "--bin moody.java --search-seed "
-                                                                + seed)
-                                                        .split(" "))
-                                        .out())
+                        .mapToObj(seed -> MaelstromCommand.run(folder, (command + seed).split(" ")).out())
                         .filter(each -> each.contains("✗ Invalid: limits (randomized run"))
                         .findFirst()
                         .orElseThrow();

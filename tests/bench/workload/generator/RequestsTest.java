@@ -44,27 +44,27 @@ class RequestsTest {
             delimiter = '|',
             quoteCharacter = '\0',
             textBlock =
-                    """
-                    echo       | echo "hi"     | {'type':'echo','echo':'hi'} {:type 'echo_ok', :echo 'hi', :in_reply_to 1} | \
-                    {'type':'echo_ok','echo':'hi','in_reply_to':1}
-                    unique-ids | generate nil  | {'type':'generate'} {'a' [1.5 true nil]} | \
-                    {'type':'generate_ok','id':{'a':[1.5,true,null]}}
-                    broadcast  | broadcast 7   | {'type':'broadcast','message':7} 7    | {'type':'broadcast_ok','msg_id':4}
-                    broadcast  | read nil      | {'type':'read'} [7 1]                 | {'type':'read_ok','messages':[7,1]}
-                    g-set      | add 7         | {'type':'add','element':7} 7          | {'type':'add_ok'}
-                    g-set      | read nil      | {'type':'read'} []                    | {'type':'read_ok','value':null}
-                    pn-counter | add -3        | {'type':'add','delta':-3} -3          | {'type':'add_ok'}
-                    g-counter  | read nil      | {'type':'read'} 9                     | {'type':'read_ok','value':9}
-                    lin-kv     | read [3 nil]  | {'type':'read','key':3} [3 4]         | {'type':'read_ok','value':4}
-                    lin-kv     | write [3 4]   | {'type':'write','key':3,'value':4} [3 4] | {'type':'write_ok'}
-                    lin-kv     | cas [3 [4 5]] | {'type':'cas','key':3,'from':4,'to':5} [3 [4 5]] | {'type':'cas_ok'}
-                    txn-rw-register | txn [[:r 5 nil] [:w 5 2]] | \
-                    {'type':'txn','txn':[['r',5,null],['w',5,2]]} [[:r 5 1] [:w 5 2]] | \
-                    {'type':'txn_ok','txn':[['r',5,1],['w',5,2]]}
-                    txn-list-append | txn [[:r 5 nil]] | {'type':'txn','txn':[['r',5,null]]} [[:r 5 [1]]] | \
-                    {'type':'txn_ok','txn':[['r',5,[1]]]}
-                    kafka | poll nil | {'type':'poll','offsets':{}} [[:poll {'7' []}]] | {'type':'poll_ok','msgs':{'7':null}}
-                    """)
+"""
+echo       | echo "hi"     | {'type':'echo','echo':'hi'} {:type 'echo_ok', :echo 'hi', :in_reply_to 1} | \
+{'type':'echo_ok','echo':'hi','in_reply_to':1}
+unique-ids | generate nil  | {'type':'generate'} {'a' [1.5 true nil]} | \
+{'type':'generate_ok','id':{'a':[1.5,true,null]}}
+broadcast  | broadcast 7   | {'type':'broadcast','message':7} 7    | {'type':'broadcast_ok','msg_id':4}
+broadcast  | read nil      | {'type':'read'} [7 1]                 | {'type':'read_ok','messages':[7,1]}
+g-set      | add 7         | {'type':'add','element':7} 7          | {'type':'add_ok'}
+g-set      | read nil      | {'type':'read'} []                    | {'type':'read_ok','value':null}
+pn-counter | add -3        | {'type':'add','delta':-3} -3          | {'type':'add_ok'}
+g-counter  | read nil      | {'type':'read'} 9                     | {'type':'read_ok','value':9}
+lin-kv     | read [3 nil]  | {'type':'read','key':3} [3 4]         | {'type':'read_ok','value':4}
+lin-kv     | write [3 4]   | {'type':'write','key':3,'value':4} [3 4] | {'type':'write_ok'}
+lin-kv     | cas [3 [4 5]] | {'type':'cas','key':3,'from':4,'to':5} [3 [4 5]] | {'type':'cas_ok'}
+txn-rw-register | txn [[:r 5 nil] [:w 5 2]] | \
+{'type':'txn','txn':[['r',5,null],['w',5,2]]} [[:r 5 1] [:w 5 2]] | \
+{'type':'txn_ok','txn':[['r',5,1],['w',5,2]]}
+txn-list-append | txn [[:r 5 nil]] | {'type':'txn','txn':[['r',5,null]]} [[:r 5 [1]]] | \
+{'type':'txn_ok','txn':[['r',5,[1]]]}
+kafka | poll nil | {'type':'poll','offsets':{}} [[:poll {'7' []}]] | {'type':'poll_ok','msgs':{'7':null}}
+""")
     void operationsBecomeRequestsAndRepliesBecomeValues(String workload, String operation, String done, String reply) {
         assertEquals(done, perform(client(workload), operation, reply));
     }
@@ -96,17 +96,17 @@ class RequestsTest {
             delimiter = '|',
             quoteCharacter = '\0',
             textBlock =
-                    """
-                    broadcast  | {'messages':[]}                             | the type must be "read_ok"
-                    broadcast  | {'type':'read_ok','value':[]}               | the field "messages" is missing in the read_ok
-                    broadcast  | {'type':'read_ok','messages':{}}            | the field "messages" must be an array
-                    broadcast  | {'type':'read_ok','messages':[],'node':'n1'} | \
-                    the field "node" does not belong in the read_ok
-                    pn-counter | {'type':'read_ok','value':3.0}       | the field "value" must be an integer of at most 64 bits
-                    pn-counter | {'type':'read_ok','value':9223372036854775808} | \
-                    the field "value" must be an integer of at most 64 bits
-                    pn-counter | {'type':'read_ok','value':3,'msg_id':'x'}   | the field "msg_id" must be an integer
-                    """)
+"""
+broadcast  | {'messages':[]}                             | the type must be "read_ok"
+broadcast  | {'type':'read_ok','value':[]}               | the field "messages" is missing in the read_ok
+broadcast  | {'type':'read_ok','messages':{}}            | the field "messages" must be an array
+broadcast  | {'type':'read_ok','messages':[],'node':'n1'} | \
+the field "node" does not belong in the read_ok
+pn-counter | {'type':'read_ok','value':3.0}       | the field "value" must be an integer of at most 64 bits
+pn-counter | {'type':'read_ok','value':9223372036854775808} | \
+the field "value" must be an integer of at most 64 bits
+pn-counter | {'type':'read_ok','value':3,'msg_id':'x'}   | the field "msg_id" must be an integer
+""")
     void aMalformedReplySaysWhatWasExpectedAndWhatCame(String workload, String reply, String reason) {
         MalformedReply error = assertThrows(MalformedReply.class, () -> perform(client(workload), "read nil", reply));
         assertEquals(reason + ", but the reply is " + reply.replace('\'', '"'), error.getMessage());

@@ -19,15 +19,15 @@ class LastWordsTest {
             delimiter = '|',
             quoteCharacter = '`',
             textBlock =
-                    """
-                    node.rb:3:in 'f': boom (RuntimeError)  | `\tfrom node.rb:3:in 'f'`    |
-                    ERROR: LoadError: boom                 | ` [1] f() @ node.jl:3`       | in expression starting at node.jl:9
-                    PHP Fatal error:  Uncaught Exception   | #0 node.php(3): f()          | `  thrown in node.php on line 3`
-                    Fatal error: exception Failure("boom") | Called from Dune.f in file x |
-                    Error: boom                            | `    at f (/tmp/node.js:3)`  | Node.js v20.20.2
-                    boom at node.pl line 3.                | `\tmain::f() called at 3`    |
-                    thread 7 panic: boom                   | /tmp/node.zig:3:5: 0x1 in f  |
-                    """)
+"""
+node.rb:3:in 'f': boom (RuntimeError)  | `\tfrom node.rb:3:in 'f'`    |
+ERROR: LoadError: boom                 | ` [1] f() @ node.jl:3`       | in expression starting at node.jl:9
+PHP Fatal error:  Uncaught Exception   | #0 node.php(3): f()          | `  thrown in node.php on line 3`
+Fatal error: exception Failure("boom") | Called from Dune.f in file x |
+Error: boom                            | `    at f (/tmp/node.js:3)`  | Node.js v20.20.2
+boom at node.pl line 3.                | `\tmain::f() called at 3`    |
+thread 7 panic: boom                   | /tmp/node.zig:3:5: 0x1 in f  |
+""")
     void theReasonIsTheFirstLine(String reason, String frame, String end) {
         String log =
                 Stream.of(
