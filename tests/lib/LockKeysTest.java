@@ -248,30 +248,23 @@ class LockKeysTest {
 
     @Test
     void aSlowTaskThatHoldsALockMayWaitForThatOfItsHandler() {
-        timers.add(node ->
-                node.after(
-                        0,
-                        () ->
-                                node.withLock(
-                                        "handler",
-                                        () -> {
-                                            node.gather(
-                                                    List.of(true, false),
-                                                    isSlow ->
-                                                            !isSlow
-                                                                    || node.withLock(
-                                                                            "task",
-                                                                            () -> {
-                                                                                node.sleep(10);
-                                                                                return node.withLock(
-                                                                                        "handler",
-                                                                                        () -> entered.add(node.now()));
-                                                                            }),
-                                                    results -> !results.isEmpty());
-                                            node.sleep(50);
-                                        })));
+        timers.add(node -> node.after(0, () -> node.withLock("handler", () -> gatherQuickAndSlowTask(node))));
         assertEquals("", run());
         assertEquals(List.of(50L), entered);
+    }
+
+    /** Goes on when the quick task has ended. The slow task asks for the lock "handler" while it holds another. */
+    private void gatherQuickAndSlowTask(Maelstrom.Node node) {
+        Callable<Boolean> slowTask =
+                () -> {
+                    node.sleep(10);
+                    return node.withLock("handler", () -> entered.add(node.now()));
+                };
+        node.gather(
+                List.of(true, false),
+                isSlow -> !isSlow || node.withLock("task", slowTask),
+                results -> !results.isEmpty());
+        node.sleep(50);
     }
 
     static Stream<IntFunction<Object>> constantKeys() {

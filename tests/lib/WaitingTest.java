@@ -64,22 +64,7 @@ class WaitingTest {
 
     @Test
     void aLockGoesToTheFirstInLineAlsoAfterAnException() {
-        HandHeldNode node =
-                HandHeldNode.started(n ->
-                        n.on(
-                                Work.class,
-                                (work, from) ->
-                                        n.withLock(
-                                                work.key(),
-                                                () -> {
-                                                    events.add(from + " begins");
-                                                    n.sleep(Math.abs(work.millis()));
-                                                    events.add(from + " ends");
-                                                    if (work.millis() < 0) {
-                                                        throw new IOException("fails");
-                                                    }
-                                                    return new WorkOk();
-                                                })));
+        HandHeldNode node = HandHeldNode.started(n -> n.on(Work.class, (work, from) -> sleepWithLock(n, work, from)));
         work(node, "c1", "a", -100);
         work(node, "c2", "a", 50);
         work(node, "c3", "b", 10);
@@ -92,26 +77,40 @@ class WaitingTest {
                 List.of("c3 .*work_ok.*", "c1 .*'code': 13.*", "c2 .*work_ok.*", "c4 .*work_ok.*"), node.sent());
     }
 
+    /** Sleeps while it holds the lock of the request's key. It then fails if the request's time is negative. */
+    private WorkOk sleepWithLock(Maelstrom.Node node, Work work, String client) {
+        Callable<WorkOk> sleep =
+                () -> {
+                    events.add(client + " begins");
+                    node.sleep(Math.abs(work.millis()));
+                    events.add(client + " ends");
+                    if (work.millis() < 0) {
+                        throw new IOException("fails");
+                    }
+                    return new WorkOk();
+                };
+        return node.withLock(work.key(), sleep);
+    }
+
     @Test
     void aHandlerThatGivesUpLeavesTheLine() {
-        HandHeldNode node =
-                HandHeldNode.started(n ->
-                        n.on(
-                                Work.class,
-                                (work, from) ->
-                                        n.withLock(
-                                                "",
-                                                100,
-                                                () -> {
-                                                    n.sleep(work.millis());
-                                                    return new WorkOk();
-                                                })));
+        HandHeldNode node = HandHeldNode.started(n -> n.on(Work.class, work -> sleepUnlessLockIsLate(n, work)));
         work(node, "c1", "", 150);
         work(node, "c2", "", 1);
         node.pass(120);
         work(node, "c3", "", 1);
         node.pass(100);
         assertLinesMatch(List.of("c2 .*'code': 0.*", "c1 .*work_ok.*", "c3 .*work_ok.*"), node.sent());
+    }
+
+    /** Waits at most 100 ms for a lock, and sleeps while it holds that lock. */
+    private static WorkOk sleepUnlessLockIsLate(Maelstrom.Node node, Work work) {
+        Callable<WorkOk> sleep =
+                () -> {
+                    node.sleep(work.millis());
+                    return new WorkOk();
+                };
+        return node.withLock("", 100, sleep);
     }
 
     @Test
@@ -137,80 +136,70 @@ class WaitingTest {
 
     @Test
     void aSlowTaskOfGatherMayWaitForTheLockOfItsHandler() {
-        HandHeldNode.started(n ->
-                        n.after(
-                                0,
-                                () ->
-                                        n.withLock(
-                                                "a",
-                                                100,
-                                                () -> {
-                                                    n.gather(
-                                                            List.of(1L, 20L),
-                                                            millis -> {
-                                                                n.sleep(millis);
-                                                                return millis == 1
-                                                                        || n.withLock(
-                                                                                "a", () -> events.add("slow task"));
-                                                            },
-                                                            all -> !all.isEmpty());
-                                                    n.sleep(50);
-                                                    events.add("handler");
-                                                })))
-                .pass(100);
+        HandHeldNode node =
+                HandHeldNode.started(n -> n.after(0, () -> n.withLock("a", 100, () -> gatherQuickAndSlowTask(n))));
+        node.pass(100);
         assertEquals(List.of("handler", "slow task"), events);
+    }
+
+    /** Goes on when the quick task has ended. The slow task then asks for the lock "a". */
+    private void gatherQuickAndSlowTask(Maelstrom.Node node) {
+        Function<Long, Boolean> task =
+                millis -> {
+                    node.sleep(millis);
+                    return millis == 1 || node.withLock("a", () -> events.add("slow task"));
+                };
+        node.gather(List.of(1L, 20L), task, results -> !results.isEmpty());
+        node.sleep(50);
+        events.add("handler");
     }
 
     @Test
     void anEndlessTaskDoesNotHideTheFailedAssertionOfAnother() {
-        HandHeldNode node =
-                HandHeldNode.started(n ->
-                        n.after(
-                                0,
-                                () ->
-                                        n.together(
-                                                List.of(true, false),
-                                                isEndless -> {
-                                                    if (isEndless) {
-                                                        return n.waitUntil(() -> false, Long.MAX_VALUE);
-                                                    }
-                                                    throw new AssertionError("must hold");
-                                                })));
+        HandHeldNode node = HandHeldNode.started(n -> n.after(0, () -> startEndlessAndFailingTask(n)));
         node.pass(100);
         assertTrue(node.logged().contains("a task failed: java.lang.AssertionError: must hold"), node.logged());
     }
 
+    private static void startEndlessAndFailingTask(Maelstrom.Node node) {
+        Function<Boolean, Boolean> task =
+                isEndless -> {
+                    if (isEndless) {
+                        return node.waitUntil(() -> false, Long.MAX_VALUE);
+                    }
+                    throw new AssertionError("must hold");
+                };
+        node.together(List.of(true, false), task);
+    }
+
     @Test
     void gatherReturnsAsSoonAsEnoughHaveAnsweredOrAllHaveEnded() {
-        Map<String, Long> millis = Map.of("slow", 300L, "quick", 10L, "refuses", 20L, "crashes", 30L, "later", 50L);
-        HandHeldNode node =
-                HandHeldNode.started(n ->
-                        n.hear(
-                                Work.class,
-                                (work, _) -> {
-                                    long begin = n.now();
-                                    List<String> results =
-                                            n.gather(
-                                                    millis.keySet().stream().sorted().toList(),
-                                                    name -> {
-                                                        n.sleep(millis.get(name));
-                                                        return switch (name) {
-                                                            case "refuses" ->
-                                                                    throw new Maelstrom.RpcError(
-                                                                            Maelstrom.Code.ABORT, "no");
-                                                            case "crashes" -> throw new IllegalStateException("a bug");
-                                                            default -> name;
-                                                        };
-                                                    },
-                                                    all -> all.size() >= work.millis());
-                                    long waited = n.now() - begin;
-                                    n.sleep(500);
-                                    events.add(results + " after " + waited);
-                                }));
+        HandHeldNode node = HandHeldNode.started(n -> n.hear(Work.class, (work, _) -> gatherResults(n, work.millis())));
         work(node, "n1", "", 2);
         work(node, "n1", "", 4);
         node.pass(1_000);
         assertEquals(List.of("[quick, later] after 50", "[quick, later, slow] after 300"), events);
         assertTrue(node.logged().contains("a bug") && !node.logged().contains("RpcError"), node.logged());
+    }
+
+    /** Starts five tasks, of which two fail, and notes the results and how long it has waited for them. */
+    private void gatherResults(Maelstrom.Node node, long enough) {
+        Map<String, Long> millis = Map.of("slow", 300L, "quick", 10L, "refuses", 20L, "crashes", 30L, "later", 50L);
+        Function<String, String> task =
+                name -> {
+                    node.sleep(millis.get(name));
+                    return switch (name) {
+                        case "refuses" -> throw new Maelstrom.RpcError(Maelstrom.Code.ABORT, "no");
+                        case "crashes" -> throw new IllegalStateException("a bug");
+                        default -> name;
+                    };
+                };
+
+        long begin = node.now();
+        List<String> results =
+                node.gather(millis.keySet().stream().sorted().toList(), task, all -> all.size() >= enough);
+        long waited = node.now() - begin;
+        node.sleep(500);
+        events.add(results + " after " + waited);
     }
 }

@@ -100,29 +100,24 @@ class DefinitionsTest {
      */
     @Test
     void registersAreLinearizableIfAnOrderExplainsThem() {
-        List<Status> endings =
-                histories("lin-kv")
-                        .map(history -> {
-                            Verdict verdict = new Linearizable().check(history);
-                            ((Map<?, ?>) verdict.fields().get("results"))
-                                    .forEach((key, result) ->
-                                            assertEquals(
-                                                    ((Map<?, ?>) result).get(Keyword.of("valid?")),
-                                                    hasOrder(
-                                                            history,
-                                                            history.invocations()
-                                                                    .filter(op ->
-                                                                            ((List<?>) op.value())
-                                                                                    .getFirst()
-                                                                                    .equals(key))
-                                                                    .toList())));
-                            if (verdict.valid() == Status.INVALID) {
-                                assertIsProof(history, verdict);
-                            }
-                            return verdict.valid();
-                        })
-                        .toList();
+        List<Status> endings = histories("lin-kv").map(this::checkAgainstEveryOrder).toList();
         assertTrue(endings.stream().filter(Status.INVALID::equals).count() > 300, "too few are invalid");
+    }
+
+    /** Returns the checker's verdict, after comparing that of each key with a search through all orders. */
+    private Status checkAgainstEveryOrder(History history) {
+        Verdict verdict = new Linearizable().check(history);
+        Map<?, ?> resultsByKey = (Map<?, ?>) verdict.fields().get("results");
+        for (Object key : resultsByKey.keySet()) {
+            List<Op> invocations =
+                    history.invocations().filter(op -> ((List<?>) op.value()).getFirst().equals(key)).toList();
+            Map<?, ?> result = (Map<?, ?>) resultsByKey.get(key);
+            assertEquals(result.get(Keyword.of("valid?")), hasOrder(history, invocations));
+        }
+        if (verdict.valid() == Status.INVALID) {
+            assertIsProof(history, verdict);
+        }
+        return verdict.valid();
     }
 
     private static void assertIsProof(History history, Verdict verdict) {
