@@ -110,6 +110,13 @@ public final class TimeSubstitutes {
         }
     }
 
+    /**
+     * Does nothing, because no other thread of a script can run. A real yield would move the virtual thread to another
+     * carrier, where the watchdog cannot measure its processor time, and so would never stop an endless loop.
+     */
+    @Replaces(Thread.class)
+    public static void yield() {}
+
     private static Calendar setToNow(Calendar calendar) {
         calendar.setTimeInMillis(currentTimeMillis());
         return calendar;
