@@ -7,55 +7,81 @@ import bench.base.text.Misspelling;
 import bench.program.java.MavenOrGradleProject;
 import bench.program.java.Sources;
 
-/** Says why the program in {@code --bin} cannot run, and what to type instead. A check throws that advice. */
+/**
+ * Explains why the program in {@code --bin} cannot run, and what to type instead. The methods named {@code require...}
+ * and {@code reject...} throw their advice as a {@link BuildException}.
+ */
 public final class BinAdvice {
 
-    /** Programs that print on stdout what they start, unless they get {@code --silent}. */
+    /** Commands that echo what they start on stdout, among a node's messages, unless they get {@code --silent}. */
     static final Set<String> NEED_SILENT = Set.of("npm", "pnpm", "make");
 
-    /** What people type who use WSL: a backslash that no shell would need, or a drive. */
-    private static final Pattern WINDOWS = Pattern.compile("\\\\[\\w.]|(?:^|[\\s\"'])[A-Za-z]:[\\\\/]|^\\\\\\\\");
+    /**
+     * Matches the signs of a Windows path, which users of WSL often type: a backslash that escapes nothing, as in
+     * {@code target\debug}; a drive, as in {@code C:/}; or the two backslashes of a network path.
+     */
+    private static final Pattern WINDOWS_PATH = Pattern.compile("\\\\[\\w.]|(?:^|[\\s\"'])[A-Za-z]:[\\\\/]|^\\\\\\\\");
 
-    private static final Pattern DRIVE = Pattern.compile("(?<![\\w/])([A-Za-z]):[\\\\/]");
-    private static final Pattern DISTRIBUTION = Pattern.compile("(?i)\\\\\\\\wsl(?:\\$|\\.localhost)\\\\[^\\\\]+");
+    private static final Pattern DRIVE = Pattern.compile("(?<![\\w/])(?<letter>[A-Za-z]):[\\\\/]");
+
+    /** Matches how Windows names the root folder of a WSL distribution, such as {@code \\wsl$\Debian}. */
+    private static final Pattern WSL_ROOT = Pattern.compile("(?i)\\\\\\\\wsl(?:\\$|\\.localhost)\\\\[^\\\\]+");
+
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"");
 
-    /** A program is not deeper in its project, and a search of a whole home folder would take long. */
-    private static final int MAX_DEPTH = 4;
-
-    private static final int MAX_FILES = 20_000;
+    // Limits of the search for a mistyped path. Programs lie near the top of a project, and searching a whole home
+    // folder would take long.
+    private static final int MAX_SEARCH_DEPTH = 4;
+    private static final int MAX_SEARCHED_FILES = 20_000;
 
     private BinAdvice() {}
 
-    /** Why a program that failed could never run here, or may not have said why it failed; empty if neither. */
+    /**
+     * Returns a hint about a program that has crashed: that {@code --silent} may have hidden its error, or that it was
+     * built for another system. Empty if neither applies.
+     */
     public static Optional<String> afterCrash(Path file, Context context) {
         String name = file.getFileName().toString();
-        return NEED_SILENT.contains(name)
-                ? Optional.of(
-                        "As a node, "
-                                + name
-                                + " runs with --silent. Run the command "
-                                + "without maelstrom to see what it says.")
-                : ExecDiagnostics.foreign(file, context);
+        if (NEED_SILENT.contains(name)) {
+            String hint = "As a node, %s runs with --silent. Run the command without maelstrom to see what it says.";
+            return Optional.of(hint.formatted(name));
+        }
+        return ExecDiagnostics.foreign(file, context);
     }
 
-    /** In quotes, only a drive shows that a path is from Windows. */
+    /** Rejects a Windows path on any other system, and suggests its equivalent under WSL. */
     static void rejectWindowsPaths(String bin) {
-        boolean hasWindowsPath =
-                WINDOWS.matcher(QUOTED.matcher(bin).replaceAll("")).find()
-                        || QUOTED.matcher(bin).results().anyMatch(quoted -> DRIVE.matcher(quoted.group()).find());
-        if (hasWindowsPath && !Platform.IS_WINDOWS) {
-            String local = DISTRIBUTION.matcher(bin).replaceAll("").replace("%USERPROFILE%", "~").replace("%CD%", ".");
-            String linux = DRIVE.matcher(local).replaceAll(it -> "/mnt/" + it.group(1).toLowerCase(Locale.ROOT) + "/");
+        if (hasWindowsPath(bin) && !Platform.IS_WINDOWS) {
+            String suggestion = ShellWords.join(List.of(withWslPaths(bin)));
             throw new BuildException(
-                    "--bin: use a Linux path here; WSL has the drive C: in /mnt/c. Type: --bin "
-                            + ShellWords.join(List.of(linux.replace('\\', '/'))));
+                    "--bin: use a Linux path here; WSL has the drive C: in /mnt/c. Type: --bin " + suggestion);
         }
     }
 
-    /** For a file that is given to {@code java}, which cannot run a script that includes other files. */
+    /** Whether a command contains a Windows path. Inside quotes, a backslash may be intended, so only drives count. */
+    private static boolean hasWindowsPath(String bin) {
+        String unquotedText = QUOTED.matcher(bin).replaceAll("");
+        if (WINDOWS_PATH.matcher(unquotedText).find()) {
+            return true;
+        }
+        return QUOTED.matcher(bin).results().map(MatchResult::group).anyMatch(DRIVE.asPredicate());
+    }
+
+    private static String withWslPaths(String bin) {
+        String command = WSL_ROOT.matcher(bin).replaceAll("");
+        command = command.replace("%USERPROFILE%", "~").replace("%CD%", ".");
+        command = DRIVE.matcher(command).replaceAll(BinAdvice::wslMountPoint);
+        return command.replace('\\', '/');
+    }
+
+    private static String wslMountPoint(MatchResult drive) {
+        return "/mnt/" + drive.group("letter").toLowerCase(Locale.ROOT) + "/";
+    }
+
+    /** Rejects a source file for {@code java} if the file includes others with {@code //SOURCES}, which needs JBang. */
     static void rejectJBangScript(String name, Context context) {
-        if (Sources.mentionedBy(context.absoluteFolder().resolve(name), context).size() > 1) {
+        List<Path> scriptAndIncludes = Sources.mentionedBy(context.absoluteFolder().resolve(name), context);
+        if (scriptAndIncludes.size() > 1) {
             throw new BuildException(
                     "--bin: java ignores the line //SOURCES of " + name + "; type jbang instead of java");
         }
@@ -70,61 +96,72 @@ public final class BinAdvice {
     static void requireExecutable(Path file, Context context) {
         if (!Files.exists(file)) {
             throw new BuildException("--bin: there is no file " + file.normalize() + suggestFile(file));
-        } else if (Files.isDirectory(file)) {
+        }
+        if (Files.isDirectory(file)) {
             Optional<MavenOrGradleProject> project = MavenOrGradleProject.in(file.normalize());
             String advice = project.isPresent() ? ". " + project.get().adviceOnFolder(context) : "";
             throw new BuildException("--bin: " + file.normalize() + " is a folder" + advice);
         }
-        ExecDiagnostics.mistake(file, context)
-                .or(() -> ExecDiagnostics.missingOnPath(file, context))
-                .ifPresent(why -> {
-                    throw new BuildException("--bin: " + file.normalize() + why);
-                });
+        Optional<String> problem =
+                StartProblems.inFile(file, context).or(() -> StartProblems.interpreterNotOnPath(file, context));
+        if (problem.isPresent()) {
+            throw new BuildException("--bin: " + file.normalize() + problem.get());
+        }
     }
 
-    /** It may have another name on Linux. If it is given a file, it is an interpreter, and no misspelled file. */
+    /** Returns the error for a command that is neither a file in the working folder nor a program on the PATH. */
     static BuildException missingCommand(String command, List<String> args, Context context) {
         Path file = context.absoluteFolder().resolve(command);
         String missing = "--bin: there is no file " + file.normalize() + ", and no program " + command + " on the PATH";
-        String onLinux = command.replaceFirst("(?i)\\.(exe|cmd|bat|ps1)$", "").replaceFirst("^py(thon)?$", "python3");
-        if (context.onPath(onLinux).isPresent()) {
-            return new BuildException(missing + "; did you mean " + onLinux + "?");
+
+        String linuxName = command.replaceFirst("(?i)\\.(exe|cmd|bat|ps1)$", "").replaceFirst("^py(thon)?$", "python3");
+        if (context.onPath(linuxName).isPresent()) {
+            return new BuildException(missing + "; did you mean " + linuxName + "?");
         }
-        return new BuildException(
-                missing
-                        + args.stream()
-                                .map(context::resolve)
-                                .filter(Files::isRegularFile)
-                                .findFirst()
-                                .map(script -> "; it is needed to run " + script.getFileName())
-                                .orElseGet(() -> suggestFile(file)));
+
+        // A command with a file among its arguments is probably an interpreter, and not a misspelled file name.
+        Optional<Path> script = args.stream().map(context::resolve).filter(Files::isRegularFile).findFirst();
+        if (script.isPresent()) {
+            return new BuildException(missing + "; it is needed to run " + script.get().getFileName());
+        }
+        return new BuildException(missing + suggestFile(file));
     }
 
-    /** Asks for the file that was meant, whose name has lost its backslashes or its ending, or is misspelled. */
+    /**
+     * Returns the end of an error message that suggests the intended file, or "" if there is no suggestion. The typed
+     * name may have lost its backslashes to the shell, lack its extension, or be misspelled.
+     */
     private static String suggestFile(Path missing) {
         String name = missing.getFileName().toString();
         Path folder = missing.toAbsolutePath().getParent();
-        if (name.matches("[A-Za-z]:.*")) {
+
+        boolean startsWithDrive = name.matches("[A-Za-z]:.*");
+        if (startsWithDrive) {
             return ": a shell removes \\, so write the path with /, and under WSL /mnt/c in place of C:";
-        } else if (withSlashes(name, folder).orElse(null) instanceof String path) {
-            return ": a shell removes \\, so write the path with /. Did you mean " + path + "?";
         }
-        String[] others = folder.toFile().list();
-        List<String> names = others == null ? List.of() : List.of(others); // null if there is no such folder
-        return names.contains(name + ".java")
-                ? "; did you mean " + name + ".java?"
-                : Misspelling.nearest(name, names).map(other -> "; did you mean " + other + "?").orElse("");
+        Optional<String> path = restoreSeparators(name, folder);
+        if (path.isPresent()) {
+            return ": a shell removes \\, so write the path with /. Did you mean " + path.get() + "?";
+        }
+
+        String[] listing = folder.toFile().list(); // null if there is no such folder
+        List<String> siblings = listing == null ? List.of() : List.of(listing);
+        if (siblings.contains(name + ".java")) {
+            return "; did you mean " + name + ".java?";
+        }
+        return Misspelling.nearest(name, siblings).map(sibling -> "; did you mean " + sibling + "?").orElse("");
     }
 
-    /** Finds {@code target/debug/kv} for {@code targetdebugkv}. */
-    private static Optional<String> withSlashes(String name, Path folder) {
-        try (Stream<Path> files = Files.walk(folder, MAX_DEPTH)) {
-            return files.limit(MAX_FILES)
+    /** Finds {@code target/debug/kv} for {@code .targetdebugkv}, which a shell makes of {@code .\target\debug\kv}. */
+    private static Optional<String> restoreSeparators(String name, Path folder) {
+        String withoutLeadingDot = name.replaceFirst("^\\.", "");
+        try (Stream<Path> files = Files.walk(folder, MAX_SEARCH_DEPTH)) {
+            return files.limit(MAX_SEARCHED_FILES)
                     .map(file -> folder.relativize(file).toString())
-                    .filter(path -> path.contains("/") && path.replace("/", "").equals(name.replaceFirst("^\\.", "")))
+                    .filter(path -> path.contains("/") && path.replace("/", "").equals(withoutLeadingDot))
                     .findFirst();
         } catch (IOException | UncheckedIOException e) {
-            return Optional.empty(); // there is no such folder, or nobody may read it
+            return Optional.empty(); // the folder is missing or not readable
         }
     }
 }

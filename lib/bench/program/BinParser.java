@@ -11,139 +11,178 @@ import bench.program.java.JBang;
 import bench.program.java.JavaCommand;
 
 /**
- * Reads the value of {@code --bin}. Maelstrom takes only the path of an executable; this also takes what you type in a
- * shell, such as {@code jbang echo.java}, {@code python3 node.py}, {@code go run .} or {@code DEBUG=1 ./node}, each
- * with arguments. Paths are relative to the working directory.
+ * Parses the value of {@code --bin} into a {@link Program}.
+ *
+ * <p>Upstream Maelstrom takes only the path of an executable. The bench also takes what you would type in a shell, such
+ * as {@code jbang echo.java}, {@code python3 node.py}, {@code go run .} or {@code DEBUG=1 ./node}, each with arguments.
+ * Paths are relative to the working directory.
  */
 public final class BinParser {
 
+    /** The subject of the error message on a platform that cannot run nodes in other languages. */
     public static final String NO_SCRIPT = "A node that is not a .java script";
 
-    /** Arguments between jbang and the script that do not change the node. */
-    private static final Set<String> JBANG_FLAGS = Set.of("run", "--quiet", "--verbose", "--fresh", "--offline", "-o");
+    /** Arguments between {@code jbang} and the script that do not change the node. */
+    private static final Set<String> IGNORED_JBANG_ARGUMENTS =
+            Set.of("run", "--quiet", "--verbose", "--fresh", "--offline", "-o");
 
     private BinParser() {}
 
-    /** @throws BuildException if the text names no program that can run here */
+    /**
+     * Returns the program that the user's text names.
+     *
+     * @throws BuildException if the text names no program that can run here
+     */
     public static Program parse(String typed, Context context) {
         String bin = typed.replace(File.separatorChar, '/');
-        String name = bin.strip(); // a path may contain blanks, so the whole text is tried first
-        if (isFile(name, context)
-                || !name.isEmpty()
-                        && Platform.isPath(name)
-                        && Files.isDirectory(context.absoluteFolder().resolve(name))) {
-            return ofPath(context.absoluteFolder().resolve(name), List.of(), context);
+
+        // A path may contain spaces, so the whole text is tried as a path before it is split.
+        String wholeText = bin.strip();
+        if (isFile(wholeText, context) || isFolder(wholeText, context)) {
+            return ofPath(context.absoluteFolder().resolve(wholeText), List.of(), context);
         }
+
         BinAdvice.rejectWindowsPaths(bin);
         List<String> words = ShellWords.split(bin);
         if (words.isEmpty()) {
             throw new BuildException("--bin is empty: give it a script (broadcast.java) or any executable");
         }
-        List<String> variables = words.stream().takeWhile(ShellWords.ASSIGNMENT.asMatchPredicate()).toList();
-        List<String> command = words.subList(variables.size(), words.size());
-        return variables.isEmpty() ? ofCommand(command, context) : withVariables(variables, command, context);
+        List<String> assignments = words.stream().takeWhile(ShellWords.ASSIGNMENT.asMatchPredicate()).toList();
+        List<String> command = words.subList(assignments.size(), words.size());
+        return assignments.isEmpty() ? ofCommand(command, context) : withAssignments(assignments, command, context);
     }
 
     /**
-     * Whether this is a command, such as {@code go run .}, and not the path of a file. A command starts in the folder
-     * where it was typed. A file starts in a temporary folder, as with Maelstrom, which knows no commands.
+     * Whether the text is a command, such as {@code go run .}, and not the path of a file. A command starts in the
+     * folder where it was typed. A file starts in a temporary folder, as under upstream Maelstrom.
      */
     public static boolean isCommand(String bin, Context context) {
         return !isFile(bin.strip(), context);
     }
 
-    private static Program withVariables(List<String> variables, List<String> command, Context context) {
+    /** Turns {@code DEBUG=1 ./node} into {@code env DEBUG=1 ./node}. */
+    private static Program withAssignments(List<String> assignments, List<String> command, Context context) {
         if (command.isEmpty() || !(ofCommand(command, context) instanceof Program.Executable executable)) {
-            throw new BuildException(
-                    "--bin: "
-                            + variables.getFirst()
-                            + " works only in front of an executable. For a script, put it in front of maelstrom");
+            String problem =
+                    "--bin: %s works only in front of an executable. For a script, put it in front of maelstrom";
+            throw new BuildException(problem.formatted(assignments.getFirst()));
         }
-        return new Program.Executable(
-                context.onPath("env").orElse(Path.of("/usr/bin/env")),
-                Stream.concat(variables.stream(), executable.words().stream()).toList());
+        Path env = context.onPath("env").orElse(Path.of("/usr/bin/env"));
+        return new Program.Executable(env, Stream.concat(assignments.stream(), executable.words().stream()).toList());
     }
 
-    private static Program ofCommand(List<String> words, Context context) {
-        String command = words.getFirst();
+    private static Program ofCommand(List<String> commandLine, Context context) {
+        String command = commandLine.getFirst();
+        List<String> args = commandLine.subList(1, commandLine.size());
         Path path = Path.of(command);
-        List<String> args = words.subList(1, words.size());
         if (path.endsWith("jbang") || Platform.fileNames("jbang").anyMatch(path::endsWith)) {
             return ofJBang(args, context);
         }
-        if (!command.endsWith(".java") && !command.endsWith(".jar") && !JavaCommand.isJava(path)) {
+
+        boolean isJava = command.endsWith(".java") || command.endsWith(".jar") || JavaCommand.isJava(path);
+        if (!isJava) {
             UsageException.require(Capability.OTHER_LANGUAGES, NO_SCRIPT);
         }
         if (path.endsWith("java")) {
-            args.stream()
-                    .filter(arg -> arg.endsWith(".java") && isFile(arg, context))
-                    .forEach(script -> BinAdvice.rejectJBangScript(script, context));
-        } else if (path.endsWith("go")
-                && args.size() > 1
-                && args.getFirst().equals("run")
-                && GoSource.run(args.subList(1, args.size()), context.absoluteFolder()).orElse(null)
-                        instanceof Program source) {
-            return source;
+            rejectJBangScripts(args, context);
         }
+
+        boolean isGoRun = path.endsWith("go") && args.size() > 1 && args.getFirst().equals("run");
+        if (isGoRun) {
+            Optional<Program.GoPackage> source =
+                    GoSource.ofGoRun(args.subList(1, args.size()), context.absoluteFolder());
+            if (source.isPresent()) {
+                return source.get();
+            }
+        }
+        return ofFileOrInstalledProgram(command, args, context);
+    }
+
+    private static void rejectJBangScripts(List<String> javaArgs, Context context) {
+        for (String arg : javaArgs) {
+            if (arg.endsWith(".java") && isFile(arg, context)) {
+                BinAdvice.rejectJBangScript(arg, context);
+            }
+        }
+    }
+
+    /** Looks for a command in the working folder first, and then, if it is a bare name, on the PATH. */
+    private static Program ofFileOrInstalledProgram(String command, List<String> args, Context context) {
         Path file = context.absoluteFolder().resolve(command);
-        List<String> nodeArgs =
-                Stream.concat(
-                                BinAdvice.NEED_SILENT.contains(command) ? Stream.of("--silent") : Stream.of(),
-                                args.stream().map(arg -> absolute(arg, context)))
-                        .toList();
+        List<String> nodeArgs = nodeArguments(command, args, context);
         boolean isBareName = !command.contains(File.separator) && !command.endsWith(".java");
-        // A folder named node or ruby must not hide the interpreter.
-        boolean isOnlyFolder = Files.isDirectory(file) && GoSource.of(file, nodeArgs).isEmpty();
-        if (isBareName && (!Files.exists(file) || isOnlyFolder && context.onPath(command).isPresent())) {
-            return new Program.Executable(
-                    context.onPath(command).orElseThrow(() -> BinAdvice.missingCommand(command, args, context)),
-                    nodeArgs);
+        if (!isBareName) {
+            return ofPath(file, nodeArgs, context);
+        }
+
+        // A folder named node or ruby must not hide the interpreter, unless the folder is a Go program.
+        boolean isPlainFolder = Files.isDirectory(file) && GoSource.of(file, nodeArgs).isEmpty();
+        if (!Files.exists(file) || (isPlainFolder && context.onPath(command).isPresent())) {
+            Path installed =
+                    context.onPath(command).orElseThrow(() -> BinAdvice.missingCommand(command, args, context));
+            return new Program.Executable(installed, nodeArgs);
         }
         return ofPath(file, nodeArgs, context);
     }
 
+    private static List<String> nodeArguments(String command, List<String> args, Context context) {
+        Stream<String> silent = BinAdvice.NEED_SILENT.contains(command) ? Stream.of("--silent") : Stream.of();
+        return Stream.concat(silent, args.stream().map(arg -> absoluteIfFile(arg, context))).toList();
+    }
+
     private static Program ofJBang(List<String> jbangArgs, Context context) {
-        List<String> rest = jbangArgs.stream().dropWhile(JBANG_FLAGS::contains).toList();
-        if (rest.isEmpty()) {
-            throw new BuildException(
-                    "--bin jbang: the script is missing. Quote both: --bin "
-                            + UserShell.CURRENT.quote("jbang echo.java"));
+        List<String> scriptAndArgs = jbangArgs.stream().dropWhile(IGNORED_JBANG_ARGUMENTS::contains).toList();
+        if (scriptAndArgs.isEmpty()) {
+            String example = UserShell.CURRENT.quote("jbang echo.java");
+            throw new BuildException("--bin jbang: the script is missing. Quote both: --bin " + example);
         }
-        String name = rest.getFirst();
-        List<String> args = rest.subList(1, rest.size());
-        if (name.startsWith("-")) {
-            throw new BuildException(
-                    "--bin: the jbang option "
-                            + name
-                            + " is not supported here. Supported are "
-                            + "'jbang echo.java', with arguments after the script, and //JAVA_OPTIONS in the script");
-        } else if (name.contains("://")) {
-            throw new BuildException("--bin: download " + name + " first, and give the path of the file");
-        } else if (name.endsWith(".java")) {
-            return ofScript(context.absoluteFolder().resolve(name), args);
-        } else if (!isFile(name, context) && JBang.alias(name, context).orElse(null) instanceof JBang.Alias alias) {
-            return new Program.JavaFile(
-                    alias.script(context), args.isEmpty() && alias.arguments() != null ? alias.arguments() : args);
+        String script = scriptAndArgs.getFirst();
+        List<String> args = scriptAndArgs.subList(1, scriptAndArgs.size());
+
+        if (script.startsWith("-")) {
+            String advice =
+                    "Supported are 'jbang echo.java', with arguments after the script, "
+                            + "and //JAVA_OPTIONS in the script";
+            throw new BuildException("--bin: the jbang option " + script + " is not supported here. " + advice);
         }
-        throw new BuildException(
-                "--bin: jbang "
-                        + name
-                        + " cannot be prepared here: it is neither a .java file nor "
-                        + "an alias. If it is a file that starts with JBang's first line, make it executable and give its "
-                        + "path without jbang");
+        if (script.contains("://")) {
+            throw new BuildException("--bin: download " + script + " first, and give the path of the file");
+        }
+        if (script.endsWith(".java")) {
+            return ofScript(context.absoluteFolder().resolve(script), args);
+        }
+        return ofJBangAlias(script, args, context);
+    }
+
+    /** Resolves {@code jbang my-node}. Typed arguments replace those that the alias brings. */
+    private static Program ofJBangAlias(String name, List<String> args, Context context) {
+        Optional<JBang.Alias> found = isFile(name, context) ? Optional.empty() : JBang.alias(name, context);
+        if (found.isEmpty()) {
+            String problem = "--bin: jbang %s cannot be prepared here: it is neither a .java file nor an alias. ";
+            String advice =
+                    "If it is a file that starts with JBang's first line, make it executable and give its "
+                            + "path without jbang";
+            throw new BuildException(problem.formatted(name) + advice);
+        }
+        JBang.Alias alias = found.get();
+        boolean usesAliasArguments = args.isEmpty() && alias.arguments() != null;
+        return new Program.JavaFile(alias.script(context), usesAliasArguments ? alias.arguments() : args);
     }
 
     private static Program ofPath(Path file, List<String> args, Context context) {
         if (file.toString().endsWith(".java")) {
             return ofScript(file, args);
-        } else if (ExecDiagnostics.isRunnableJar(file)) {
+        }
+        if (ExecDiagnostics.isRunnableJar(file)) {
             return new Program.Jar(file.toAbsolutePath().normalize(), args);
         }
-        boolean isJava = file.toString().endsWith(".jar") || JavaCommand.isJava(file) && !Files.isDirectory(file);
+
+        boolean isJava = file.toString().endsWith(".jar") || (JavaCommand.isJava(file) && !Files.isDirectory(file));
         if (!isJava) {
             UsageException.require(Capability.OTHER_LANGUAGES, NO_SCRIPT);
-            if (GoSource.of(file, args).orElse(null) instanceof Program source) {
-                return source;
+            Optional<Program.GoPackage> source = GoSource.of(file, args);
+            if (source.isPresent()) {
+                return source.get();
             }
         }
         BinAdvice.requireExecutable(file, context);
@@ -163,8 +202,15 @@ public final class BinParser {
         }
     }
 
-    /** Makes the path of a file absolute. An argument that could be something else, as in {@code cargo run}, stays. */
-    private static String absolute(String arg, Context context) {
+    private static boolean isFolder(String name, Context context) {
+        return !name.isEmpty() && Platform.isPath(name) && Files.isDirectory(context.absoluteFolder().resolve(name));
+    }
+
+    /**
+     * Makes an argument absolute if it names a file. A plain word stays as it is even then, because it may be a
+     * subcommand, like the {@code run} in {@code cargo run}.
+     */
+    private static String absoluteIfFile(String arg, Context context) {
         Path file = context.absoluteFolder().resolve(arg);
         boolean looksLikePath = arg.contains(".") || arg.contains("/");
         return looksLikePath && Files.isRegularFile(file) ? file.normalize().toString() : arg;

@@ -3,11 +3,14 @@ package bench.program;
 import module java.base;
 
 /**
- * Lets the tests of one command share their builds. Go takes a fifth of a second to find that a binary is up to date,
- * and a scorecard would ask it three times for each level.
+ * Remembers build results in memory, so that the tests of one command can share them.
+ *
+ * <p>Even a build with nothing to do takes time. Go needs a fifth of a second to find that a binary is up to date, and
+ * {@code maelstrom scorecard} would ask Go three times for each level.
  */
 public interface BuildMemo {
-    /** For commands during which a source may be edited, as with {@code --watch}. */
+
+    /** Remembers nothing. For commands during which the user may edit a source, as with {@code --watch}. */
     BuildMemo NONE =
             new BuildMemo() {
                 @Override
@@ -16,10 +19,13 @@ public interface BuildMemo {
                 }
             };
 
-    /** Builds, unless a result of this type is remembered for the same inputs. A failure is not remembered. */
+    /**
+     * Returns the remembered result of this type for these inputs, or else runs the build. A build that throws is not
+     * remembered.
+     */
     <T> T get(List<?> inputs, Class<T> type, Supplier<T> build);
 
-    /** A memo that assumes that no source changes. A thread waits if another one is making the same build. */
+    /** Returns a memo that assumes that no source changes. Threads that need the same build wait for the first. */
     static BuildMemo ofFixedSources() {
         Map<List<?>, AtomicReference<Object>> results = new ConcurrentHashMap<>();
         return new BuildMemo() {

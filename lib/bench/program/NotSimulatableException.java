@@ -1,6 +1,9 @@
 package bench.program;
 
-/** Says why a program cannot be simulated, in words that go on after the program's name. */
+/**
+ * Thrown if a program cannot run in the simulator. The message is a phrase that continues after the program's name,
+ * such as "is linked statically".
+ */
 public final class NotSimulatableException extends RuntimeException {
 
     public NotSimulatableException(String reason) {

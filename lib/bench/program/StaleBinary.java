@@ -4,42 +4,55 @@ import module java.base;
 import bench.base.Context;
 import bench.program.go.GoBuildInfo;
 
-/** Detects a compiled program that was not built again after its source changed. */
+/** Detects a compiled program that was not rebuilt after its source changed. */
 public final class StaleBinary {
 
-    /** Languages whose compilers commonly turn {@code node.c} into {@code node} in the same folder. */
-    private static final List<String> SOURCE_ENDINGS = List.of(".c", ".cc", ".cpp", ".rs", ".zig", ".hs", ".nim");
+    /** Extensions of languages whose compilers commonly turn {@code node.c} into {@code node} in the same folder. */
+    private static final List<String> SOURCE_EXTENSIONS = List.of(".c", ".cc", ".cpp", ".rs", ".zig", ".hs", ".nim");
+
+    /** Matches the whitespace between two file names in a Make rule. A space inside a name has a backslash. */
+    private static final Pattern UNESCAPED_WHITESPACE = Pattern.compile("(?<!\\\\)\\s+");
+
+    private static final String WARNING =
+            "%s is older than its source (%s): you are testing the version before your change.";
 
     private StaleBinary() {}
 
-    /** A sentence for the user; empty if the program is up to date, or if its source is not known. */
+    /** Returns a sentence for the user, or empty if the program is up to date or its sources are unknown. */
     public static Optional<String> warning(Path program, Context context) {
-        long built = program.toFile().lastModified();
+        long builtMillis = program.toFile().lastModified();
         try {
             return sources(program).stream()
-                    .filter(source -> source.toFile().lastModified() > built)
+                    .filter(source -> source.toFile().lastModified() > builtMillis)
                     .findFirst()
-                    .map(source ->
-                            "%s is older than its source (%s): you are testing the version before your change."
-                                    .formatted(context.shown(program), context.shown(source)));
+                    .map(source -> WARNING.formatted(context.shown(program), context.shown(source)));
         } catch (IOException e) {
             return Optional.empty(); // a program may be executable and not readable
         }
     }
 
+    /** Returns the files that a native binary may have been built from. Some of them may not exist. */
     private static List<Path> sources(Path program) throws IOException {
         if (!ExecDiagnostics.isNative(program)) {
             return List.of();
         }
-        Path rule = Path.of(program + ".d");
-        if (Files.isRegularFile(rule)) { // Cargo and cc -MD write a rule for make: "program: source source …"
-            return Stream.of(Files.readString(rule).replaceFirst("^.*?: ", "").split("(?<!\\\\)\\s+"))
-                    .map(name -> program.resolveSibling(name.replace("\\ ", " ")))
-                    .filter(Files::isRegularFile)
-                    .toList();
+        Path dependencyFile = Path.of(program + ".d");
+        if (Files.isRegularFile(dependencyFile)) {
+            return prerequisitesIn(dependencyFile);
         }
-        return GoBuildInfo.of(program)
-                .map(GoBuildInfo::files)
-                .orElseGet(() -> SOURCE_ENDINGS.stream().map(ending -> Path.of(program + ending)).toList());
+        Optional<GoBuildInfo> goBuild = GoBuildInfo.of(program);
+        if (goBuild.isPresent()) {
+            return goBuild.get().files();
+        }
+        return SOURCE_EXTENSIONS.stream().map(extension -> Path.of(program + extension)).toList();
+    }
+
+    /** Reads the Make rule that Cargo and {@code cc -MD} write beside a binary: {@code program: source source ...}. */
+    private static List<Path> prerequisitesIn(Path dependencyFile) throws IOException {
+        String prerequisites = Files.readString(dependencyFile).replaceFirst("^.*?: ", "");
+        return Stream.of(UNESCAPED_WHITESPACE.split(prerequisites))
+                .map(name -> dependencyFile.resolveSibling(name.replace("\\ ", " ")))
+                .filter(Files::isRegularFile)
+                .toList();
     }
 }

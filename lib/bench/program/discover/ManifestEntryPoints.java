@@ -8,84 +8,94 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Reads the programs to which a project gives names: in {@code package.json}, and in {@code pyproject.toml}. */
+/** Reads the named programs that a project declares in its {@code package.json} or {@code pyproject.toml}. */
 final class ManifestEntryPoints {
 
-    /** A script of npm that runs a program, and neither builds nor tests one. */
-    private static final Pattern RUNS = Pattern.compile("(node|npx|tsx|ts-node|bun|deno)\\s(?!.*\\bmaelstrom\\b).*");
+    /** Matches an npm script that starts a JavaScript runtime, unless the script also mentions Maelstrom. */
+    private static final Pattern NPM_SCRIPT_OF_PROGRAM =
+            Pattern.compile("(node|npx|tsx|ts-node|bun|deno)\\s(?!.*\\bmaelstrom\\b).*");
 
-    private static final Pattern SECTION = Pattern.compile("\\s*\\[(.*?)]\\s*(?:#.*)?");
-    private static final Set<String> SECTIONS = Set.of("project.scripts", "tool.poetry.scripts");
-    private static final Pattern FUNCTION =
-            Pattern.compile("\\s*[\"']?([\\w.-]+)[\"']?\\s*=\\s*[\"']([\\w.]+):([\\w.]+)[\"']\\s*(?:#.*)?");
+    /** Matches the heading of a TOML table, such as {@code [project.scripts]}. */
+    private static final Pattern TOML_HEADING = Pattern.compile("\\s*\\[(?<table>.*?)]\\s*(?:#.*)?");
+
+    private static final Set<String> ENTRY_POINT_TABLES = Set.of("project.scripts", "tool.poetry.scripts");
+
+    /** Matches a line such as {@code echo = "nodes.echo:main"}. */
+    private static final Pattern PYTHON_ENTRY_POINT =
+            Pattern.compile(
+                    "\\s*[\"']?(?<name>[\\w.-]+)[\"']?\\s*=\\s*"
+                            + "[\"'](?<module>[\\w.]+):(?<function>[\\w.]+)[\"']\\s*(?:#.*)?");
 
     private ManifestEntryPoints() {}
 
-    /** Those in a file; none if it is another one, or cannot be read. */
+    /** Returns the programs that a file declares, or none if the file is not such a manifest or cannot be read. */
     static List<Found> of(Path file) {
         try {
             return switch (file.getFileName().toString()) {
-                case "package.json" -> ofNpm(file);
-                case "pyproject.toml" -> ofPython(file);
+                case "package.json" -> ofPackageJson(file);
+                case "pyproject.toml" -> ofPyproject(file);
                 default -> List.of();
             };
         } catch (IOException | JacksonException | LenientText.Unreadable e) {
-            return List.of(); // the programs themselves may be found without it
+            return List.of(); // the programs' files may still be found without the manifest
         }
     }
 
-    private static List<Found> ofNpm(Path file) throws IOException {
-        JsonNode project = JsonMapper.shared().readTree(LenientText.read(file));
-        Path folder = file.getParent();
-        List<Found> found = new ArrayList<>();
+    private static List<Found> ofPackageJson(Path manifest) throws IOException {
+        JsonNode project = JsonMapper.shared().readTree(LenientText.read(manifest));
+        Path folder = manifest.getParent();
+        List<Found> programs = new ArrayList<>();
+
+        // "bin" is either one file, which takes the name of the package, or an object that maps names to files.
         JsonNode bin = project.path("bin");
         if (bin.isString()) {
-            found.add(ofNode(project.path("name").asString(""), folder.resolve(bin.asString())));
+            programs.add(nodeJsProgram(project.path("name").asString(""), folder.resolve(bin.asString())));
         }
-        bin.properties()
-                .forEach(each -> found.add(ofNode(each.getKey(), folder.resolve(each.getValue().asString("")))));
-        project.path("scripts").properties().stream()
-                .filter(script -> RUNS.matcher(script.getValue().asString("")).matches())
-                .forEach(script ->
-                        found.add(
-                                new Found(
-                                        script.getKey(),
-                                        file,
-                                        List.of("npm", "--prefix", folder.toString(), "run", script.getKey()),
-                                        Sign.SOURCE)));
-        return found.stream().filter(program -> Files.isRegularFile(program.file())).toList();
-    }
+        for (Map.Entry<String, JsonNode> entry : bin.properties()) {
+            programs.add(nodeJsProgram(entry.getKey(), folder.resolve(entry.getValue().asString(""))));
+        }
 
-    private static Found ofNode(String name, Path file) {
-        return new Found(name, file.normalize(), List.of("node", file.normalize().toString()), Sign.CERTAIN);
-    }
-
-    /** An entry point is a function in a module, which lies beside the file or in {@code src}. */
-    private static List<Found> ofPython(Path file) throws IOException {
-        String folders = "sys.path[:0] = [\"%1$s\", \"%1$s/src\"]".formatted(file.getParent());
-        List<Found> found = new ArrayList<>();
-        String section = "";
-        for (String line : LenientText.read(file).lines().toList()) {
-            Matcher begin = SECTION.matcher(line);
-            Matcher function = FUNCTION.matcher(line);
-            if (begin.matches()) {
-                section = begin.group(1).strip();
-            } else if (SECTIONS.contains(section) && function.matches()) {
-                String name = function.group(3).replaceFirst("\\..*", "");
-                found.add(
-                        new Found(
-                                function.group(1),
-                                file,
-                                List.of(
-                                        "python3",
-                                        "-c",
-                                        "import sys; %s; from %s import %s; sys.exit(%s())"
-                                                .formatted(folders, function.group(2), name, function.group(3))),
-                                Sign.CERTAIN,
-                                moduleFile(file, function.group(2)).orElse(file)));
+        for (Map.Entry<String, JsonNode> script : project.path("scripts").properties()) {
+            if (NPM_SCRIPT_OF_PROGRAM.matcher(script.getValue().asString("")).matches()) {
+                List<String> command = List.of("npm", "--prefix", folder.toString(), "run", script.getKey());
+                programs.add(new Found(script.getKey(), manifest, command, Sign.SOURCE));
             }
         }
-        return found;
+        return programs.stream().filter(program -> Files.isRegularFile(program.file())).toList();
+    }
+
+    private static Found nodeJsProgram(String name, Path file) {
+        Path normalized = file.normalize();
+        return new Found(name, normalized, List.of("node", normalized.toString()), Sign.CERTAIN);
+    }
+
+    private static List<Found> ofPyproject(Path manifest) throws IOException {
+        List<Found> programs = new ArrayList<>();
+        String table = "";
+        for (String line : LenientText.read(manifest).lines().toList()) {
+            Matcher heading = TOML_HEADING.matcher(line);
+            Matcher entryPoint = PYTHON_ENTRY_POINT.matcher(line);
+            if (heading.matches()) {
+                table = heading.group("table").strip();
+            } else if (ENTRY_POINT_TABLES.contains(table) && entryPoint.matches()) {
+                programs.add(pythonProgram(manifest, entryPoint));
+            }
+        }
+        return programs;
+    }
+
+    /** Returns a program that calls an entry point's function. Its module lies beside the manifest, or in src. */
+    private static Found pythonProgram(Path manifest, MatchResult entryPoint) {
+        String module = entryPoint.group("module");
+        String function = entryPoint.group("function");
+        String importedName = function.replaceFirst("\\..*", ""); // for Node.main, this is Node
+
+        String extendPath = "sys.path[:0] = [\"%1$s\", \"%1$s/src\"]".formatted(manifest.getParent());
+        String code = "import sys; %s; from %s import %s; sys.exit(%s())";
+        List<String> command = List.of("python3", "-c", code.formatted(extendPath, module, importedName, function));
+
+        Path source = moduleFile(manifest, module).orElse(manifest);
+        return new Found(entryPoint.group("name"), manifest, command, Sign.CERTAIN, source);
     }
 
     private static Optional<Path> moduleFile(Path manifest, String module) {

@@ -5,77 +5,94 @@ import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.program.ExecDiagnostics;
 import bench.program.discover.ProgramFinder.Found;
+import bench.program.discover.ProgramFinder.Sign;
 import bench.program.go.GoSource;
 
 /**
- * Tells from its content whether a program is probably a Maelstrom node. A repository also has scripts that install,
- * clean or deploy, and those must never be started to find out what they are.
+ * Guesses from a program's name and content whether it is a Maelstrom node. The main evidence is a word of Maelstrom's
+ * protocol, such as {@code init_ok}.
+ *
+ * <p>Simply starting each program is not an option: a repository also has scripts that install, clean or deploy.
  */
 public final class NodeRecognizer {
 
-    /** A reply of Maelstrom's protocol, or the use of a library for it. */
+    /** Matches a reply of Maelstrom's protocol, or the use of a library for that protocol. */
     private static final Pattern PROTOCOL =
             Pattern.compile(
                     "(init|echo|generate|broadcast|add|send|txn)_ok"
                             + "|(Init|Echo|Generate|Broadcast|Add|Send|Txn)Ok|jepsen-io/maelstrom|Maelstrom\\.serve"
                             + "|in_reply_to|(from|import) maelstrom\\b");
 
-    /** Tests and build files mention the protocol, too. */
-    private static final Pattern TOOL = Pattern.compile("(?i)(.*[^a-z])?(tests?|spec|bench|check|setup)([^a-z].*)?");
+    /** Matches the names of tests and build files, such as {@code test_echo.py}. They mention the protocol, too. */
+    private static final Pattern TOOL_NAME =
+            Pattern.compile("(?i)(.*[^a-z])?(tests?|spec|bench|check|setup)([^a-z].*)?");
 
-    /** An entry point may leave the protocol to the modules around it. */
-    private static final Pattern ENTRY_POINT =
+    /** Matches names such as {@code main.py} and {@code index.js}. Such a file may leave the protocol to others. */
+    private static final Pattern ENTRY_POINT_NAME =
             Pattern.compile("(?i)(maelstrom[-_])?(_*main_*|index|app|server|node)(\\.\\w+)?");
 
-    private static final Pattern MAIN = Pattern.compile("\\b[Mm]ain\\s*\\(");
+    private static final Pattern MAIN_FUNCTION = Pattern.compile("\\b[Mm]ain\\s*\\(");
 
-    /** Its statements need no function around them. */
-    private static final Pattern DOTNET_MAIN = Pattern.compile("Program\\.[cf]s");
+    /** Matches the name of a .NET project's main file, which may have top-level statements and no main function. */
+    private static final Pattern DOTNET_MAIN_FILE = Pattern.compile("Program\\.[cf]s");
 
-    private static final Pattern SHELL_SCRIPT = Pattern.compile("#!.*\\b(ba|da|z|k)?sh\\b");
+    private static final Pattern SHELL_SHEBANG = Pattern.compile("#!.*\\b(ba|da|z|k)?sh\\b");
     private static final Pattern GRADLE_LAUNCHER = Pattern.compile(".*/build/install/[^/]+/bin/[^/.]+");
 
-    private static final int SOURCE_BYTES = 1 << 20;
+    /** How much of a source file is searched. This bounds the time spent on a large generated file. */
+    private static final int MAX_SOURCE_BYTES = 1 << 20;
 
-    /** A debug build of a Rust node with tokio has about 50 MB. */
-    private static final int BINARY_BYTES = 200 << 20;
+    /** How much of a binary is searched: 200 MiB. A debug build of a Rust node with tokio has about 50 MB. */
+    private static final int MAX_BINARY_BYTES = 200 << 20;
 
     private NodeRecognizer() {}
 
+    /** Whether a program is probably a node. Always false for a source file that must be compiled first. */
     public static boolean isLikelyNode(Found program) {
-        Path file = program.file();
+        if (isNamedLikeTool(program) || program.sign() == Sign.UNBUILT) {
+            return false;
+        }
         try {
-            if (TOOL.matcher(program.name()).matches() || program.sign() == ProgramFinder.Sign.UNBUILT) {
-                return false;
-            } else if (Files.isDirectory(file)) {
-                return sourcesMentionProtocol(module(file));
-            } else if (file.toString().endsWith(".go")) {
-                return GoSource.hasMain(file) && sourcesMentionProtocol(module(file.getParent()));
-            } else if (file.toString().endsWith(".dll") || Files.exists(Path.of(file + ".dll"))) {
-                return assembliesMentionProtocol(file.getParent());
-            } else if (ExecDiagnostics.isNative(file)) {
-                return binaryMentionsProtocol(Files.newInputStream(file));
-            } else if (file.toString().endsWith(".jar")) {
-                return jarMentionsProtocol(file);
-            }
-            return isGradleLauncher(file) || isLikelyNodeScript(program);
+            return hasContentOfNode(program);
         } catch (IOException e) {
             return false; // nothing is known about a file that cannot be read
         }
     }
 
-    /** Whether this is the source file with the main function of a program that has to be compiled first. */
+    private static boolean hasContentOfNode(Found program) throws IOException {
+        Path file = program.file();
+        if (Files.isDirectory(file)) { // only a Go program is a folder
+            return sourcesMentionProtocol(goModuleRoot(file));
+        }
+        if (file.toString().endsWith(".go")) {
+            return GoSource.hasMain(file) && sourcesMentionProtocol(goModuleRoot(file.getParent()));
+        }
+        boolean isDotnet = file.toString().endsWith(".dll") || Files.exists(Path.of(file + ".dll"));
+        if (isDotnet) {
+            return assembliesMentionProtocol(file.getParent());
+        }
+        if (ExecDiagnostics.isNative(file)) {
+            return binaryMentionsProtocol(Files.newInputStream(file));
+        }
+        if (file.toString().endsWith(".jar")) {
+            return jarMentionsProtocol(file);
+        }
+        return isGradleLauncher(file) || isLikelyNodeScript(program);
+    }
+
+    /** Whether this is the source file with the main function of a program that must be compiled first. */
     public static boolean isUnbuiltMain(Found program) {
+        if (program.sign() != Sign.UNBUILT || isNamedLikeTool(program)) {
+            return false;
+        }
         try {
-            return program.sign() == ProgramFinder.Sign.UNBUILT
-                    && !TOOL.matcher(program.name()).matches()
-                    && (DOTNET_MAIN.matcher(program.name()).matches() || hasMain(program.file()));
+            return DOTNET_MAIN_FILE.matcher(program.name()).matches() || hasMain(program.file());
         } catch (IOException e) {
             return false;
         }
     }
 
-    /** Whether this is the start script that {@code gradle installDist} writes. */
+    /** Whether a file lies where {@code gradle installDist} puts a program's start script. */
     public static boolean isGradleLauncher(Path file) {
         return GRADLE_LAUNCHER.matcher(file.toString()).matches();
     }
@@ -85,43 +102,54 @@ public final class NodeRecognizer {
     }
 
     static boolean hasMain(Path source) throws IOException {
-        return MAIN.matcher(LenientText.head(source, SOURCE_BYTES)).find();
+        return MAIN_FUNCTION.matcher(LenientText.head(source, MAX_SOURCE_BYTES)).find();
     }
 
+    private static boolean isNamedLikeTool(Found program) {
+        return TOOL_NAME.matcher(program.name()).matches();
+    }
+
+    /** Judges a program in an interpreted language, or a JBang script. A shell script never counts as a node. */
     private static boolean isLikelyNodeScript(Found program) throws IOException {
         Path file = program.file();
-        String text = LenientText.head(file, SOURCE_BYTES);
-        boolean hasInterpreter =
-                program.words().size() > 1 || text.startsWith("#!") || program.name().endsWith(".java");
-        if (!hasInterpreter || SHELL_SCRIPT.matcher(text).lookingAt()) {
+        String text = LenientText.head(file, MAX_SOURCE_BYTES);
+        boolean commandHasInterpreter = program.words().size() > 1;
+        boolean hasInterpreter = commandHasInterpreter || text.startsWith("#!") || program.name().endsWith(".java");
+        if (!hasInterpreter || SHELL_SHEBANG.matcher(text).lookingAt()) {
             return false;
         }
-        boolean isEntryPoint = ENTRY_POINT.matcher(program.name()).matches() || file.endsWith("pyproject.toml");
-        Path project = file.getParent().endsWith("bin") ? file.getParent().getParent() : file.getParent();
-        return isEntryPoint
-                ? mentionsProtocol(text) || sourcesMentionProtocol(project)
-                : !file.endsWith("package.json") && mentionsProtocol(text);
+
+        boolean isEntryPoint = ENTRY_POINT_NAME.matcher(program.name()).matches() || file.endsWith("pyproject.toml");
+        if (isEntryPoint) {
+            Path folder = file.getParent();
+            Path project = folder.endsWith("bin") ? folder.getParent() : folder;
+            return mentionsProtocol(text) || sourcesMentionProtocol(project);
+        }
+        boolean isNpmScript = file.endsWith("package.json"); // then the text is the manifest, and not the program
+        return !isNpmScript && mentionsProtocol(text);
     }
 
-    /** The root of the Go module around a package, or the package's folder if it is in none. */
-    private static Path module(Path folder) {
+    /** Returns the root of the Go module around a package, or the package's folder if it is in no module. */
+    private static Path goModuleRoot(Path folder) {
         return FileTree.nearestWith("go.mod", folder).orElse(folder);
     }
 
     private static boolean sourcesMentionProtocol(Path folder) throws IOException {
         for (Path source : WatchedFiles.sourcesIn(folder)) {
-            if (mentionsProtocol(LenientText.head(source, SOURCE_BYTES))) {
+            if (mentionsProtocol(LenientText.head(source, MAX_SOURCE_BYTES))) {
                 return true;
             }
         }
         return false;
     }
 
-    /** .NET keeps string literals in UTF-16, and a program's libraries beside it. */
+    /** Searches all .NET assemblies in a folder, because a program's libraries lie beside the program. */
     private static boolean assembliesMentionProtocol(Path folder) throws IOException {
         try (DirectoryStream<Path> assemblies = Files.newDirectoryStream(folder, "*.dll")) {
             for (Path assembly : assemblies) {
-                if (Files.readString(assembly, StandardCharsets.ISO_8859_1).replace("\0", "").contains("init_ok")) {
+                // String literals are in UTF-16, where each ASCII character is followed by a null byte.
+                String text = Files.readString(assembly, StandardCharsets.ISO_8859_1).replace("\0", "");
+                if (text.contains("init_ok")) {
                     return true;
                 }
             }
@@ -141,14 +169,19 @@ public final class NodeRecognizer {
     }
 
     /**
-     * Closes the stream. A node may put the types of its replies together, and need not read its own name, but it has
-     * to copy {@code msg_id} to {@code in_reply_to}. A plain search is much faster than a pattern.
+     * Whether compiled code contains words of Maelstrom's protocol. Closes the stream.
+     *
+     * <p>A node may lack the literal {@code init_ok}, because it appends "_ok" to the request's type, and it need not
+     * read {@code node_id}. But every node has to copy {@code msg_id} to {@code in_reply_to}. This method searches for
+     * plain strings, which is much faster than a regular expression.
      */
     public static boolean binaryMentionsProtocol(InputStream binary) throws IOException {
         try (binary) {
-            String bytes = new String(binary.readNBytes(BINARY_BYTES), StandardCharsets.ISO_8859_1);
-            return bytes.contains("init_ok")
-                    || bytes.contains("in_reply_to") && (bytes.contains("msg_id") || bytes.contains("node_id"));
+            String bytes = new String(binary.readNBytes(MAX_BINARY_BYTES), StandardCharsets.ISO_8859_1);
+            if (bytes.contains("init_ok")) {
+                return true;
+            }
+            return bytes.contains("in_reply_to") && (bytes.contains("msg_id") || bytes.contains("node_id"));
         }
     }
 }

@@ -5,58 +5,75 @@ import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.program.discover.ProgramFinder.Found;
 
-/** Starts a Python program in its project's virtual environment, which has its dependencies. */
+/** Makes a Python program start in its project's virtual environment, where its dependencies are installed. */
 final class PythonEnvironment {
 
-    private static final Pattern PYTHON = Pattern.compile("python(3[\\d.]*)?");
-    private static final Pattern ENV_SHEBANG = Pattern.compile("\\A#! *\\S*/env +(?:-S +)?(.+)");
+    /** Matches {@code python}, {@code python3} and {@code python3.12}: a Python that is taken from the PATH. */
+    private static final Pattern PYTHON_ON_PATH = Pattern.compile("python(3[\\d.]*)?");
+
+    /** Matches a shebang line such as {@code #!/usr/bin/env -S python3 -u}. */
+    private static final Pattern ENV_SHEBANG = Pattern.compile("\\A#! *\\S*/env +(?:-S +)?(?<command>.+)");
+
+    /** Enough for a usual shebang line. */
     private static final int SHEBANG_BYTES = 200;
 
     private PythonEnvironment() {}
 
-    /** Replaces the Python that the program would take from the PATH, if its project has an environment. */
+    /**
+     * Returns the program with the Python of its virtual environment. The program is unchanged if it has no such
+     * environment, or does not take a Python from the PATH.
+     */
     static Found applyTo(Found program, Path top, Context context) {
-        return interpreter(program.file(), top, context)
-                .map(python -> {
-                    List<String> command = explicitCommand(program);
-                    return PYTHON.matcher(command.getFirst()).matches()
-                            ? program.startedBy(Stream.concat(python.stream(), command.stream().skip(1)).toList())
-                            : program;
-                })
-                .orElse(program);
+        Optional<List<String>> python = interpreter(program.file(), top, context);
+        if (python.isEmpty()) {
+            return program;
+        }
+        List<String> command = commandWithInterpreter(program);
+        if (!PYTHON_ON_PATH.matcher(command.getFirst()).matches()) {
+            return program;
+        }
+        Stream<String> pythonArguments = command.stream().skip(1);
+        return program.startedBy(Stream.concat(python.get().stream(), pythonArguments).toList());
     }
 
-    /** The command for the Python of the nearest environment, from the file's folder up to the repository's top. */
+    /**
+     * Returns the command that starts the Python of the nearest virtual environment. The search goes from the file's
+     * folder up to {@code top}, the top folder of the repository.
+     */
     static Optional<List<String>> interpreter(Path file, Path top, Context context) {
-        return Stream.iterate(file.getParent(), folder -> folder != null && folder.startsWith(top), Path::getParent)
-                .flatMap(folder -> existing(folder).or(() -> madeByUv(folder, context)).stream())
-                .findFirst();
+        for (Path folder = file.getParent(); folder != null && folder.startsWith(top); folder = folder.getParent()) {
+            Optional<List<String>> python = interpreterOfProject(folder, context);
+            if (python.isPresent()) {
+                return python;
+            }
+        }
+        return Optional.empty();
     }
 
-    private static Optional<List<String>> existing(Path project) {
-        return Stream.of(".venv/bin/python", "venv/bin/python")
-                .map(project::resolve)
-                .filter(Files::isExecutable)
-                .findFirst()
-                .map(python -> List.of(python.toString()));
+    /** Prefers an existing environment. Without one, {@code uv run} can create an environment from its lock file. */
+    private static Optional<List<String>> interpreterOfProject(Path project, Context context) {
+        for (String environment : List.of(".venv", "venv")) {
+            Path python = project.resolve(environment).resolve("bin/python");
+            if (Files.isExecutable(python)) {
+                return Optional.of(List.of(python.toString()));
+            }
+        }
+        if (Files.exists(project.resolve("uv.lock")) && context.onPath("uv").isPresent()) {
+            return Optional.of(List.of("uv", "run", "--quiet", "--frozen", "--project", project.toString(), "python"));
+        }
+        return Optional.empty();
     }
 
-    private static Optional<List<String>> madeByUv(Path project, Context context) {
-        return Files.exists(project.resolve("uv.lock")) && context.onPath("uv").isPresent()
-                ? Optional.of(List.of("uv", "run", "--quiet", "--frozen", "--project", project.toString(), "python"))
-                : Optional.empty();
-    }
-
-    /** The program's command. If only its first line names the interpreter, that is put in front. */
-    private static List<String> explicitCommand(Found program) {
+    /** Returns the program's command. If that is just a file, the interpreter of its shebang line is put in front. */
+    private static List<String> commandWithInterpreter(Found program) {
         if (program.words().size() > 1) {
             return program.words();
         }
-        Stream<String> interpreter =
-                ENV_SHEBANG
-                        .matcher(LenientText.headOrEmpty(program.file(), SHEBANG_BYTES))
-                        .results()
-                        .flatMap(line -> Stream.of(line.group(1).split("\\s+")));
+        Matcher shebang = ENV_SHEBANG.matcher(LenientText.headOrEmpty(program.file(), SHEBANG_BYTES));
+        if (!shebang.lookingAt()) {
+            return program.words();
+        }
+        Stream<String> interpreter = Stream.of(shebang.group("command").split("\\s+"));
         return Stream.concat(interpreter, program.words().stream()).toList();
     }
 }

@@ -5,61 +5,90 @@ import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.program.discover.ProgramFinder.Found;
 
-/** Lets a Python script in a subfolder import the other modules of its repository. */
+/**
+ * Sets {@code PYTHONPATH} so that a Python script in a subfolder can import the other modules of its repository.
+ *
+ * <p>By itself, Python looks for local modules only beside the script. So {@code echo/main.py} could not import a
+ * {@code node.py} at the top of the repository.
+ */
 public final class PythonPath {
 
-    private static final Pattern IMPORT = Pattern.compile("(?m)^(?:from|import)\\s+(\\w+)");
-    private static final Pattern RELATIVE_IMPORT = Pattern.compile("(?m)^from\\s+(\\.+)");
+    /** Matches the start of {@code import net.rpc} and {@code from net import rpc}, where the module is net. */
+    private static final Pattern ABSOLUTE_IMPORT = Pattern.compile("(?m)^(?:from|import)\\s+(?<module>\\w+)");
+
+    /** Matches the start of {@code from ..net import rpc}. */
+    private static final Pattern RELATIVE_IMPORT = Pattern.compile("(?m)^from\\s+(?<dots>\\.+)");
+
+    /** How much of a script is searched. Imports usually stand at its beginning. */
     private static final int HEAD_BYTES = 10_000;
 
     private PythonPath() {}
 
-    /** The same program, started with {@code PYTHONPATH} if one of its imports is found only at the top. */
+    /** Returns the program with the repository's top folder on its path, if an import is found only in that folder. */
     static Found addIfNeeded(Found program, Path top, Context context) {
-        Path file = program.file();
-        String given = context.environment().getOrDefault("PYTHONPATH", "");
-        String variable = "PYTHONPATH=" + (given.isEmpty() ? "" : given + File.pathSeparator) + top;
-        boolean isNeeded =
-                program.name().endsWith(".py")
-                        && IMPORT.matcher(LenientText.headOrEmpty(file, HEAD_BYTES))
-                                .results()
-                                .map(match -> match.group(1))
-                                .anyMatch(module -> hasModule(top, module) && !hasModule(file.getParent(), module));
-        return !isNeeded
-                ? program
-                : new Found(
-                        program.name(),
-                        file,
-                        Stream.concat(Stream.of(variable), program.words().stream()).toList(),
-                        program.sign());
+        if (!program.name().endsWith(".py") || !importsFromTop(program.file(), top)) {
+            return program;
+        }
+        String inherited = context.environment().getOrDefault("PYTHONPATH", "");
+        String path = inherited.isEmpty() ? top.toString() : inherited + File.pathSeparator + top;
+        List<String> command = Stream.concat(Stream.of("PYTHONPATH=" + path), program.words().stream()).toList();
+        return new Found(program.name(), program.file(), command, program.sign());
     }
 
-    /** The command that runs a script as a module of its package, if it has relative imports, which need that. */
+    private static boolean importsFromTop(Path script, Path top) {
+        Matcher imports = ABSOLUTE_IMPORT.matcher(LenientText.headOrEmpty(script, HEAD_BYTES));
+        return imports.results()
+                .map(match -> match.group("module"))
+                .anyMatch(module -> hasModule(top, module) && !hasModule(script.getParent(), module));
+    }
+
+    /** Whether a folder has a module of this name: a Python file, or a subfolder with Python files. */
+    private static boolean hasModule(Path folder, String name) {
+        if (Files.exists(folder.resolve(name + ".py"))) {
+            return true;
+        }
+        String[] sources = folder.resolve(name).toFile().list((_, file) -> file.endsWith(".py"));
+        return sources != null && sources.length > 0; // null if there is no such subfolder
+    }
+
+    /**
+     * Returns a command that runs a script with {@code python -m}, as a module of its package. Relative imports only
+     * work in that way. Empty if the script has none.
+     */
     public static Optional<List<String>> asModule(Path script, Context repository) throws IOException {
-        int levels =
-                RELATIVE_IMPORT
-                        .matcher(LenientText.head(script, HEAD_BYTES))
-                        .results()
-                        .mapToInt(dots -> dots.group(1).length())
-                        .max()
-                        .orElse(0);
+        int levels = relativeImportLevels(script);
         if (levels == 0) {
             return Optional.empty();
         }
-        Path root = script.getParent();
-        for (int i = 0; root.getParent() != null && (i < levels || Files.exists(root.resolve("__init__.py"))); i++) {
-            root = root.getParent();
-        }
+        Path root = importRoot(script, levels);
         String module = root.relativize(script).toString().replaceFirst("\\.py$", "").replace('/', '.');
-        List<String> python =
-                PythonEnvironment.interpreter(script, repository.absoluteFolder(), repository)
-                        .orElse(List.of("python3"));
-        return Optional.of(
-                Stream.of(List.of("PYTHONPATH=" + root), python, List.of("-m", module)).flatMap(List::stream).toList());
+        Optional<List<String>> python = PythonEnvironment.interpreter(script, repository.absoluteFolder(), repository);
+
+        List<String> command = new ArrayList<>(List.of("PYTHONPATH=" + root));
+        command.addAll(python.orElse(List.of("python3")));
+        command.addAll(List.of("-m", module));
+        return Optional.of(List.copyOf(command));
     }
 
-    private static boolean hasModule(Path folder, String name) {
-        String[] sources = folder.resolve(name).toFile().list((_, file) -> file.endsWith(".py"));
-        return Files.exists(folder.resolve(name + ".py")) || sources != null && sources.length > 0;
+    /** Returns the greatest number of leading dots among a script's imports, or 0 if it has no relative import. */
+    private static int relativeImportLevels(Path script) throws IOException {
+        Matcher imports = RELATIVE_IMPORT.matcher(LenientText.head(script, HEAD_BYTES));
+        return imports.results().mapToInt(match -> match.group("dots").length()).max().orElse(0);
+    }
+
+    /**
+     * Returns the folder above the script's outermost package. A folder counts as a package if the relative imports
+     * reach it, or if it has an {@code __init__.py}.
+     */
+    private static Path importRoot(Path script, int levels) {
+        Path folder = script.getParent();
+        for (int level = 0; folder.getParent() != null; level++) {
+            boolean isPackage = level < levels || Files.exists(folder.resolve("__init__.py"));
+            if (!isPackage) {
+                break;
+            }
+            folder = folder.getParent();
+        }
+        return folder;
     }
 }

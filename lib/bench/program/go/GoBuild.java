@@ -5,134 +5,155 @@ import bench.base.Context;
 import bench.program.BuildException;
 import bench.program.Cache;
 import bench.program.NotSimulatableException;
-import bench.program.Program;
+import bench.program.Program.GoPackage;
 
 /**
- * Builds a node from its source in Go. Go links statically, and nothing can be loaded into such a program. So one more
- * file is built with it, which needs C: then it is linked dynamically, and can live in virtual time.
+ * Builds a Go node from its source, into the cache.
+ *
+ * <p>Go normally links statically, so the simulator could not preload its library for virtual time. The build therefore
+ * adds a file that imports "C", which turns on cgo and with it dynamic linking. The file is added through Go's
+ * {@code -overlay} option, so the user's folder stays unchanged.
  */
 public record GoBuild(Context context, Cache cache) {
 
-    private static final String ADDED = "zz_linked_dynamically.go";
-    private static final String NEEDS_C = "package main\n\nimport \"C\"\n";
-    private static final int LONGEST_COMPLAINT = 10;
+    // The name under which the added file appears in the user's package, and its content.
+    private static final String CGO_FILE_NAME = "zz_linked_dynamically.go";
+    private static final String CGO_FILE_CONTENT = "package main\n\nimport \"C\"\n";
 
-    /** The file in {@code ./main.go:26:7: undefined: x}, relative to the folder where Go was started. */
-    private static final Pattern PLACE = Pattern.compile("^\\S+\\.go(?=:\\d)");
+    /** How many lines of compiler output an error message shows. */
+    private static final int MAX_ERROR_LINES = 10;
 
-    /** Builds the program: dynamically linked if this machine can do that, or else as Go does by default. */
-    public Path build(Program.GoPackage source) throws IOException {
+    /** Matches the file in {@code ./main.go:26:7: undefined: x}, which is relative to the folder of the build. */
+    private static final Pattern FILE_OF_ERROR = Pattern.compile("^\\S+\\.go(?=:\\d)");
+
+    /** Builds the program and returns its binary, which is linked dynamically if this machine can do that. */
+    public Path build(GoPackage source) throws IOException {
         try {
             return buildDynamic(source);
         } catch (NotSimulatableException e) {
-            // Real time needs no library. The simulator calls buildDynamic, and reports the reason.
-            GoCommand.Result result = go(command(source), source, List.of(), source.targets());
-            if (!result.isSuccess()) {
-                throw new BuildException(
-                        result.errors()
-                                .lines()
-                                .filter(line -> !line.startsWith("go: downloading "))
-                                .limit(LONGEST_COMPLAINT)
-                                .map(line ->
-                                        PLACE.matcher(line)
-                                                .replaceFirst(place ->
-                                                        Matcher.quoteReplacement(
-                                                                context.shown(
-                                                                                source.folder()
-                                                                                        .resolve(place.group())
-                                                                                        .normalize())
-                                                                        .toString())))
-                                .collect(Collectors.joining("\n")));
-            }
-            return built(source);
+            // A run in real time needs no library. The simulator calls buildDynamic itself, and reports the reason.
+            return buildWithDefaults(source);
         }
+    }
+
+    private Path buildWithDefaults(GoPackage source) throws IOException {
+        GoCommand.Result result = runBuild(goCommand(source), source, source.targets());
+        if (!result.isSuccess()) {
+            throw new BuildException(compilerErrors(result, source));
+        }
+        return requireBinary(source);
+    }
+
+    private String compilerErrors(GoCommand.Result result, GoPackage source) {
+        return result.errors()
+                .lines()
+                .filter(line -> !line.startsWith("go: downloading "))
+                .limit(MAX_ERROR_LINES)
+                .map(line -> withPathForUser(line, source))
+                .collect(Collectors.joining("\n"));
+    }
+
+    /** Makes the path at the start of a compiler error valid in the user's working folder. */
+    private String withPathForUser(String errorLine, GoPackage source) {
+        Matcher file = FILE_OF_ERROR.matcher(errorLine);
+        if (!file.lookingAt()) {
+            return errorLine;
+        }
+        Path shown = context.shown(source.folder().resolve(file.group()).normalize());
+        return shown + errorLine.substring(file.end());
     }
 
     /**
-     * Builds the program so that a library can be preloaded into it.
+     * Builds the program so that a library can be preloaded into it, and returns its binary.
      *
      * @throws NotSimulatableException if that fails
      */
-    public Path buildDynamic(Program.GoPackage source) throws IOException {
+    public Path buildDynamic(GoPackage source) throws IOException {
         if (!System.getProperty("os.name").equals("Linux")) { // on macOS, cgo may open a dialog to install a compiler
             throw new NotSimulatableException("can load the library for virtual time only on Linux");
         }
-        Path folder = folder(source);
-        Path target = Path.of(source.targets().getFirst());
-        boolean isFile = target.toString().endsWith(".go");
-        Path added = isFile ? target.resolveSibling(ADDED) : target.resolve(ADDED);
-        Path file = Files.writeString(folder.resolve("dynamic.go"), NEEDS_C);
-        Path overlay =
-                Files.writeString(
-                        folder.resolve("overlay.json"),
-                        "{\"Replace\":{%s:%s}}"
-                                .formatted(quoted(source.folder().resolve(added).normalize()), quoted(file)));
-        List<String> targets = new ArrayList<>(source.targets());
-        if (isFile) {
-            targets.add(added.toString());
+        Path firstTarget = Path.of(source.targets().getFirst());
+        boolean targetsAreFiles = firstTarget.toString().endsWith(".go");
+        Path cgoFile = targetsAreFiles ? firstTarget.resolveSibling(CGO_FILE_NAME) : firstTarget.resolve(CGO_FILE_NAME);
+
+        List<String> arguments = new ArrayList<>(List.of("-overlay", writeOverlay(source, cgoFile).toString()));
+        arguments.addAll(source.targets());
+        if (targetsAreFiles) {
+            arguments.add(cgoFile.toString());
         }
-        GoCommand.Result result =
-                go(command(source).with("CGO_ENABLED", "1"), source, List.of("-overlay", overlay.toString()), targets);
+
+        GoCommand.Result result = runBuild(goCommand(source).with("CGO_ENABLED", "1"), source, arguments);
         if (!result.isSuccess()) {
-            throw new NotSimulatableException(
-                    "must be built with cgo to load the library for virtual time, and that fails: "
-                            + result.firstError());
+            String reason = "must be built with cgo to load the library for virtual time, and that fails: ";
+            throw new NotSimulatableException(reason + result.firstError());
         }
-        return built(source);
+        return requireBinary(source);
     }
 
-    /** Where a build of the program with the patched runtime goes. */
-    public Path patchedFile(Program.GoPackage source) throws IOException {
-        return Files.createDirectories(folder(source).resolve("clock")).resolve(name(source));
+    /** Writes and returns an overlay that makes Go see the cgo file at this path, relative to the source folder. */
+    private Path writeOverlay(GoPackage source, Path cgoFile) throws IOException {
+        Path folder = outputFolder(source);
+        Path actualFile = Files.writeString(folder.resolve("dynamic.go"), CGO_FILE_CONTENT);
+        Path apparentFile = source.folder().resolve(cgoFile).normalize();
+        String json = "{\"Replace\":{%s:%s}}".formatted(jsonString(apparentFile), jsonString(actualFile));
+        return Files.writeString(folder.resolve("overlay.json"), json);
     }
 
-    private GoCommand command(Program.GoPackage source) {
-        Path go =
-                context.onPath("go")
-                        .orElseThrow(() ->
-                                new BuildException(
-                                        context.shown(source.file())
-                                                + " is a program in Go, and there is no go on the PATH to build it: "
-                                                + "https://go.dev/dl"));
-        return new GoCommand(context.in(source.folder()), go, Map.of());
-    }
-
-    private Path built(Program.GoPackage source) throws IOException {
-        if (!Files.isExecutable(node(source))) {
-            throw new BuildException(context.shown(source.file()) + " is not a program: it has no package main");
-        }
-        return node(source);
-    }
-
-    private Path node(Program.GoPackage source) throws IOException {
-        return folder(source).resolve(name(source));
-    }
-
-    private Path folder(Program.GoPackage source) throws IOException {
-        String key = Cache.key(List.of(source.folder(), source.targets(), source.flags()));
-        return Files.createDirectories(cache.place("go", key));
-    }
-
-    private static String name(Program.GoPackage source) {
-        return source.file().getFileName().toString().replaceFirst("\\.go$", "");
-    }
-
-    private static String quoted(Path path) {
+    private static String jsonString(Path path) {
         return "\"" + path.toString().replace("\\", "\\\\").replace("\"", "\\\"") + "\"";
     }
 
-    /** Runs {@code go build}, which does nothing if the source has not changed. */
-    private GoCommand.Result go(GoCommand go, Program.GoPackage source, List<String> more, List<String> targets)
-            throws IOException {
-        List<String> command = new ArrayList<>(List.of("build", "-o", node(source).toString()));
+    /** Returns where to put the binary that is built with the bench's patched Go runtime, which has virtual time. */
+    public Path patchedFile(GoPackage source) throws IOException {
+        return Files.createDirectories(outputFolder(source).resolve("clock")).resolve(binaryName(source));
+    }
+
+    private GoCommand goCommand(GoPackage source) {
+        Optional<Path> go = context.onPath("go");
+        if (go.isEmpty()) {
+            String problem = "%s is a program in Go, and there is no go on the PATH to build it: https://go.dev/dl";
+            throw new BuildException(problem.formatted(context.shown(source.file())));
+        }
+        return new GoCommand(context.in(source.folder()), go.get(), Map.of());
+    }
+
+    /**
+     * Runs {@code go build}, which does nothing if the source has not changed.
+     *
+     * @param arguments what follows the user's flags: further flags, and then the targets
+     */
+    private GoCommand.Result runBuild(GoCommand go, GoPackage source, List<String> arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of("build", "-o", binary(source).toString()));
         command.addAll(source.flags());
-        command.addAll(more);
-        command.addAll(targets);
+        command.addAll(arguments);
+
         GoCommand.Result result = go.run(command);
-        if (result.errors().contains("text file busy")) { // nodes of the last run are still ending
-            Files.delete(node(source));
+        if (result.errors().contains("text file busy")) { // nodes of the last run are still executing the old binary
+            Files.delete(binary(source));
             return go.run(command);
         }
         return result;
+    }
+
+    /** Returns the binary of a successful build. Go also builds a library without an error, but not as a binary. */
+    private Path requireBinary(GoPackage source) throws IOException {
+        Path binary = binary(source);
+        if (!Files.isExecutable(binary)) {
+            throw new BuildException(context.shown(source.file()) + " is not a program: it has no package main");
+        }
+        return binary;
+    }
+
+    private Path binary(GoPackage source) throws IOException {
+        return outputFolder(source).resolve(binaryName(source));
+    }
+
+    private static String binaryName(GoPackage source) {
+        return source.file().getFileName().toString().replaceFirst("\\.go$", "");
+    }
+
+    private Path outputFolder(GoPackage source) throws IOException {
+        String key = Cache.key(List.of(source.folder(), source.targets(), source.flags()));
+        return Files.createDirectories(cache.place("go", key));
     }
 }

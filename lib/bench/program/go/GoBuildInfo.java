@@ -2,116 +2,146 @@ package bench.program.go;
 
 import module java.base;
 import bench.base.Context;
-import bench.program.Program;
+import bench.program.Program.GoPackage;
 import bench.program.ShellWords;
 
 /**
- * A program that Go has built. It says from what, so it can be built again in another way.
+ * What a Go binary records about its own build. With this, the bench can rebuild the program in another way, for
+ * example with dynamic linking.
  *
- * @param name          its package
- * @param source        the folder with its source, or the file if others there are programs, too; null if that is not
- *                      on this machine
- * @param flags         those of {@code go build} that have changed what it does
- * @param isCurrent     whether building that gives the same program
- * @param looksForRaces whether Go has built a race detector into it
- * @param files         the user's source files that it was built from
+ * <p>The data comes from two places in the binary: the build information that {@code go version -m} prints, and the
+ * table of source files that Go keeps for stack traces.
+ *
+ * @param name          the import path of the main package
+ * @param source        the folder of the main package, or the main file if that folder has several programs; null if
+ *                      the source is not on this machine
+ * @param flags         the flags of {@code go build} that affect the program's behaviour
+ * @param isCurrent     whether building the source with these flags would give the same program
+ * @param looksForRaces whether the binary contains Go's race detector
+ * @param files         the user's own source files that the binary was built from
  */
 public record GoBuildInfo(
         String name, Path source, List<String> flags, boolean isCurrent, boolean looksForRaces, List<Path> files) {
 
-    /** What Go writes down of a build, as {@code go version -m} shows it, begins like this. */
-    private static final String MARK = "\u00FF Go buildinf:";
+    /** The magic bytes with which the build information begins. */
+    private static final String BUILD_INFO_MAGIC = "\u00FF Go buildinf:";
 
-    private static final Pattern PACKAGE = Pattern.compile("\\Wpath\t([^\n\0]+)\n(?:mod|dep|build)\t");
-    private static final Pattern FLAG = Pattern.compile("\nbuild\t(-(?:tags|ldflags|gcflags)=)(?:\"(.*)\"|(.*))");
-    private static final Pattern LOST_FLAG = Pattern.compile("\nbuild\t-(?:race|overlay)=");
-    private static final String RACE_DETECTOR = "\nbuild\t-race=true";
+    /** Matches the line {@code path<TAB>example.com/echo} of the build information. */
+    private static final Pattern MAIN_PACKAGE = Pattern.compile("\\Wpath\t(?<name>[^\n\0]+)\n(?:mod|dep|build)\t");
 
-    /** The names of source files end like this. Before each one is the end of another. */
-    private static final String FILE_END = ".go\0";
+    /** Matches lines such as {@code build<TAB>-tags=debug} and {@code build<TAB>-ldflags="-s -w"}. */
+    private static final Pattern FLAG =
+            Pattern.compile("\nbuild\t(?<option>-(?:tags|ldflags|gcflags)=)(?:\"(?<quoted>.*)\"|(?<plain>.*))");
 
-    private static final String RUNTIME = "/runtime/proc.go";
-    private static final String MODULES = "/pkg/mod/";
+    /** Matches the flags that a rebuild would not repeat. */
+    private static final Pattern UNREPEATABLE_FLAG = Pattern.compile("\nbuild\t-(?:race|overlay)=");
 
-    /** Nodes in Go are smaller; language runtimes, such as Node.js, are not. */
-    private static final int LARGEST = 50_000_000;
+    private static final String RACE_FLAG = "\nbuild\t-race=true";
 
-    /** Recognizes such a program; empty if it is another. */
+    /** The end of an entry in the table of source files, where each path is followed by a null byte. */
+    private static final String END_OF_PATH = ".go\0";
+
+    /** A file of the standard library that is part of every binary. Its path shows where that library lies. */
+    private static final String RUNTIME_FILE = "/runtime/proc.go";
+
+    /** Go keeps downloaded modules below this folder. */
+    private static final String MODULE_CACHE = "/pkg/mod/";
+
+    /** Larger files are not read. Go nodes are smaller than this, and language runtimes such as Node.js are larger. */
+    private static final int MAX_BINARY_BYTES = 50_000_000;
+
+    /** Reads a Go binary. Returns empty for any other file. */
     public static Optional<GoBuildInfo> of(Path program) throws IOException {
-        if (!Files.isRegularFile(program) || Files.size(program) > LARGEST) {
+        if (!Files.isRegularFile(program) || Files.size(program) > MAX_BINARY_BYTES) {
             return Optional.empty();
         }
-        String text = new String(Files.readAllBytes(program), StandardCharsets.ISO_8859_1);
-        Matcher name = PACKAGE.matcher(text);
-        if (!text.contains(MARK) || !name.find()) {
+        String binary = new String(Files.readAllBytes(program), StandardCharsets.ISO_8859_1); // one char per byte
+        Matcher mainPackage = MAIN_PACKAGE.matcher(binary);
+        if (!binary.contains(BUILD_INFO_MAGIC) || !mainPackage.find()) {
             return Optional.empty();
         }
-        List<Path> files = ownFiles(text);
-        Path source = files.stream().filter(GoSource::hasMain).findFirst().map(GoSource::alone).orElse(null);
-        List<String> flags =
-                FLAG.matcher(text)
-                        .results()
-                        .map(flag ->
-                                flag.group(1)
-                                        + (flag.group(2) == null
-                                                ? flag.group(3)
-                                                : flag.group(2).replaceAll("\\\\(.)", "$1")))
-                        .toList();
-        FileTime built = Files.getLastModifiedTime(program);
-        boolean isCurrent = source != null && !LOST_FLAG.matcher(text).find();
-        for (Path file : files) {
-            isCurrent &= Files.exists(file) && Files.getLastModifiedTime(file).compareTo(built) <= 0;
-        }
-        return Optional.of(
-                new GoBuildInfo(name.group(1), source, flags, isCurrent, text.contains(RACE_DETECTOR), files));
+
+        String name = mainPackage.group("name");
+        List<Path> files = userFiles(binary);
+        Path source = files.stream().filter(GoSource::hasMain).findFirst().map(GoSource::programPath).orElse(null);
+        List<String> flags = FLAG.matcher(binary).results().map(GoBuildInfo::unquotedFlag).toList();
+        boolean isUnchanged = areUnchangedSince(Files.getLastModifiedTime(program), files);
+        boolean isCurrent = source != null && isUnchanged && !UNREPEATABLE_FLAG.matcher(binary).find();
+        boolean looksForRaces = binary.contains(RACE_FLAG);
+        return Optional.of(new GoBuildInfo(name, source, flags, isCurrent, looksForRaces, files));
     }
 
-    /** The files that it was built from, without Go's own and those of other modules. */
-    private static List<Path> ownFiles(String text) {
-        Set<String> files = new LinkedHashSet<>();
-        for (int end = text.indexOf(FILE_END); end >= 0; end = text.indexOf(FILE_END, end + 1)) {
-            int begin = text.lastIndexOf('\0', end) + 1;
-            if (text.charAt(begin) == '/') {
-                files.add(
-                        new String(
-                                text.substring(begin, end + FILE_END.length() - 1)
-                                        .getBytes(StandardCharsets.ISO_8859_1),
-                                StandardCharsets.UTF_8));
+    private static String unquotedFlag(MatchResult flag) {
+        String quoted = flag.group("quoted");
+        String value = quoted == null ? flag.group("plain") : quoted.replaceAll("\\\\(.)", "$1");
+        return flag.group("option") + value;
+    }
+
+    private static boolean areUnchangedSince(FileTime built, List<Path> files) throws IOException {
+        for (Path file : files) {
+            if (!Files.exists(file) || Files.getLastModifiedTime(file).compareTo(built) > 0) {
+                return false;
             }
         }
-        String library =
-                files.stream()
-                        .filter(file -> file.endsWith(RUNTIME))
-                        .findFirst()
-                        .map(file -> file.substring(0, file.length() - RUNTIME.length() + 1))
-                        .orElse(MODULES);
+        return true;
+    }
+
+    /** Returns the binary's source files, without those of the standard library and of downloaded modules. */
+    private static List<Path> userFiles(String binary) {
+        Set<String> files = sourceFiles(binary);
+        Optional<String> standardLibrary = standardLibraryFolder(files);
+        String excludedPrefix = standardLibrary.orElse(MODULE_CACHE);
         return files.stream()
-                .filter(file -> !file.startsWith(library) && !file.contains(MODULES))
+                .filter(file -> !file.startsWith(excludedPrefix) && !file.contains(MODULE_CACHE))
                 .map(Path::of)
                 .toList();
     }
 
-    /** Its source and flags, to build it again. */
-    public Program.GoPackage program() {
-        Program.GoPackage found = GoSource.of(source, List.of()).orElseThrow();
-        return new Program.GoPackage(found.file(), found.args(), found.folder(), found.targets(), flags);
+    /** Returns the absolute paths in the binary's table of source files. */
+    private static Set<String> sourceFiles(String binary) {
+        Set<String> files = new LinkedHashSet<>();
+        for (int suffix = binary.indexOf(END_OF_PATH); suffix >= 0; suffix = binary.indexOf(END_OF_PATH, suffix + 1)) {
+            int start = binary.lastIndexOf('\0', suffix) + 1;
+            if (binary.charAt(start) == '/') {
+                byte[] path = binary.substring(start, suffix + ".go".length()).getBytes(StandardCharsets.ISO_8859_1);
+                files.add(new String(path, StandardCharsets.UTF_8));
+            }
+        }
+        return files;
     }
 
-    /** Why one that is not current cannot be built again, and what to do instead. */
+    /** Returns a prefix such as {@code /opt/go/src/}. */
+    private static Optional<String> standardLibraryFolder(Set<String> files) {
+        return files.stream()
+                .filter(file -> file.endsWith(RUNTIME_FILE))
+                .findFirst()
+                .map(file -> file.substring(0, file.length() - RUNTIME_FILE.length()) + "/");
+    }
+
+    /** Returns the source and the flags with which to rebuild the binary. The source must be on this machine. */
+    public GoPackage program() {
+        GoPackage found = GoSource.of(source, List.of()).orElseThrow();
+        return new GoPackage(found.file(), found.args(), found.folder(), found.targets(), flags);
+    }
+
+    /** Explains why a binary that is not current cannot be rebuilt, and what the user can type instead. */
     public String whyNotCurrent(Context context) {
         if (name.equals("cmd/go")) {
             return "it is the go command. Give --bin the source that follows go run, and maelstrom builds it";
         }
-        String folder =
-                source == null ? "FOLDER" : (context.shown(source).isAbsolute() ? "" : "./") + context.shown(source);
-        String bin =
-                flags.isEmpty()
-                        ? folder
-                        : ShellWords.join(
-                                Stream.of(List.of("go", "run"), flags, List.of(folder)).flatMap(List::stream).toList());
-        return (source == null ? "its source was not found" : "its source has changed since it was built")
-                + ". Name its source instead, and maelstrom builds it: --bin "
-                + ShellWords.join(List.of(bin))
-                + (source == null ? ", where FOLDER has the package " + name : "");
+        if (source == null) {
+            return "its source was not found" + suggestBin("FOLDER") + ", where FOLDER has the package " + name;
+        }
+        Path shown = context.shown(source);
+        String target = shown.isAbsolute() ? shown.toString() : "./" + shown;
+        return "its source has changed since it was built" + suggestBin(target);
+    }
+
+    private String suggestBin(String target) {
+        List<String> goRun = new ArrayList<>(List.of("go", "run"));
+        goRun.addAll(flags);
+        goRun.add(target);
+        String bin = flags.isEmpty() ? target : ShellWords.join(goRun);
+        return ". Name its source instead, and maelstrom builds it: --bin " + ShellWords.join(List.of(bin));
     }
 }

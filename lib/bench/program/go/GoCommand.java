@@ -6,35 +6,40 @@ import bench.base.os.BackgroundTask;
 import bench.base.os.Children;
 
 /**
- * Runs the {@code go} command in the context's folder. That matters, because its {@code go.mod} can select another
- * toolchain.
+ * Runs the {@code go} command in the context's folder. The folder matters, because a {@code go.mod} there can select
+ * another toolchain.
  *
+ * @param go          the executable
  * @param environment variables in addition to the context's
  */
 public record GoCommand(Context context, Path go, Map<String, String> environment) {
 
-    /** Lines that report progress, or name the package whose errors follow. */
-    private static final Pattern NO_ERROR = Pattern.compile("# .*|go: downloading .*|\\s*");
+    /** Matches the lines of stderr that are not errors: the heading of a package, download progress, blank lines. */
+    private static final Pattern NOT_AN_ERROR = Pattern.compile("# .*|go: downloading .*|\\s*");
+
+    /** Go's default is 100. Go's tools end soon, so they can use more memory and collect garbage less often. */
+    private static final String GC_TARGET_PERCENT = "400";
 
     /** How the command ended, with its stdout and its stderr. */
     public record Result(boolean isSuccess, String out, String errors) {
 
         public String firstError() {
             return errors.lines()
-                    .filter(NO_ERROR.asMatchPredicate().negate())
+                    .filter(NOT_AN_ERROR.asMatchPredicate().negate())
                     .findFirst()
                     .orElse("go failed without a message")
                     .strip();
         }
     }
 
+    /** Returns a copy of this command that also sets an environment variable. */
     public GoCommand with(String variable, String value) {
-        Map<String, String> more = new HashMap<>(environment);
-        more.put(variable, value);
-        return new GoCommand(context, go, more);
+        Map<String, String> extended = new HashMap<>(environment);
+        extended.put(variable, value);
+        return new GoCommand(context, go, extended);
     }
 
-    /** The command line with these arguments. */
+    /** Returns the command line that runs {@code go} with these arguments. */
     public List<String> words(List<String> arguments) {
         return Stream.concat(Stream.of(go.toAbsolutePath().toString()), arguments.stream()).toList();
     }
@@ -43,12 +48,15 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
     public ProcessBuilder process(List<String> command) {
         ProcessBuilder builder = context.process(command);
         builder.environment().putAll(environment);
-        builder.environment().putIfAbsent("GOGC", "400"); // Go's tools end soon, and need not collect garbage often
-        // Go prefers $PWD if it leads to the same folder. Through a link, paths in an overlay would then not match.
+        builder.environment().putIfAbsent("GOGC", GC_TARGET_PERCENT);
+
+        // Go takes its working folder's name from $PWD, if that leads to the same folder. An inherited $PWD may go
+        // through a symbolic link, and then the paths in an -overlay file would not match.
         builder.environment().put("PWD", context.absoluteFolder().toString());
         return builder;
     }
 
+    /** Runs {@code go} to its end. If it cannot be started, the result is a failure with the reason as its stderr. */
     public Result run(List<String> arguments) throws IOException {
         Process process;
         try {
@@ -56,10 +64,13 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
         } catch (IOException e) {
             return new Result(false, "", e.getMessage());
         }
+
+        // Both pipes are read at the same time, because a full pipe would block the process.
         BackgroundTask<byte[]> errors = BackgroundTask.start(process.getErrorStream()::readAllBytes);
         try {
             String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return new Result(Children.await(process) == 0, out, new String(errors.await(), StandardCharsets.UTF_8));
+            boolean isSuccess = Children.await(process) == 0;
+            return new Result(isSuccess, out, new String(errors.await(), StandardCharsets.UTF_8));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("interrupted");

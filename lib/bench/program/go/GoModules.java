@@ -4,41 +4,55 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.FileTree;
 
-/** The Go modules that are the user's own: that of the program, and all others that its {@code go.work} uses. */
+/**
+ * Tells the user's own Go files from those of libraries. The user's modules are the program's module, and all other
+ * modules of its workspace ({@code go.work}).
+ */
 public final class GoModules {
 
-    private final Path main;
+    /** The folder with the program's {@code go.mod}. */
+    private final Path mainModule;
+
     private final Context context;
 
-    /** By the folder of each module that was asked about. */
-    private final Map<Path, Boolean> isOwn = new HashMap<>();
+    /** The answers so far, by the folder of each module. Finding an answer costs a run of {@code go}. */
+    private final Map<Path, Boolean> isUserModule = new HashMap<>();
 
-    private GoModules(Path main, Context context) {
-        this.main = main;
+    private GoModules(Path mainModule, Context context) {
+        this.mainModule = mainModule;
         this.context = context;
-        isOwn.put(main, true);
+        isUserModule.put(mainModule, true);
     }
 
-    /** @param file a source file of the program. The result is empty if it is in no module */
+    /** Returns the modules of the program that has this source file, or empty if the file is in no module. */
     public static Optional<GoModules> around(Path file, Context context) {
-        return moduleOf(file).map(main -> new GoModules(main, context));
+        return moduleOf(file).map(module -> new GoModules(module, context));
     }
 
+    /** Whether a source file belongs to one of the user's modules. */
     public boolean contains(Path file) {
-        return moduleOf(file).filter(module -> isOwn.computeIfAbsent(module, this::isInWorkspace)).isPresent();
+        Optional<Path> module = moduleOf(file);
+        if (module.isEmpty()) {
+            return false;
+        }
+        return isUserModule.computeIfAbsent(module.get(), this::isInWorkspace);
     }
 
-    /** Go is asked, because {@code GOWORK} can name another workspace, or turn it off. */
+    /**
+     * Whether the program's workspace uses this module. Reading {@code go.work} would not do, because the variable
+     * {@code GOWORK} can name another workspace, or turn workspaces off.
+     */
     private boolean isInWorkspace(Path module) {
+        Optional<Path> go = context.onPath("go");
+        if (go.isEmpty()) {
+            return false;
+        }
         try {
-            return context.onPath("go").orElse(null) instanceof Path go
-                    && new GoCommand(context.in(main), go, Map.of())
-                            .run(List.of("list", "-m", "-f", "{{.Dir}}"))
-                            .out()
-                            .lines()
-                            .anyMatch(folder -> FileTree.isSameFile(Path.of(folder), module));
+            GoCommand command = new GoCommand(context.in(mainModule), go.get(), Map.of());
+            String moduleFolders = command.run(List.of("list", "-m", "-f", "{{.Dir}}")).out();
+            return moduleFolders.lines().anyMatch(folder -> FileTree.isSameFile(Path.of(folder), module));
         } catch (IOException e) {
-            return false; // its lines are then left out, like those of a library
+            return false; // the module then counts as a library, whose source lines reports leave out
         }
     }
 
@@ -46,7 +60,7 @@ public final class GoModules {
         try {
             return FileTree.nearestWith("go.mod", file.toRealPath().getParent());
         } catch (IOException e) {
-            return Optional.empty(); // the program was built elsewhere
+            return Optional.empty(); // the file is missing, because the program was built on another machine
         }
     }
 }

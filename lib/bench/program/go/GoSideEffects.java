@@ -3,15 +3,18 @@ package bench.program.go;
 import module java.base;
 
 /**
- * Tells whether a Go binary can reach files, ports or other programs. Go's linker keeps only the functions that a
- * program can call, and every binary lists their names for its stack traces.
+ * Finds out whether a Go binary can use files, sockets or other programs, without running the binary.
+ *
+ * <p>Go's linker keeps only the functions that a program can call, and every binary lists their names for its stack
+ * traces. So a binary without the name {@code syscall.socket} does not open a socket through that function.
  */
 public final class GoSideEffects {
+
     /**
-     * How the names of such functions begin. {@code syscall.Open} is missing, because every program reads the time zone
-     * with it. Files that a program opens itself go through the package {@code os}.
+     * The name prefixes of functions with side effects. {@code syscall.Open} is left out, because every program calls
+     * it to read the time zone. Files that a program opens itself go through the package {@code os}.
      */
-    private static final List<String> FUNCTIONS =
+    private static final List<String> FUNCTION_PREFIXES =
             List.of(
                     "os.OpenFile",
                     "os.openFileNolog",
@@ -28,14 +31,19 @@ public final class GoSideEffects {
                     "syscall.Unlink",
                     "golang.org/x/sys/");
 
-    /** If this name is not found, the list has a format that this class cannot read. */
-    private static final String MAIN = "\0main.main\0";
+    /** Every program has this function. If it is not found, the names are in a format that this class cannot read. */
+    private static final String MAIN_FUNCTION = "\0main.main\0";
 
     private GoSideEffects() {}
 
-    /** @param binary was built without cgo */
+    /**
+     * Whether a binary may have side effects. In case of doubt, the answer is true.
+     *
+     * @param binary must have been built without cgo, because calls from C code are not detected
+     */
     public static boolean arePossible(Path binary) throws IOException {
         String bytes = Files.readString(binary, StandardCharsets.ISO_8859_1);
-        return !bytes.contains(MAIN) || FUNCTIONS.stream().anyMatch(bytes::contains);
+        boolean hasReadableNames = bytes.contains(MAIN_FUNCTION);
+        return !hasReadableNames || FUNCTION_PREFIXES.stream().anyMatch(bytes::contains);
     }
 }
