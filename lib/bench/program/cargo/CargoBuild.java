@@ -8,27 +8,33 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The result of {@code cargo build} on a package or a workspace.
+ * The result of running {@code cargo build} on a Rust package or workspace.
  *
- * @param programs  the main source file of each executable that was built
+ * @param programs  maps each executable that was built to its main source file
  * @param manifests the {@code Cargo.toml} of each package that the build included
  * @param error     the first error; empty if everything was built
  */
 public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional<String> error) {
 
-    /** Builds the other programs if one does not compile. Cargo has this option since version 1.74. */
+    /** Builds the other programs if one does not compile. Cargo has had this option since version 1.74. */
     private static final String KEEP_GOING = "--keep-going";
 
-    /** Enough for a first build with tokio on a small machine. A build script that hangs must not block a class. */
+    /** Prints one JSON message per line on stdout, and one line per compiler error on stderr. */
+    private static final String MESSAGE_FORMAT = "json-render-diagnostics,json-diagnostic-short";
+
+    /** The start of the JSON message with which Cargo reports a library or an executable that it has built. */
+    private static final String ARTIFACT_MESSAGE = "{\"reason\":\"compiler-artifact\"";
+
+    /** Enough for a first build with tokio on a small machine. A hanging build must not block a teacher's grading. */
     private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
-    /** In the short format, a compiler error begins with its place: {@code src/main.rs:3:5: error[E0425]: …}. */
+    /** Matches {@code error: ...} from Cargo, and {@code src/main.rs:3:5: error[E0425]: ...} from the compiler. */
     private static final Pattern ERROR = Pattern.compile("(\\S+: )?error\\b.*");
 
     /**
-     * Builds the project of this {@code Cargo.toml} into its own target folder, as its author would.
+     * Builds the project of this {@code Cargo.toml} into the project's own target folder, as its author would.
      *
-     * @param targets options such as {@code --examples}
+     * @param targets options that select what to build, such as {@code --examples}
      */
     public static CargoBuild of(Path manifest, List<String> targets, Context context)
             throws IOException, InterruptedException {
@@ -38,65 +44,54 @@ public record CargoBuild(Map<Path, Path> programs, Set<Path> manifests, Optional
         try (var _ = context.activities().begin("building with cargo")) {
             Context project = context.in(manifest.getParent());
             CargoBuild build = run(project, Stream.concat(targets.stream(), Stream.of(KEEP_GOING)).toList());
-            return build.error.filter(error -> error.contains(KEEP_GOING)).isPresent() ? run(project, targets) : build;
+            boolean lacksKeepGoing = build.error.isPresent() && build.error.get().contains(KEEP_GOING);
+            return lacksKeepGoing ? run(project, targets) : build;
         }
     }
 
     private static CargoBuild run(Context project, List<String> options) throws IOException, InterruptedException {
-        List<String> command =
-                new ArrayList<>(
-                        List.of(
-                                project.onPath("cargo").orElseThrow().toString(),
-                                "build",
-                                "--workspace",
-                                "--color",
-                                "never",
-                                "--message-format",
-                                "json-render-diagnostics,json-diagnostic-short"));
+        String cargo = project.onPath("cargo").orElseThrow().toString();
+        List<String> command = new ArrayList<>(List.of(cargo, "build", "--workspace"));
+        command.addAll(List.of("--color", "never", "--message-format", MESSAGE_FORMAT));
         command.addAll(options);
+
         try (TemporaryFolder work = TemporaryFolder.create("cargo-")) {
-            Path messages = work.path().resolve("messages");
-            Path errors = work.path().resolve("errors");
-            OptionalInt status =
-                    Children.await(
-                            Children.start(
-                                    project.process(command)
-                                            .redirectOutput(messages.toFile())
-                                            .redirectError(errors.toFile())),
-                            TIMEOUT);
+            Path stdout = work.path().resolve("messages");
+            Path stderr = work.path().resolve("errors");
+            ProcessBuilder builder =
+                    project.process(command).redirectOutput(stdout.toFile()).redirectError(stderr.toFile());
+            OptionalInt status = Children.await(Children.start(builder), TIMEOUT);
             if (status.isEmpty()) {
                 return failed("cargo build did not finish within " + TIMEOUT.toMinutes() + " minutes");
             }
-            return parse(
-                    Files.readAllLines(messages),
-                    status.getAsInt() == 0
-                            ? Optional.empty()
-                            : firstError(errors)
-                                    .or(() -> Optional.of("cargo exited with status " + status.getAsInt())));
+            return parse(Files.readAllLines(stdout), firstError(status.getAsInt(), stderr));
         }
     }
 
-    /** Cargo may name a missing crate only on the line below the error. */
-    private static Optional<String> firstError(Path log) throws IOException {
-        return Files.readString(log)
-                .replace("\nsearched package name:", ":")
-                .lines()
-                .filter(ERROR.asMatchPredicate())
-                .findFirst();
+    /** Returns the first error that Cargo has printed, or empty if Cargo has succeeded. */
+    private static Optional<String> firstError(int exitStatus, Path stderr) throws IOException {
+        if (exitStatus == 0) {
+            return Optional.empty();
+        }
+        // Cargo may name a missing crate only on the line below the error, so the two lines are joined.
+        String log = Files.readString(stderr).replace("\nsearched package name:", ":");
+        Optional<String> error = log.lines().filter(ERROR.asMatchPredicate()).findFirst();
+        return Optional.of(error.orElse("cargo exited with status " + exitStatus));
     }
 
     private static CargoBuild parse(List<String> messages, Optional<String> error) {
         Map<Path, Path> programs = new TreeMap<>();
         Set<Path> manifests = new HashSet<>();
-        for (String line : messages) {
-            if (line.startsWith("{\"reason\":\"compiler-artifact\"")) {
-                JsonNode artifact = JsonMapper.shared().readTree(line);
-                manifests.add(Path.of(artifact.path("manifest_path").asString("")));
-                if (artifact.path("executable").isString()) {
-                    programs.put(
-                            Path.of(artifact.path("executable").asString()),
-                            Path.of(artifact.at("/target/src_path").asString()));
-                }
+        for (String message : messages) {
+            if (!message.startsWith(ARTIFACT_MESSAGE)) {
+                continue;
+            }
+            JsonNode artifact = JsonMapper.shared().readTree(message);
+            manifests.add(Path.of(artifact.path("manifest_path").asString("")));
+
+            JsonNode executable = artifact.path("executable"); // JSON null for a library
+            if (executable.isString()) {
+                programs.put(Path.of(executable.asString()), Path.of(artifact.at("/target/src_path").asString()));
             }
         }
         return new CargoBuild(programs, manifests, error);
