@@ -2,7 +2,10 @@ package bench.program.java;
 
 import module java.base;
 
-/** Tells the helper's classes from those of a script, which may have names such as {@code MaelstromUtils}. */
+/**
+ * Recognizes the classes of the helper, {@code lib/Maelstrom.java}, by their names. Testing for a prefix would not do,
+ * because a user's script may have a class such as {@code MaelstromUtils}.
+ */
 public final class HelperClasses {
 
     /** The top-level classes of {@code lib/Maelstrom.java}, and of all its earlier versions. */
@@ -20,14 +23,15 @@ public final class HelperClasses {
 
     private HelperClasses() {}
 
-    /** @param name a binary name, such as {@code Maelstrom$Node} */
-    public static boolean contains(String name) {
-        int nested = name.indexOf('$');
-        return NAMES.contains(nested < 0 ? name : name.substring(0, nested));
+    /** Whether the class with this binary name, such as {@code Maelstrom$Node}, belongs to the helper. */
+    public static boolean contains(String binaryName) {
+        int dollar = binaryName.indexOf('$');
+        String topLevelName = dollar < 0 ? binaryName : binaryName.substring(0, dollar);
+        return NAMES.contains(topLevelName);
     }
 
-    /** @param name of a source file or a class file */
-    public static boolean containsFile(String name) {
-        return contains(name.replaceFirst("\\.(java|class)$", ""));
+    /** Whether the source file or class file with this name belongs to the helper. */
+    public static boolean containsFile(String fileName) {
+        return contains(fileName.replaceFirst("\\.(java|class)$", ""));
     }
 }

@@ -3,52 +3,60 @@ package bench.program.java;
 import module java.base;
 
 /**
- * The private names of {@code lib/Maelstrom.java} that the bench reads, in today's helper and in the older copies that
- * scripts bring along. No compiler checks these names, and most of them only add detail to a trace, so a wrong one
- * breaks no run. {@code HelperInternalsTest} tries them with the helper of each release.
+ * Collects what the bench knows about the private parts of the helper, {@code lib/Maelstrom.java}: the fields that it
+ * reads by reflection, and the methods that it recognizes in stack traces. This covers the current helper, and the
+ * older copies that users' scripts include.
+ *
+ * <p>No compiler checks these names. Most of them only add detail to a trace, so a wrong name would not fail a run, and
+ * could go unnoticed. {@code HelperInternalsTest} therefore tries them with the helper of each release.
  */
 public final class HelperInternals {
 
-    /** The classes through which a script calls the helper. They hold no data of the script. */
     private static final Set<String> HANDLES =
             Set.of("Maelstrom$Node", "Maelstrom$Kv", "Maelstrom$KvClient", "MaelstromKv");
 
-    /** The fields that lead from a node to its alarms. They are in its event loop, or in older helpers in itself. */
-    private static final ClassValue<List<Field>> WAY_TO_ALARMS =
+    /** The chain of fields that leads to a node's alarms: {@code events.alarms}, or {@code alarms} in older helpers. */
+    private static final ClassValue<List<Field>> FIELDS_TO_ALARMS =
             new ClassValue<>() {
                 @Override
-                protected List<Field> computeValue(Class<?> node) {
-                    Optional<Field> loop = field(node, "events");
-                    Optional<Field> alarms = field(loop.isPresent() ? loop.get().getType() : node, "alarms");
-                    return Stream.concat(loop.stream(), alarms.stream()).toList();
+                protected List<Field> computeValue(Class<?> handleClass) {
+                    Optional<Field> eventLoop = findField(handleClass, "events");
+                    Class<?> alarmsOwner = eventLoop.isPresent() ? eventLoop.get().getType() : handleClass;
+                    Optional<Field> alarms = findField(alarmsOwner, "alarms");
+                    return Stream.concat(eventLoop.stream(), alarms.stream()).toList();
                 }
             };
 
     private HelperInternals() {}
 
-    /** The static field with the JSON mapper of the bench's own helper. */
+    /** Returns the static field with the JSON mapper of the bench's own helper. */
     public static Field mapper() throws ReflectiveOperationException {
         return accessible(Class.forName("Maelstrom").getDeclaredField("JSON"));
     }
 
-    /** The static field that takes a helper's host. In two older versions, it is in a class of its own. */
+    /**
+     * Returns the static field through which the simulator gives a helper its host, which supplies time and messages.
+     * In two older versions of the helper, that field is in a class of its own.
+     */
     public static Field hostKey(ClassLoader helper) throws ReflectiveOperationException {
         boolean hasHostClass = helper.getResource("MaelstromHost.class") != null;
-        return accessible(
-                Class.forName(hasHostClass ? "MaelstromHost" : "Maelstrom", true, helper)
-                        .getDeclaredField(hasHostClass ? "CURRENT" : "HOST"));
+        String className = hasHostClass ? "MaelstromHost" : "Maelstrom";
+        String fieldName = hasHostClass ? "CURRENT" : "HOST";
+        Class<?> owner = Class.forName(className, /* initialize= */ true, helper);
+        return accessible(owner.getDeclaredField(fieldName));
     }
 
+    /** Whether a script calls the helper through this class, such as {@code Node}. A handle holds no script data. */
     public static boolean isHandle(Class<?> type) {
         return HANDLES.contains(type.getName());
     }
 
-    /** The alarms of a node, of which each timer and each wait has one. Empty for any other handle. */
+    /** Returns a node's scheduled wake-ups, one for each timer and each wait. Empty if the handle is not a node. */
     public static Optional<Collection<?>> alarmsOf(Object handle) {
-        List<Field> way = WAY_TO_ALARMS.get(handle.getClass());
+        List<Field> fields = FIELDS_TO_ALARMS.get(handle.getClass());
         Object value = handle;
         try {
-            for (Field field : way) {
+            for (Field field : fields) {
                 value = field.get(value);
             }
         } catch (IllegalAccessException e) {
@@ -57,27 +65,31 @@ public final class HelperInternals {
         return value instanceof Collection<?> alarms ? Optional.of(alarms) : Optional.empty();
     }
 
-    /** Whether {@code rpc} has thrown this, for an error reply or a timeout. */
+    /** Whether this is the exception that the helper's {@code rpc} throws after an error reply or a timeout. */
     public static boolean isErrorOfRpc(Throwable exception) {
         Class<?> type = exception.getClass();
         return HelperClasses.contains(type.getName()) && type.getSimpleName().equals("RemoteRpcError");
     }
 
-    /** The frames of the handler or timer that a thread runs: those above the event loop, which has called it. */
+    /** Returns the frames of the handler or timer that a thread is running, without the event loop and its callers. */
     public static List<StackTraceElement> framesOfTask(StackTraceElement[] stack) {
         return Stream.of(stack).takeWhile(frame -> !isInHelper(frame, "loop")).toList();
     }
 
-    /** Whether a handler or timer waits in the helper, so that others can run. */
+    /** Whether the handler or timer with these frames is waiting in the helper, which lets other tasks run. */
     public static boolean isWaiting(List<StackTraceElement> frames) {
         return frames.stream().anyMatch(frame -> isInHelper(frame, "await"));
     }
 
+    /** Whether the handler or timer with these frames is in the helper's {@code sleep}. */
     public static boolean isSleeping(List<StackTraceElement> frames) {
         return frames.stream().anyMatch(frame -> isInHelper(frame, "sleep"));
     }
 
-    /** The method in which a thread waits, such as {@code node.rpc}. It is the nearest caller that a script knows. */
+    /**
+     * Returns the helper's method in which a thread is waiting, such as {@code node.rpc}, or empty if there is none.
+     * That is the nearest caller of {@code await} that a script knows by name, so no lambda or variant of await.
+     */
     public static Optional<String> waitingCall(StackTraceElement[] stack) {
         return Stream.of(stack)
                 .filter(frame -> HelperClasses.contains(frame.getClassName()))
@@ -92,7 +104,7 @@ public final class HelperInternals {
         return frame.getMethodName().equals(method) && HelperClasses.contains(frame.getClassName());
     }
 
-    private static Optional<Field> field(Class<?> owner, String name) {
+    private static Optional<Field> findField(Class<?> owner, String name) {
         return Stream.of(owner.getDeclaredFields())
                 .filter(field -> field.getName().equals(name))
                 .findFirst()

@@ -5,24 +5,34 @@ import bench.base.os.Children;
 import bench.base.os.Platform;
 
 /**
- * The {@code java} that a start script calls, which may be older than the bench's.
+ * The {@code java} executable that a user's start script calls.
  *
- * @param command what the script gives it
+ * <p>In-process nodes run on the bench's JDK, so their test may pass although the script's own Java is missing or too
+ * old. This class finds that out, so that the user can be warned.
+ *
+ * @param file    the executable; empty if it is not installed
+ * @param command what the script passes to that executable
  */
 public record InstalledJava(Optional<Path> file, JavaCommand command) {
 
-    /** Java 8 calls itself 1.8. */
-    private static final Pattern VERSION = Pattern.compile("(?:^|version \")(?:1\\.)?(\\d{1,3})");
+    /** Matches the feature version in {@code 21.0.2}, and in {@code openjdk version "1.8.0"}, which is Java 8. */
+    private static final Pattern VERSION = Pattern.compile("(?:^|version \")(?:1\\.)?(?<feature>\\d{1,3})");
 
-    /** The major version of a class file is this much higher than the version of its Java. */
+    private static final int UNKNOWN_VERSION = 0;
+
+    /** The major version of a class file is the Java version plus this offset: Java 8 writes version 52. */
     private static final int MAJOR_VERSION_OFFSET = 44;
 
-    /** @param name a path, or a name to look for on the command's PATH */
+    /**
+     * Finds the executable that a script starts under this name.
+     *
+     * @param name a path, or a name to look for on the command's PATH
+     */
     public static InstalledJava find(String name, JavaCommand command) {
         return new InstalledJava(onPath(name, command.environment(), command.folder().orElseThrow()), command);
     }
 
-    /** The file that a shell with this environment and this working folder starts. */
+    /** Returns the file that a shell with this environment and this working folder would start for a name. */
     public static Optional<Path> onPath(String name, Map<String, String> environment, Path folder) {
         return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(entry -> folder.resolve(entry, name))
@@ -30,55 +40,77 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
                 .findFirst();
     }
 
-    /** Present if it is missing, or too old for the main class. */
+    /** Returns a reason if this Java is missing or too old for the main class, and otherwise empty. */
     public Optional<String> whyNoStart() throws IOException, InterruptedException {
         if (file.isEmpty()) {
             return Optional.of("the java that the script calls is not installed");
         }
-        int installed = version(file.get());
+        int installed = installedVersion(file.get());
         int needed = neededVersion();
-        return installed == 0 || installed >= needed
-                ? Optional.empty()
-                : Optional.of(
-                        "the script calls %s, which is Java %d, and %s needs Java %d"
-                                .formatted(file.get(), installed, command.mainClass(), needed));
+        if (installed == UNKNOWN_VERSION || installed >= needed) {
+            return Optional.empty();
+        }
+        String reason = "the script calls %s, which is Java %d, and %s needs Java %d";
+        return Optional.of(reason.formatted(file.get(), installed, command.mainClass(), needed));
     }
 
-    /** 0 if it is unknown. The launcher of macOS or of a version manager lies in no JDK, and must be asked. */
-    private int version(Path java) throws IOException, InterruptedException {
+    private int installedVersion(Path java) throws IOException, InterruptedException {
         Path real = java.toRealPath();
-        if (real.endsWith("bin/java") && Files.exists(real.resolveSibling("../release"))) {
-            return versionIn(Build.Jdk.at(real.resolveSibling("..")).version());
+        boolean isInJdk = real.endsWith("bin/java") && Files.exists(real.resolveSibling("../release"));
+        if (isInJdk) {
+            return parseVersion(Build.Jdk.at(real.resolveSibling("..")).version());
         }
-        ProcessBuilder builder =
-                new ProcessBuilder(java.toString(), "-version").directory(command.folder().orElseThrow().toFile());
+        // The launcher of macOS or of a version manager lies in no JDK, so it must be asked.
+        return parseVersion(askForVersion(java));
+    }
+
+    /** Runs {@code java -version} in the script's folder and environment, and returns all output. */
+    private String askForVersion(Path java) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(java.toString(), "-version");
+        builder.directory(command.folder().orElseThrow().toFile());
+        builder.redirectInput(Platform.NULL_FILE);
         builder.environment().putAll(command.environment());
         builder.environment().keySet().removeAll(JavaCommand.OPTION_VARIABLES); // an agent may wait for a debugger
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        Children.run(builder.redirectInput(Platform.NULL_FILE), printed::writeBytes, printed::writeBytes);
-        return versionIn(printed.toString(StandardCharsets.UTF_8));
+
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        Children.run(builder, output::writeBytes, output::writeBytes);
+        return output.toString(StandardCharsets.UTF_8);
     }
 
-    private static int versionIn(String text) {
+    private static int parseVersion(String text) {
         Matcher version = VERSION.matcher(text);
-        return version.find() ? Integer.parseInt(version.group(1)) : 0;
+        return version.find() ? Integer.parseInt(version.group("feature")) : UNKNOWN_VERSION;
     }
 
-    /** 0 if the main class is missing, which its first start reports. */
+    /** Returns the Java version that the main class needs; unknown if it is missing, which a node's start reports. */
     private int neededVersion() throws IOException {
+        String mainClassFile = command.mainClass().replace('.', '/') + ".class";
         for (Path entry : command.classpath()) {
-            try (FileSystem jar = Files.isDirectory(entry) ? null : FileSystems.newFileSystem(entry)) {
-                Path main =
-                        (jar == null ? entry : jar.getPath("/"))
-                                .resolve(command.mainClass().replace('.', '/') + ".class");
-                if (Files.exists(main)) {
-                    try (DataInputStream header = new DataInputStream(Files.newInputStream(main))) {
-                        header.skipNBytes(Integer.BYTES + Short.BYTES); // the magic number and the minor version
-                        return header.readUnsignedShort() - MAJOR_VERSION_OFFSET;
-                    }
-                }
+            OptionalInt version = versionInEntry(entry, mainClassFile);
+            if (version.isPresent()) {
+                return version.getAsInt();
             }
         }
-        return 0;
+        return UNKNOWN_VERSION;
+    }
+
+    private static OptionalInt versionInEntry(Path folderOrJar, String classFile) throws IOException {
+        if (Files.isDirectory(folderOrJar)) {
+            return versionOfClass(folderOrJar.resolve(classFile));
+        }
+        try (FileSystem jar = FileSystems.newFileSystem(folderOrJar)) {
+            return versionOfClass(jar.getPath("/").resolve(classFile));
+        }
+    }
+
+    /** Returns the Java version that a class file needs, or empty if the file does not exist. */
+    private static OptionalInt versionOfClass(Path classFile) throws IOException {
+        if (!Files.exists(classFile)) {
+            return OptionalInt.empty();
+        }
+        try (DataInputStream header = new DataInputStream(Files.newInputStream(classFile))) {
+            header.skipNBytes(Integer.BYTES + Short.BYTES); // the magic number and the minor version
+            return OptionalInt.of(header.readUnsignedShort() - MAJOR_VERSION_OFFSET);
+        }
     }
 }

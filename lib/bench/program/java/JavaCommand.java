@@ -2,20 +2,20 @@ package bench.program.java;
 
 import module java.base;
 import bench.base.Context;
-import bench.base.io.FileTree;
 import bench.base.io.LenientText;
 import bench.base.os.Platform;
 import bench.launch.UserOptions;
 import bench.program.Program;
 import bench.program.ShellWords;
-import java.util.jar.Attributes;
 
 /**
- * What the JVM of a Java program is given, however the user has named that program.
+ * Everything that a JVM is given to run a user's Java program. The bench needs these parts to run the program
+ * in-process, whether the user has named a JBang script, a jar, a {@code java} command or a start script.
  *
- * @param classpath the jars and folders that exist, absolute, with those that manifests add
- * @param options   for the JVM; also the attributes of a manifest that act as options
- * @param otherJdk  the JDK that the program asks for, unless the bench's will do
+ * @param classpath the absolute paths of the jars and folders that exist, including those that manifests add
+ * @param args      the arguments of the main method
+ * @param options   the JVM's options, and the attributes of a manifest that act like options
+ * @param otherJdk  the JDK that the program asks for; empty if the bench's JDK will do
  * @param folder    the working folder, if a shell script has chosen it
  */
 public record JavaCommand(
@@ -27,98 +27,118 @@ public record JavaCommand(
         Optional<Build.Jdk> otherJdk,
         Optional<Path> folder) {
 
-    /** The variables of the environment that add options. */
+    /** The environment variables that add options to every JVM. */
     public static final List<String> OPTION_VARIABLES = UserOptions.VARIABLES;
 
-    /** Each JBang script gets this option: a test that ignores a failed assertion is none. */
+    /** Enables assertions in the unnamed package. Every JBang script gets this, so that a failed assertion counts. */
     public static final String SCRIPT_ASSERTIONS = "-ea:...";
 
-    private static final Set<String> CLASSPATH_OPTIONS = Set.of("-cp", "-classpath", "--class-path");
-    private static final Pattern TAKES_VALUE =
-            Pattern.compile("-p|--(add-\\w+|(upgrade-)?module-path|limit-modules|patch-module|enable-native-access)");
+    /** Matches JBang's {@code //JAVA 21} and {@code //JAVA 21+}. */
+    private static final Pattern JAVA_DIRECTIVE = Pattern.compile("(?m)^//JAVA\\s+(?<version>\\d{1,3})(?<plus>\\+?)");
 
-    /** A module, a source file, or a file with further arguments. */
-    private static final Pattern OTHER_FORM = Pattern.compile("-m|--module(=.*)?|--source|@.*|[^-].*\\.java");
-
-    private static final List<String> MANIFEST_OPTIONS = List.of("Launcher-Agent-Class", "Add-Opens", "Add-Exports");
-    private static final Pattern JAVA_DIRECTIVE = Pattern.compile("(?m)^//JAVA\\s+(\\d{1,3})(\\+?)");
-
-    /** The command of a JBang script. */
+    /** Returns the command of a JBang script. */
     public static JavaCommand of(Build build, List<String> args, Context context) throws IOException {
-        boolean fits =
-                build.jdk().equals(Build.Jdk.current())
-                        || JAVA_DIRECTIVE
-                                .matcher(LenientText.read(build.script()))
-                                .results()
-                                .allMatch(JavaCommand::allowsOurs);
+        Optional<Build.Jdk> otherJdk = runsOnOurJdk(build) ? Optional.empty() : Optional.of(build.jdk());
         List<String> options = Stream.concat(Stream.of(SCRIPT_ASSERTIONS), build.options().stream()).toList();
         return new JavaCommand(
-                build.classpath(),
-                build.mainClass(),
-                args,
-                options,
-                context.environment(),
-                fits ? Optional.empty() : Optional.of(build.jdk()),
-                Optional.empty());
+                build.classpath(), build.mainClass(), args, options, context.environment(), otherJdk, Optional.empty());
     }
 
-    private static boolean allowsOurs(MatchResult directive) {
-        int wanted = Integer.parseInt(directive.group(1));
+    /** Whether a script was built with the bench's JDK, or has no {@code //JAVA} line that rules this JDK out. */
+    private static boolean runsOnOurJdk(Build build) throws IOException {
+        if (build.jdk().equals(Build.Jdk.current())) {
+            return true;
+        }
+        return JAVA_DIRECTIVE.matcher(LenientText.read(build.script())).results().allMatch(JavaCommand::allowsOurJdk);
+    }
+
+    private static boolean allowsOurJdk(MatchResult directive) {
+        int wanted = Integer.parseInt(directive.group("version"));
         int ours = Runtime.version().feature();
-        return directive.group(2).isEmpty() ? wanted == ours : wanted <= ours;
+        boolean allowsNewer = !directive.group("plus").isEmpty();
+        return allowsNewer ? ours >= wanted : ours == wanted;
     }
 
-    /** Empty unless the program is a jar, {@code java} with a jar or a main class, or a start script of Gradle. */
+    /**
+     * Returns the command of a jar, of {@code java} with a jar or a main class, or of a Gradle start script. Variables
+     * may be set in front with {@code env}. Empty for any other program.
+     */
     public static Optional<JavaCommand> of(Program program, List<String> args, Context context) {
         List<String> start = program instanceof Program.Jar jar ? jar.start() : List.of(program.file().toString());
-        Deque<String> words = new ArrayDeque<>(start);
-        words.addAll(args);
+        Deque<String> commandLine = new ArrayDeque<>(start);
+        commandLine.addAll(args);
+
         Map<String, String> environment = new HashMap<>(context.environment());
-        if (program.file().endsWith("env") && words.size() > 1) {
-            words.remove();
-            while (words.size() > 1 && ShellWords.ASSIGNMENT.matcher(words.peek()).matches()) {
-                String[] assignment = words.remove().split("=", 2);
-                environment.put(assignment[0], assignment[1]);
-            }
+        if (program.file().endsWith("env") && commandLine.size() > 1) {
+            applyEnvPrefix(commandLine, environment);
         }
+
         try {
-            Path file = Path.of(words.remove());
-            if (isJava(file)) {
-                return parse(words, environment, otherJdk(file, context), context.absoluteFolder());
-            }
-            List<String> ofGradle = GradleStartScript.javaArguments(file, environment);
-            ofGradle.reversed().forEach(words::push);
-            return ofGradle.isEmpty()
-                    ? Optional.empty()
-                    : parse(words, environment, Optional.empty(), context.absoluteFolder());
+            Path executable = Path.of(commandLine.remove());
+            List<String> arguments = List.copyOf(commandLine);
+            return isJava(executable)
+                    ? ofJava(executable, arguments, environment, context)
+                    : ofGradleScript(executable, arguments, environment, context);
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-            return Optional.empty(); // such as a broken jar: the command is started, and Java says what is wrong
+            return Optional
+                    .empty(); // a broken jar, say: the command then runs as a process, and Java reports the error
         }
     }
 
-    /** The command of a shell script that has called {@code java} with these arguments. */
+    /** Removes {@code env A=1 B=2} from the start of a command line, and sets those variables in the environment. */
+    private static void applyEnvPrefix(Deque<String> commandLine, Map<String, String> environment) {
+        commandLine.remove(); // env itself
+        while (commandLine.size() > 1 && ShellWords.ASSIGNMENT.matcher(commandLine.peek()).matches()) {
+            String[] nameAndValue = commandLine.remove().split("=", 2);
+            environment.put(nameAndValue[0], nameAndValue[1]);
+        }
+    }
+
+    private static Optional<JavaCommand> ofJava(
+            Path java, List<String> arguments, Map<String, String> environment, Context context) throws IOException {
+        Optional<Build.Jdk> jdk = otherJdk(java, context);
+        JavaArgumentParser parser = new JavaArgumentParser(arguments, environment, context.absoluteFolder());
+        return parser.parse().map(command -> command.withOtherJdk(jdk));
+    }
+
+    private static Optional<JavaCommand> ofGradleScript(
+            Path script, List<String> programArgs, Map<String, String> environment, Context context)
+            throws IOException {
+        List<String> arguments = new ArrayList<>(GradleStartScript.javaArguments(script, environment));
+        if (arguments.isEmpty()) {
+            return Optional.empty();
+        }
+        arguments.addAll(programArgs);
+        return new JavaArgumentParser(arguments, environment, context.absoluteFolder()).parse();
+    }
+
+    /** Returns the command of a shell script that has called {@code java} with these arguments in this folder. */
     public static Optional<JavaCommand> ofCall(List<String> args, Map<String, String> environment, Path folder) {
         try {
-            return parse(new ArrayDeque<>(args), environment, Optional.empty(), folder)
-                    .map(call ->
-                            new JavaCommand(
-                                    call.classpath,
-                                    call.mainClass,
-                                    call.args,
-                                    call.options,
-                                    environment,
-                                    call.otherJdk,
-                                    Optional.of(folder)));
+            return new JavaArgumentParser(args, environment, folder).parse().map(command -> command.inFolder(folder));
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-            return Optional.empty(); // such as a missing jar: the script is started, and Java says what is wrong
+            return Optional
+                    .empty(); // a missing jar, say: the script then runs as a process, and Java reports the error
         }
     }
 
+    private JavaCommand withOtherJdk(Optional<Build.Jdk> jdk) {
+        return new JavaCommand(classpath, mainClass, args, options, environment, jdk, folder);
+    }
+
+    private JavaCommand inFolder(Path workingFolder) {
+        return new JavaCommand(classpath, mainClass, args, options, environment, otherJdk, Optional.of(workingFolder));
+    }
+
+    /** Whether a file has the name of the {@code java} executable. */
     public static boolean isJava(Path file) {
         return file.endsWith("java") || Platform.fileNames("java").anyMatch(file::endsWith);
     }
 
-    /** The {@code java} on the PATH stands for any JDK, also by its whole path, which is how commands are stored. */
+    /**
+     * Returns the JDK of a {@code java} executable, if the user has chosen one that is not the bench's. The java
+     * on the PATH is no such choice, even under its absolute path, because commands are stored in that form.
+     */
     private static Optional<Build.Jdk> otherJdk(Path java, Context context) {
         if (!java.isAbsolute() || context.onPath("java").equals(Optional.of(java))) {
             return Optional.empty();
@@ -127,124 +147,29 @@ public record JavaCommand(
         return jdk.equals(Build.Jdk.current()) ? Optional.empty() : Optional.of(jdk);
     }
 
-    private static Optional<JavaCommand> parse(
-            Deque<String> words, Map<String, String> environment, Optional<Build.Jdk> jdk, Path folder)
-            throws IOException {
-        List<String> options = new ArrayList<>();
-        String path = environment.getOrDefault("CLASSPATH", ".");
-        boolean isJar = false;
-        while (words.size() > 1 && words.peek().startsWith("-") && !OTHER_FORM.matcher(words.peek()).matches()) {
-            String option = words.remove();
-            if (option.equals("-jar")) {
-                isJar = true;
-            } else if (CLASSPATH_OPTIONS.contains(option)) {
-                path = words.remove();
-            } else if (option.startsWith("--class-path=")) {
-                path = option.split("=", 2)[1];
-            } else {
-                options.add(TAKES_VALUE.matcher(option).matches() ? option + " " + words.remove() : option);
-            }
-        }
-        String main = words.poll();
-        if (main == null || main.startsWith("-") || OTHER_FORM.matcher(main).matches()) {
-            return Optional.empty();
-        }
-        Set<Path> classpath = new LinkedHashSet<>();
-        for (Path entry : isJar ? List.of(folder.resolve(main)) : expand(path, folder)) {
-            addWithDependencies(entry.normalize(), classpath);
-        }
-        if (isJar) {
-            Attributes manifest = manifest(folder.resolve(main));
-            MANIFEST_OPTIONS.stream()
-                    .filter(name -> manifest.getValue(name) != null)
-                    .forEach(name -> options.add(name + ": " + manifest.getValue(name)));
-            main = manifest.getValue(Attributes.Name.MAIN_CLASS);
-        }
-        return main == null
-                ? Optional.empty()
-                : Optional.of(
-                        new JavaCommand(
-                                List.copyOf(classpath),
-                                main.strip().replace('/', '.'),
-                                List.copyOf(words),
-                                options,
-                                environment,
-                                jdk,
-                                Optional.empty()));
-    }
-
-    private static List<Path> expand(String classpath, Path folder) {
-        return Stream.of(classpath.split(File.pathSeparator, -1))
-                .flatMap(entry ->
-                        entry.matches("(.*/)?\\*")
-                                ? FileTree.children(folder.resolve(entry.substring(0, entry.length() - 1)))
-                                        .sorted()
-                                        .filter(file -> file.toString().matches(".*\\.(jar|JAR)"))
-                                : Stream.of(folder.resolve(entry)))
-                .toList();
-    }
-
-    private static void addWithDependencies(Path entry, Set<Path> classpath) throws IOException {
-        if (Files.exists(entry)
-                && classpath.add(entry)
-                && Files.isRegularFile(entry)
-                && manifest(entry).getValue(Attributes.Name.CLASS_PATH) instanceof String urls
-                && !urls.isBlank()) {
-            for (String url : urls.strip().split("\\s+")) {
-                URI dependency = entry.toRealPath().toUri().resolve(url);
-                if (dependency.getScheme().equals("file")) {
-                    addWithDependencies(Path.of(dependency), classpath);
-                }
-            }
-        }
-    }
-
-    private static Attributes manifest(Path jar) throws IOException {
-        try (JarFile file = new JarFile(jar.toFile())) {
-            return file.getManifest() == null ? new Attributes() : file.getManifest().getMainAttributes();
-        }
-    }
-
-    /** The class that Spring Boot's launcher starts, if the program is a jar with that launcher. */
+    /** Returns the class that Spring Boot's launcher starts, if the program is a jar with that launcher. */
     public Optional<String> springBootStartClass() {
         if (!mainClass.startsWith("org.springframework.boot.loader.") || classpath.isEmpty()) {
             return Optional.empty();
         }
         try {
-            return Optional.ofNullable(manifest(classpath.getFirst()).getValue("Start-Class"));
+            return Optional.ofNullable(ClassPaths.manifest(classpath.getFirst()).getValue("Start-Class"));
         } catch (IOException e) {
-            return Optional.empty(); // such as a folder
+            return Optional.empty(); // the entry is not a jar, but a folder, for example
         }
     }
 
-    /** The words that start the program on the bench's JDK, up to its arguments. */
+    /** Returns the command line that starts the program on the bench's JDK, without the program's arguments. */
     public List<String> startOnOurJdk() {
-        return Stream.of(
-                        List.of(Build.Jdk.current().java().toString(), "-XX:TieredStopAtLevel=1"),
-                        options,
-                        List.of("-cp", Compiler.join(classpath), mainClass))
-                .flatMap(List::stream)
-                .toList();
+        List<String> java = List.of(Build.Jdk.current().java().toString(), "-XX:TieredStopAtLevel=1");
+        List<String> program = List.of("-cp", Compiler.join(classpath), mainClass);
+        return Stream.of(java, options, program).flatMap(List::stream).toList();
     }
 
-    /** The jars and class files, which change when the program is built again. */
+    /** Returns the jars and class files of the class path, which change when the program is rebuilt. */
     public List<Path> files() {
         return classpath.stream()
-                .flatMap(entry -> Files.isDirectory(entry) ? classesIn(entry) : Stream.of(entry))
+                .flatMap(entry -> Files.isDirectory(entry) ? ClassPaths.classFilesIn(entry).stream() : Stream.of(entry))
                 .toList();
-    }
-
-    /** Enters only folders that can be packages: with {@code -cp .}, there are also stored runs and {@code .git}. */
-    private static Stream<Path> classesIn(Path folder) {
-        return FileTree.children(folder)
-                .sorted()
-                .flatMap(file -> {
-                    String name = file.getFileName().toString();
-                    if (Character.isJavaIdentifierStart(name.charAt(0))
-                            && Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-                        return classesIn(file);
-                    }
-                    return name.endsWith(".class") ? Stream.of(file) : Stream.empty();
-                });
     }
 }

@@ -4,60 +4,64 @@ import module java.base;
 import bench.base.Context;
 
 /**
- * A project of Maven or Gradle, which the user must build. Neither JBang nor this bench knows what its build adds to a
- * source file: other classes of its package, libraries, generated code.
+ * A Maven or Gradle project whose folder or source file the user has given to {@code --bin}. This class words the
+ * advice to build the project first.
  *
- * @param build   the command that builds it
- * @param program what {@code --bin} gets then, relative to the folder
+ * <p>The bench cannot compile such a source file by itself, and neither can JBang. Neither knows what the project's
+ * build adds: other classes of the package, libraries, and generated code.
+ *
+ * @param buildCommand  the command that builds the project
+ * @param resultExample an example of what to give to {@code --bin} after the build, relative to the folder
  */
-public record MavenOrGradleProject(Path folder, String build, String program) {
+public record MavenOrGradleProject(Path folder, String buildCommand, String resultExample) {
 
-    private record Layout(List<String> buildFiles, String build, String program) {}
-
-    /** The first that fits counts. After {@code gradle init}, the top folder has only the settings. */
-    private static final List<Layout> LAYOUTS =
-            List.of(
-                    new Layout(List.of("pom.xml"), "mvn package", "target/NAME.jar"),
-                    new Layout(
-                            List.of("build.gradle", "build.gradle.kts"),
-                            "gradle installDist",
-                            "build/install/NAME/bin/NAME"),
-                    new Layout(
-                            List.of("settings.gradle", "settings.gradle.kts"),
-                            "gradle installDist",
-                            "NAME/build/install/NAME/bin/NAME"));
-
-    /** The project whose build file is in this very folder. */
+    /** Returns the project whose build file is directly in this folder. */
     public static Optional<MavenOrGradleProject> in(Path folder) {
-        for (Layout layout : LAYOUTS) {
-            if (layout.buildFiles.stream().map(folder::resolve).anyMatch(Files::exists)) {
-                return Optional.of(new MavenOrGradleProject(folder, layout.build, layout.program));
-            }
+        if (hasAny(folder, "pom.xml")) {
+            return Optional.of(new MavenOrGradleProject(folder, "mvn package", "target/NAME.jar"));
+        }
+        if (hasAny(folder, "build.gradle", "build.gradle.kts")) {
+            return Optional.of(gradle(folder, "build/install/NAME/bin/NAME"));
+        }
+        // After gradle init, the top folder has only the settings, and the program is in a subproject.
+        if (hasAny(folder, "settings.gradle", "settings.gradle.kts")) {
+            return Optional.of(gradle(folder, "NAME/build/install/NAME/bin/NAME"));
         }
         return Optional.empty();
     }
 
+    private static boolean hasAny(Path folder, String... fileNames) {
+        return Stream.of(fileNames).map(folder::resolve).anyMatch(Files::exists);
+    }
+
+    private static MavenOrGradleProject gradle(Path folder, String startScript) {
+        return new MavenOrGradleProject(folder, "gradle installDist", startScript);
+    }
+
+    /** Returns the innermost project that contains this file. */
     public static Optional<MavenOrGradleProject> around(Path file) {
         return Stream.iterate(file.toAbsolutePath().getParent(), Objects::nonNull, Path::getParent)
                 .flatMap(folder -> in(folder).stream())
                 .findFirst();
     }
 
-    /** What to type in place of the path of its source file. */
+    /** Returns the advice for a user who has named one of the project's source files. */
     public String advice(Context context) {
         String shown = context.shown(folder).toString();
-        return "It belongs to the project in %s: build that (%s), and give --bin the result, such as %s. "
-                        .formatted(shown.isEmpty() ? "this folder" : shown, build, exampleOption(context))
-                + "How to add the helper to a project: lib/docs/install.md";
+        String place = shown.isEmpty() ? "this folder" : shown;
+        String advice =
+                "It belongs to the project in %s: build that (%s), and give --bin the result, such as %s. "
+                        + "How to add the helper to a project: lib/docs/install.md";
+        return advice.formatted(place, buildCommand, exampleOption(context));
     }
 
-    /** What to type in place of the path of its folder. */
+    /** Returns the advice for a user who has named the project's folder. */
     public String adviceOnFolder(Context context) {
         return "Build the project in it (%s), and give --bin the jar or the start script, such as %s"
-                .formatted(build, exampleOption(context));
+                .formatted(buildCommand, exampleOption(context));
     }
 
     private String exampleOption(Context context) {
-        return "--bin '" + context.shown(folder).resolve(program) + "'";
+        return "--bin '" + context.shown(folder).resolve(resultExample) + "'";
     }
 }

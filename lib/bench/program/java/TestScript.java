@@ -4,39 +4,48 @@ import module java.base;
 import bench.base.Context;
 import bench.program.BuildException;
 
-/** Compiles a JBang script with JUnit tests against the bench and its libraries. */
+/** Compiles a user's JBang script with JUnit tests against the bench and its libraries. */
 public final class TestScript {
 
-    /** The groups of the libraries that come with the bench. Only others need JBang and a network. */
-    private static final Pattern BUNDLED = Pattern.compile("(org\\.junit\\.jupiter|tools\\.jackson\\.core):[^\\s,;]+");
+    /** Matches the Maven coordinates of JUnit and Jackson, which come with the bench. */
+    private static final Pattern BUNDLED_LIBRARY =
+            Pattern.compile("(org\\.junit\\.jupiter|tools\\.jackson\\.core):[^\\s,;]+");
+
+    private static final List<String> COMPILER_OPTIONS = List.of("-g", "-parameters");
 
     private TestScript() {}
 
-    /** Compiles into an existing folder. Returns the class path that the tests need in addition to the bench's. */
+    /**
+     * Compiles a script, and returns the class path that its tests need in addition to the bench's.
+     *
+     * @param classes an existing folder for the class files
+     * @throws BuildException if the script does not compile, or a library cannot be fetched
+     */
     public static List<Path> compile(Context context, Path script, Path classes) throws IOException {
         Sources sources = Sources.of(script.toAbsolutePath().normalize(), context);
-        List<Path> libraries =
-                sources.dependencies().stream().allMatch(BUNDLED.asMatchPredicate())
-                        ? List.of()
-                        : resolve(context, sources.script);
-        Stream<Path> bench = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of);
+        List<Path> libraries = additionalLibraries(context, sources);
+        List<Path> classpath = Stream.concat(benchClasspath(), libraries.stream()).toList();
         try {
-            Compiler.compileClasses(
-                    context,
-                    sources,
-                    Stream.concat(bench, libraries.stream()).toList(),
-                    List.of("-g", "-parameters"),
-                    classes);
+            Compiler.compileClasses(context, sources, classpath, COMPILER_OPTIONS, classes);
         } catch (BuildException e) {
             throw new BuildException(Compiler.firstErrors(e.getMessage()));
         }
         return Stream.concat(Stream.of(classes), libraries.stream()).toList();
     }
 
-    private static List<Path> resolve(Context context, Path script) {
-        JBang.Info info = JBang.Info.parse(new JBang(context, context.jbang()).info(script));
+    private static Stream<Path> benchClasspath() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).map(Path::of);
+    }
+
+    /** Resolves the script's {@code //DEPS} lines. That needs JBang and a network, unless all libraries are bundled. */
+    private static List<Path> additionalLibraries(Context context, Sources sources) {
+        if (sources.dependencies().stream().allMatch(BUNDLED_LIBRARY.asMatchPredicate())) {
+            return List.of();
+        }
+        JBang.Info info = JBang.Info.parse(new JBang(context, context.jbang()).info(sources.script));
         if (!info.complete()) {
-            throw new BuildException(context.shown(script) + ": JBang cannot fetch all libraries of its //DEPS lines");
+            throw new BuildException(
+                    context.shown(sources.script) + ": JBang cannot fetch all libraries of its //DEPS lines");
         }
         return info.resolvedDependencies();
     }
