@@ -2,35 +2,38 @@ package bench.program.shell;
 
 import module java.base;
 
-/** The list of what a start script may call, besides its own functions and other scripts that keep to this list. */
+/**
+ * The commands that a start script may call and still count as only starting Java. It may also call its own functions,
+ * and other scripts that keep to this list.
+ *
+ * <p>Each constant has two or three regular expressions: for the command's names, for each allowed option, and
+ * optionally for the form of all its arguments together (see {@link #haveForm}).
+ */
 enum AllowedCommand {
 
-    // Finding a folder or a file. The programs among these only read.
+    // Finding a folder or a file. None of these writes anything.
     CD("cd|pushd|popd", "-[LP]"),
     PWD("pwd", "-[LP]"),
     DIRNAME("dirname", ""),
     REALPATH("readlink|realpath", "-.*"),
     WHICH("which|type", "-[pP]"),
+    /** Programs that only print, and whose output counts as unknown. */
     READER("basename|ls|cat|head|tail|grep|cut|tr|expr|uname|cygpath|java_home|nproc|whoami|id|wc|paste", "-.*"),
     JAVA_CONFIG("java-config", "--j(re|dk)-home"),
     FIND("find", "-(L|i?name|path|type|m(in|ax)depth|not|o|print|quit)"),
     SORT("sort", "-[nrV]+"),
     GIT("git", "-.*", "(-C \\S+ )?rev-parse .*"),
-    /** Options, {@code s/pattern/replacement/flags}, and files. The flags {@code w} and {@code e} write and execute. */
-    SED(
-            "sed",
-            "-[nEr]*e?",
-            "(-\\w+ )*(\\d*s([^\\w\\s])(\\\\\\S|\\[[^]\\s]*]|(?!\\3)\\S)*+\\3(\\\\\\S|(?!\\3)\\S)*+\\3"
-                    + "[gpiI\\d]*(;_*|;? (-e )?))+(?<= )(?<! -e )([^-\\s]\\S* )*"),
-    /** Only as queries: a limit that a script sets would not hold for in-process nodes. */
+    SED("sed", "-[nEr]*e?", Sed.FORM),
+    /** Allowed only as queries, without a value: a limit that a script sets would not hold for in-process nodes. */
     LIMIT("umask|ulimit", "-\\w+", "(-\\w+ )*"),
 
     // Setting variables.
     DECLARE("export|readonly|local|declare", "-[agrx]+"),
     UNSET("unset", "-v"),
 
-    // Checking and complaining.
+    // Checking conditions, and reporting errors.
     SILENT(":|true|false|test|\\[|hash|set|shopt|shift", "-.*"),
+    /** Not with {@code -v}, with which printf sets a variable. */
     ECHO("echo|printf", "-(?!v).*"),
     DATE("date", "-u|-R|-I\\w*"),
     EXIT("exit", "-\\d+"),
@@ -38,7 +41,7 @@ enum AllowedCommand {
     CONTINUE("break|continue", ""),
 
     // Starting Java.
-    /** Only with {@code -p}: without it, a folder can be a lock. */
+    /** Allowed only with {@code -p}. Without that option, mkdir can serve as a lock between nodes. */
     MKDIR("mkdir", "-p"),
     SOURCE("\\.|source", ""),
     SHELL("(ba|da|k|z)?sh", "-[eux]+"),
@@ -47,54 +50,98 @@ enum AllowedCommand {
     PREFIX("command|builtin|env|nice|nohup|stdbuf", "-n|-n?\\d+|-[ioe][0L]"),
     JAVA("java", "-.*");
 
+    /** The allowed form of sed's arguments: options, commands like {@code s/pattern/replacement/flags}, and files. */
+    private static final class Sed {
+        private static final String OPTIONS = "(-\\w+ )*";
+
+        /** An optional line number, the letter s, and the delimiter, which is usually a slash. */
+        private static final String START = "\\d*s(?<delimiter>[^\\w\\s])";
+
+        /** Escapes, bracket expressions and other characters, up to and including the next delimiter. */
+        private static final String PATTERN = "(\\\\\\S|\\[[^]\\s]*]|(?!\\k<delimiter>)\\S)*+\\k<delimiter>";
+
+        private static final String REPLACEMENT = "(\\\\\\S|(?!\\k<delimiter>)\\S)*+\\k<delimiter>";
+
+        /** The flags {@code w} and {@code e} are missing, because they write a file and execute a command. */
+        private static final String FLAGS = "[gpiI\\d]*";
+
+        /** A semicolon within the argument, or the end of the argument, which another {@code -e} may follow. */
+        private static final String SEPARATOR = "(;_*|;? (-e )?)";
+
+        /** The files begin with a new argument, and not after {@code -e}, where sed would take one for a command. */
+        private static final String FILES = "(?<= )(?<! -e )([^-\\s]\\S* )*";
+
+        static final String FORM = OPTIONS + "(" + START + PATTERN + REPLACEMENT + FLAGS + SEPARATOR + ")+" + FILES;
+
+        private Sed() {}
+    }
+
     private final Pattern names;
-    private final Pattern options;
+    private final Pattern allowedOption;
     private final String form;
 
-    AllowedCommand(String names, String options) {
-        this(names, options, ".*");
+    AllowedCommand(String names, String allowedOption) {
+        this(names, allowedOption, ".*");
     }
 
-    AllowedCommand(String names, String options, String form) {
+    AllowedCommand(String names, String allowedOption, String form) {
         this.names = Pattern.compile(names);
-        this.options = Pattern.compile("--|" + options, Pattern.DOTALL);
+        this.allowedOption = Pattern.compile("--|" + allowedOption, Pattern.DOTALL);
         this.form = form;
-    }
-
-    /** Matches the arguments as one line. A blank follows each, and an underscore stands for a blank inside one. */
-    static boolean haveForm(List<Values> args, String form) {
-        return args.stream()
-                .map(arg ->
-                        arg.map(value ->
-                                Values.fields(value.replaceAll("\\s", "_"))
-                                        .map(field -> field + " ")
-                                        .collect(Collectors.joining())))
-                .reduce(Values.EMPTY, Values::concat)
-                .matches("(?s)" + form);
     }
 
     static Optional<AllowedCommand> named(String name) {
         return Stream.of(values()).filter(command -> command.names.matcher(name).matches()).findFirst();
     }
 
-    /** Whether all options are allowed. If it runs another command, only those before that command are its own. */
+    /**
+     * Whether all possible values of the arguments, written as one line, match a regular expression. In that line, a
+     * space follows each argument, and an underscore replaces whitespace inside an argument: {@code -e 'a b'} becomes
+     * {@code "-e a_b "}.
+     */
+    static boolean haveForm(List<Values> args, String form) {
+        Values lines = Values.EMPTY;
+        for (Values arg : args) {
+            lines = lines.concat(arg.map(AllowedCommand::asPartOfLine));
+        }
+        return lines.allMatch("(?s)" + form);
+    }
+
+    private static String asPartOfLine(String value) {
+        return Values.fields(value.replaceAll("\\s", "_")).map(field -> field + " ").collect(Collectors.joining());
+    }
+
+    /** Whether this command may have these arguments, whichever of their possible values they take. */
     boolean allows(List<Values> args) {
-        boolean runsAnother = this == SOURCE || this == SHELL || this == EXEC || this == PREFIX;
-        int own = runsAnother ? args.size() - operands(args).size() + 1 : args.size();
-        return haveForm(args, form)
-                && args.stream()
-                        .limit(own)
-                        .flatMap(arg -> arg.all().stream())
-                        .flatMap(value -> Values.fields(value).limit(runsAnother ? 1 : Long.MAX_VALUE))
-                        .allMatch(field -> !field.startsWith("-") || options.matcher(field).matches());
+        return haveForm(args, form) && ownFields(args).allMatch(this::isOperandOrAllowedOption);
     }
 
-    /** The arguments after the options. The only option with a value is {@code nice -n}. */
+    /** Returns the possible arguments of this command itself. In {@code exec java -ea}, the option belongs to java. */
+    private Stream<String> ownFields(List<Values> args) {
+        boolean runsAnotherCommand = this == SOURCE || this == SHELL || this == EXEC || this == PREFIX;
+        if (!runsAnotherCommand) {
+            return args.stream().flatMap(arg -> arg.all().stream()).flatMap(Values::fields);
+        }
+        // The first operand is included, because some of its possible values may be options.
+        int optionCount = args.size() - operands(args).size();
+        Stream<String> values = args.stream().limit(optionCount + 1).flatMap(arg -> arg.all().stream());
+        return values.flatMap(value -> Values.fields(value).limit(1));
+    }
+
+    private boolean isOperandOrAllowedOption(String field) {
+        return !field.startsWith("-") || allowedOption.matcher(field).matches();
+    }
+
+    /** Returns the arguments after the leading options. */
     List<Values> operands(List<Values> args) {
-        return args.stream().dropWhile(arg -> arg.matches(this == PREFIX ? "-[\\w-]+|\\d+" : "-[\\w-]+")).toList();
+        String option = this == PREFIX ? "-[\\w-]+|\\d+" : "-[\\w-]+"; // the number is the value in "nice -n 5"
+        return args.stream().dropWhile(arg -> arg.allMatch(option)).toList();
     }
 
-    /** A real start ends with a kill. So whatever follows Java must leave no trace. */
+    /**
+     * Whether this command may come after the line that starts Java. A real node ends by being killed, so the rest of
+     * its script may never run. Whatever follows Java must therefore leave no trace.
+     */
     boolean mayFollowJava() {
         return EnumSet.of(SILENT, DECLARE, CD, ECHO, DATE, EXIT, RETURN, EXEC, PREFIX, JAVA).contains(this);
     }

@@ -15,12 +15,43 @@ import bench.program.shell.ShellSyntax.Text;
 import bench.program.shell.ShellSyntax.Unknown;
 import bench.program.shell.ShellSyntax.Word;
 
-/** Parses the commands of a POSIX shell, and the few additions of Bash that start scripts use. */
+/**
+ * A recursive-descent parser for the commands of a POSIX shell, and for the few additions of Bash that start scripts
+ * use. Tokens are regular expressions: the scanner's {@code accept} consumes a token if it comes next.
+ *
+ * <p>The syntax tree only says which commands can run in which order. So {@code a && b} and {@code a || b} both become
+ * "a, and then either b or nothing".
+ */
 final class ShellParser {
 
+    /** Matches whatever ends a list of commands: the end of the text, a closing parenthesis, ;; or a keyword. */
     private static final String END_OF_LIST = "\\z|\\)|;;|" + keyword("then|elif|else|fi|do|done|esac|}");
-    private static final String REDIRECTION = "\\d*[<>]|&>";
+
+    /** Consumes a semicolon, or stops before a line break or the end of a list. An {@code &} is not supported. */
+    private static final String END_OF_COMMAND = ";(?![;&])|(?=\\n|" + END_OF_LIST + ")";
+
+    private static final String AND_OR = "&&|\\|\\|";
+    private static final String PIPE = "\\|(?!\\|)";
+
+    // The two ways to begin a function: "name()", with an optional keyword, and "function name".
+    private static final String FUNCTION_WITH_PARENTHESES = "(?:function +)?(?<name>[\\w-]+) *\\( *\\)";
+    private static final String FUNCTION_WITH_KEYWORD = "function +(?<name>[\\w-]+)";
+
+    private static final String START_OF_COMPOUND =
+            WordParser.ARITHMETIC + "|\\(|" + keyword("\\{|if|while|until|for|case|\\[\\[");
+
+    /** Matches the whitespace and operators between the operands of {@code [[ ... ]]}, but no process substitution. */
+    private static final String TEST_OPERATORS = "(?:[\\s&|()]|[<>](?!\\())*+";
+
+    private static final String START_OF_REDIRECTION = "\\d*[<>]|&>";
+
+    /** Matches {@code <<END}, {@code <<-END} and {@code <<'END'}. */
+    private static final String HERE_DOCUMENT = "<<-? *(?<quote>['\"]?)(?<delimiter>\\w+)\\k<quote>(?=\\s)";
+
     private static final Command NOTHING = new Sequence(List.of());
+
+    /** The command that does nothing. Words that are only expanded, and never run, become its arguments. */
+    private static final Word NO_OP = Word.literal(":");
 
     private final ShellScanner in;
     private final WordParser words;
@@ -31,19 +62,21 @@ final class ShellParser {
     }
 
     boolean hasNext() {
-        return !in.skipLineBreaks().sees("\\z");
+        return !in.skipLineBreaks().sees(ShellScanner.END_OF_TEXT);
     }
 
-    /** Parses one command, and like a shell looks no further: a jar may follow the last one. */
+    /** Parses one command. Like a shell, it looks no further, because a jar may follow the script's last command. */
     Command next() {
-        List<Command> commands = new ArrayList<>(List.of(pipeline()));
-        while (in.skipBlanks().accept("&&|\\|\\|")) {
+        List<Command> commands = new ArrayList<>();
+        commands.add(pipeline());
+        while (in.skipBlanks().accept(AND_OR)) {
             commands.add(new Choice(List.of(pipeline(), NOTHING)));
         }
-        in.expect(";(?![;&])|(?=\\n|" + END_OF_LIST + ")");
+        in.expect(END_OF_COMMAND);
         return new Sequence(commands);
     }
 
+    /** Parses a list of commands, and the token that must end it. */
     Command listUntil(String end) {
         Command list = list();
         in.expect(end);
@@ -59,75 +92,98 @@ final class ShellParser {
     }
 
     private Command pipeline() {
-        in.skipLineBreaks().accept(keyword("!"));
-        List<Command> commands = new ArrayList<>();
+        in.skipLineBreaks().accept(keyword("!")); // a negation only changes the exit status
+        List<Command> stages = new ArrayList<>();
         do {
-            commands.add(command());
-        } while (in.skipBlanks().accept("\\|(?!\\|)"));
-        return commands.size() == 1 ? commands.getFirst() : new Pipeline(commands);
+            stages.add(command());
+        } while (in.skipBlanks().accept(PIPE));
+        return stages.size() == 1 ? stages.getFirst() : new Pipeline(stages);
     }
 
     private Command command() {
         int line = in.skipLineBreaks().line();
-        if (in.accept("(?:function +)?([\\w-]+) *\\( *\\)") || in.accept("function +([\\w-]+)")) {
-            return new FunctionDefinition(in.group(1), command());
+        if (in.accept(FUNCTION_WITH_PARENTHESES) || in.accept(FUNCTION_WITH_KEYWORD)) {
+            String name = in.group("name");
+            return new FunctionDefinition(name, command());
         }
+
         List<Redirection> redirections = new ArrayList<>();
-        Command command =
-                in.accept(WordParser.ARITHMETIC + "|\\(|" + keyword("\\{|if|while|until|for|case|\\[\\["))
-                        ? compound(in.group(0))
-                        : simple(redirections);
+        Command command;
+        if (in.accept(START_OF_COMPOUND)) {
+            command = compound(in.accepted());
+        } else {
+            command = simple(redirections);
+        }
         addRedirections(redirections);
         return redirections.isEmpty() ? command : new Redirected(line, command, redirections);
     }
 
+    /** Parses the words of a simple command. Redirections may stand anywhere among them, and are added to the list. */
     private Command simple(List<Redirection> redirections) {
         int line = in.line();
-        List<Word> all = new ArrayList<>();
+        List<Word> commandWords = new ArrayList<>();
         addRedirections(redirections);
         do {
-            all.add(words.next());
+            commandWords.add(words.next());
             addRedirections(redirections);
         } while (words.hasNext());
-        return new Simple(line, all);
+        return new Simple(line, commandWords);
     }
 
+    /** Parses the rest of a compound command, whose opening token has been consumed. */
     private Command compound(String opening) {
         return switch (opening) {
-            case "((" -> new Simple(in.line(), List.of(Word.of(new Text(":")), Word.of(words.arithmetic())));
+            case "((" -> arithmeticCommand();
             case "(" -> new Subshell(listUntil("\\)"));
             case "{" -> listUntil("}");
             case "if" -> ifClause();
             case "for" -> forClause();
             case "case" -> caseClause();
-            case "[[" -> operandsUntil("]]", "(?:[\\s&|()]|[<>](?!\\())*+");
-            default -> {
-                Command condition = listUntil(keyword("do"));
-                yield sequence(condition, new Loop(sequence(listUntil("done"), condition)));
-            }
+            case "[[" -> operandsUntil("]]", TEST_OPERATORS);
+            default -> whileOrUntilClause();
         };
+    }
+
+    private Command arithmeticCommand() {
+        int line = in.line();
+        return new Simple(line, List.of(NO_OP, Word.of(words.arithmetic())));
     }
 
     private Command ifClause() {
         Command condition = listUntil("then");
-        Command consequence = list();
-        Command alternative =
+        Command thenBranch = list();
+        Command elseBranch =
                 switch (in.expect("elif|else|fi")) {
                     case "elif" -> ifClause();
                     case "else" -> listUntil("fi");
                     default -> NOTHING;
                 };
-        return sequence(condition, new Choice(List.of(consequence, alternative)));
+        return sequence(condition, new Choice(List.of(thenBranch, elseBranch)));
     }
 
+    /** The condition runs once at the start, and again after each iteration. */
+    private Command whileOrUntilClause() {
+        Command condition = listUntil(keyword("do"));
+        Command body = listUntil("done");
+        return sequence(condition, new Loop(sequence(body, condition)));
+    }
+
+    /** The items are expanded once, and each iteration then assigns an unknown value to the loop's variable. */
     private Command forClause() {
-        Text name = new Text(in.skipBlanks().expect("\\w+") + "=");
-        Command next = new Simple(in.line(), List.of(new Word(List.of(name, new Unknown(Word.of())), true)));
-        return sequence(operandsUntil(keyword("do"), "[\\s;]*"), new Loop(sequence(next, listUntil("done"))));
+        String variable = in.skipBlanks().expect("\\w+");
+        Word assignment = Word.assignment(new Text(variable + "="), Unknown.WITHOUT_INPUTS);
+        Command assignVariable = new Simple(in.line(), List.of(assignment));
+
+        Command items = operandsUntil(keyword("do"), "[\\s;]*");
+        Command body = listUntil("done");
+        return sequence(items, new Loop(sequence(assignVariable, body)));
     }
 
+    /** The subject and all patterns are expanded, and then at most one branch runs. */
     private Command caseClause() {
-        List<Command> commands = new ArrayList<>(List.of(operandsUntil(keyword("in"), "\\s*")));
+        List<Command> commands = new ArrayList<>();
+        commands.add(operandsUntil(keyword("in"), "\\s*"));
+
         List<Command> branches = new ArrayList<>(List.of(NOTHING));
         while (!in.skipLineBreaks().accept(keyword("esac"))) {
             commands.add(operandsUntil("\\)", "[ (|]*"));
@@ -138,38 +194,59 @@ final class ShellParser {
         return new Sequence(commands);
     }
 
-    /** Words that are only expanded, as a call of the command that does nothing. */
+    /**
+     * Parses words that the shell expands but does not run, and returns them as arguments of {@link #NO_OP}. They still
+     * matter, because a word may contain a command substitution.
+     *
+     * @param separators matches what is skipped between two words
+     */
     private Command operandsUntil(String end, String separators) {
         int line = in.line();
-        List<Word> all = new ArrayList<>(List.of(Word.of(new Text(":"))));
-        while (in.skipBlanks().accept(separators) && !in.skipBlanks().accept(end)) {
-            all.add(words.next());
+        List<Word> commandWords = new ArrayList<>(List.of(NO_OP));
+        in.skipBlanks().accept(separators);
+        while (!in.skipBlanks().accept(end)) {
+            commandWords.add(words.next());
+            in.skipBlanks().accept(separators);
         }
-        return new Simple(line, all);
+        return new Simple(line, commandWords);
     }
 
+    /** Parses the redirections that come next, if there are any. */
     private void addRedirections(List<Redirection> redirections) {
-        while (in.skipBlanks().sees(REDIRECTION)) {
-            if (in.accept("<<-? *(['\"]?)(\\w+)\\1(?=\\s)")) {
-                boolean isLiteral = !in.group(1).isEmpty();
-                WordParser body = new WordParser(in.hereDocument(in.group(2)));
-                redirections.add(new Redirection(0, false, isLiteral ? Word.of() : body.quotedUntil("\\z")));
-            } else if (in.accept("&>>?")) {
-                redirections.add(new Redirection(1, false, words.next()));
-                redirections.add(new Redirection(2, true, Word.of(new Text("1"))));
+        while (in.skipBlanks().sees(START_OF_REDIRECTION)) {
+            if (in.accept(HERE_DOCUMENT)) {
+                redirections.add(Redirection.toFile(Redirection.STDIN, hereDocument()));
+            } else if (in.accept("&>>?")) { // Bash's short form of "> file 2>&1"
+                redirections.add(Redirection.toFile(Redirection.STDOUT, words.next()));
+                redirections.add(Redirection.toDescriptor(Redirection.STDERR, Word.literal("1")));
             } else {
                 String operator = in.expect("<<<|0?<&?|[12]?>[>|&]?");
-                int descriptor = operator.contains("<") ? 0 : operator.startsWith("2") ? 2 : 1;
-                redirections.add(new Redirection(descriptor, operator.endsWith("&"), words.next()));
+                boolean isCopy = operator.endsWith("&");
+                redirections.add(new Redirection(descriptorOf(operator), isCopy, words.next()));
             }
         }
+    }
+
+    /** Parses the body of the here-document whose start was just accepted. A quoted delimiter turns expansion off. */
+    private Word hereDocument() {
+        boolean isLiteral = !in.group("quote").isEmpty();
+        ShellScanner body = in.hereDocument(in.group("delimiter"));
+        return isLiteral ? Word.of() : new WordParser(body).quotedUntil(ShellScanner.END_OF_TEXT);
+    }
+
+    private static int descriptorOf(String operator) {
+        if (operator.contains("<")) {
+            return Redirection.STDIN;
+        }
+        return operator.startsWith("2") ? Redirection.STDERR : Redirection.STDOUT;
     }
 
     private static Command sequence(Command... commands) {
         return new Sequence(List.of(commands));
     }
 
+    /** Returns a regular expression that matches these keywords only as whole words. */
     private static String keyword(String alternatives) {
-        return "(?:" + alternatives + ")(?![^" + WordParser.DELIMITERS + "])";
+        return "(?:" + alternatives + ")(?!" + WordParser.WORD_CHARACTER + ")";
     }
 }

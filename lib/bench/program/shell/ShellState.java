@@ -2,49 +2,61 @@ package bench.program.shell;
 
 import module java.base;
 
-/** What is known of a shell at one point of a script, over all ways to get there. */
+/**
+ * The possible values of a shell's variables at one point of a script, over all paths that lead to that point.
+ *
+ * <p>For example, after {@code a=1; if ...; then a=2; fi}, the variable has the values "1" and "2". The methods for
+ * control flow take the commands as a callback, which updates this state, and then merge the states of all paths.
+ *
+ * <p>A <em>key</em> is either a String, which is the name of a variable, or a {@link Slot}.
+ */
 final class ShellState {
 
-    /** The variables that a shell sets by itself. Any other one comes from the environment, or is empty. */
+    /** Matches the variables that a shell sets by itself, whose values are unknown: {@code $1}, {@code $PPID} etc. */
     private static final Pattern SET_BY_SHELL =
             Pattern.compile(
                     "\\d+|[@*#?$!_-]|(ZSH|KSH|EPOCH|HOST|FUNC)\\w*"
                             + "|BASH(?!_ENV)\\w*|(OS|MACH)TYPE|OLDPWD|S?RANDOM|SECONDS|LINENO|E?UID|PPID|SHLVL");
 
-    private final Map<String, String> environment;
-
-    /** By the name of a variable, or by a {@link Slot}. */
-    private Map<Object, Values> known = new HashMap<>();
-
-    private boolean isReachable = true;
-
-    /** The states from which the script has jumped to the end of the current shell, function or iteration. */
-    private Map<Jump, List<Map<Object, Values>>> jumps = new EnumMap<>(Jump.class);
-
-    /** What is tracked besides variables. Each is empty at first. */
+    /** The parts of a shell's state that are not variables. Each starts as the empty string. */
     enum Slot {
+        /** The working folder. */
         FOLDER,
+        /** Where stdin comes from. {@link ShellStreams} defines the values of all three streams. */
         STDIN,
         STDOUT,
         STDERR,
         /** What the current command substitution has printed. */
         CAPTURED,
-        /** The line that has printed to the node's stdout. */
+        /** The line that has printed to the node's stdout; empty if none has. */
         PRINTED_AT,
-        /** The line that has started Java. */
+        /** The line that has started Java; empty if none has. */
         JAVA_AT;
 
+        /** The standard streams, in the order of their file descriptors. */
         static final List<Slot> STREAMS = List.of(STDIN, STDOUT, STDERR);
 
-        /** These outlast a subshell. */
+        /** The slots whose changes remain after a subshell has ended. */
         static final List<Slot> EFFECTS = List.of(CAPTURED, PRINTED_AT, JAVA_AT);
     }
 
+    /** A jump to the end of the current shell, function, or iteration of a loop. */
     enum Jump {
         EXIT,
         RETURN,
         CONTINUE
     }
+
+    private final Map<String, String> environment;
+
+    /** The values of the keys that the script has set. Any other key still has its {@link #initial} value. */
+    private Map<Object, Values> current = new HashMap<>();
+
+    /** False if every path to this point has jumped elsewhere, as after {@code exit}. */
+    private boolean isReachable = true;
+
+    /** For each jump that has a target here, the states that have jumped so far. They are merged at that target. */
+    private Map<Jump, List<Map<Object, Values>>> jumpTargets = new EnumMap<>(Jump.class);
 
     ShellState(Map<String, String> environment) {
         this.environment = environment;
@@ -55,13 +67,14 @@ final class ShellState {
     }
 
     Values get(Object key) {
-        return known.getOrDefault(key, initial(key));
+        return valueIn(current, key);
     }
 
     void set(Object key, Values values) {
-        known.put(key, values);
+        current.put(key, values);
     }
 
+    /** Returns the value of a key before the script has run. An unset variable counts as empty. */
     Values initial(Object key) {
         if (!(key instanceof String name)) {
             return Values.EMPTY;
@@ -69,94 +82,114 @@ final class ShellState {
         return SET_BY_SHELL.matcher(name).matches() ? Values.UNKNOWN : Values.of(environment.getOrDefault(name, ""));
     }
 
-    /** Follows each alternative from the current state, and merges the results. */
+    /** Follows each alternative from the current state, and merges the resulting states. */
     <T> void branch(Collection<T> alternatives, Consumer<T> follow) {
-        Map<Object, Values> before = known;
+        Map<Object, Values> start = current;
         List<Map<Object, Values>> ends = new ArrayList<>();
         for (T alternative : alternatives) {
-            merge(List.of(before));
+            continueFrom(List.of(start));
             follow.accept(alternative);
-            addTo(ends);
+            saveIfReachable(ends);
         }
-        merge(ends);
+        continueFrom(ends);
     }
 
-    /** Follows the body of a loop until another iteration adds no values. */
+    /** Follows the body of a loop again and again, until another iteration adds no values (a fixed point). */
     void repeat(Runnable body) {
+        Runnable iterate = () -> withJumpTarget(Jump.CONTINUE, body);
+        Runnable skip = () -> {};
         Map<Object, Values> before;
         do {
-            before = Map.copyOf(known);
-            branch(List.<Runnable>of(() -> until(Jump.CONTINUE, body), () -> {}), Runnable::run);
-        } while (!known.equals(before));
+            before = Map.copyOf(current);
+            branch(List.of(iterate, skip), Runnable::run);
+        } while (!current.equals(before));
     }
 
-    /** Without a target, as for {@code return} outside a function, a shell may go on. */
+    /** Ends the current path with a jump. Without a target, as for {@code return} outside a function, it goes on. */
     void jump(Jump jump) {
-        if (jumps.containsKey(jump)) {
-            addTo(jumps.get(jump));
+        if (jumpTargets.containsKey(jump)) {
+            saveIfReachable(jumpTargets.get(jump));
             isReachable = false;
         }
     }
 
-    /** Follows commands whose end is the target of this jump. */
-    void until(Jump jump, Runnable commands) {
-        Map<Jump, List<Map<Object, Values>>> outer = jumps;
+    /** Follows commands whose end is the target of this jump, and merges the paths that jump with those that do not. */
+    void withJumpTarget(Jump jump, Runnable commands) {
+        Map<Jump, List<Map<Object, Values>>> outerTargets = jumpTargets;
+        boolean isNewShell = jump == Jump.EXIT; // no jump leaves a subshell
+        jumpTargets = isNewShell ? new EnumMap<>(Jump.class) : new EnumMap<>(outerTargets);
         List<Map<Object, Values>> ends = new ArrayList<>();
-        jumps = jump == Jump.EXIT ? new EnumMap<>(Jump.class) : new EnumMap<>(outer);
-        jumps.put(jump, ends);
+        jumpTargets.put(jump, ends);
+
         commands.run();
-        addTo(ends);
-        merge(ends);
-        jumps = outer;
+
+        saveIfReachable(ends);
+        continueFrom(ends);
+        jumpTargets = outerTargets;
     }
 
+    /** Follows commands in a subshell. All their changes are undone afterwards, except to {@link Slot#EFFECTS}. */
     void inSubshell(Runnable commands) {
-        Map<Object, Values> outer = new HashMap<>(known);
-        until(Jump.EXIT, commands);
-        Slot.EFFECTS.forEach(effect -> outer.put(effect, get(effect)));
-        known = outer;
+        Map<Object, Values> outer = new HashMap<>(current);
+        withJumpTarget(Jump.EXIT, commands);
+        for (Slot effect : Slot.EFFECTS) {
+            outer.put(effect, get(effect));
+        }
+        current = outer;
     }
 
-    /** Another shell has only the variables that were exported, which may be any of them. */
-    void inOtherShell(Runnable commands) {
+    /**
+     * Follows commands in a new shell process, which inherits only the exported variables. Exports are not tracked, so
+     * each variable may have its current value or its initial one.
+     */
+    void inChildShell(Runnable commands) {
         inSubshell(() -> {
-            mayResetVariablesTo(Map.of());
+            addEarlierValues(Map.of());
             set("PWD", get(Slot.FOLDER));
             commands.run();
         });
     }
 
-    /** Follows commands whose assignments may end with them, as those to a function's local variables do. */
+    /**
+     * Follows commands whose assignments may end with them, as in a function. Which variables are local is not tracked,
+     * so afterwards each variable may have its new value or its old one.
+     */
     void withLocalVariables(Runnable commands) {
-        Map<Object, Values> outer = Map.copyOf(known);
+        Map<Object, Values> before = Map.copyOf(current);
         commands.run();
-        mayResetVariablesTo(outer);
+        addEarlierValues(before);
     }
 
-    /** Follows commands, and then puts these variables or slots back. */
+    /** Follows commands, and then gives these keys their previous values again. */
     void restoring(List<?> keys, Runnable commands) {
         Map<Object, Values> saved = new HashMap<>();
         keys.forEach(key -> saved.put(key, get(key)));
         commands.run();
-        known.putAll(saved);
+        current.putAll(saved);
     }
 
-    private void mayResetVariablesTo(Map<Object, Values> earlier) {
-        known.replaceAll((key, now) -> key instanceof Slot ? now : now.or(earlier.getOrDefault(key, initial(key))));
+    /** Lets each variable also have the values that it had in an earlier state. Slots stay as they are. */
+    private void addEarlierValues(Map<Object, Values> earlier) {
+        current.replaceAll((key, values) -> key instanceof Slot ? values : values.union(valueIn(earlier, key)));
     }
 
-    private void addTo(List<Map<Object, Values>> states) {
+    private void saveIfReachable(List<Map<Object, Values>> states) {
         if (isReachable) {
-            states.add(Map.copyOf(known));
+            states.add(Map.copyOf(current));
         }
     }
 
-    private void merge(List<Map<Object, Values>> states) {
+    /** Replaces the current state with the union of these states. If there are none, this point is unreachable. */
+    private void continueFrom(List<Map<Object, Values>> states) {
         isReachable = !states.isEmpty();
-        known = new HashMap<>();
-        states.forEach(known::putAll);
+        current = new HashMap<>();
+        states.forEach(current::putAll); // collects the keys that any of the states has set
         for (Map<Object, Values> state : states) {
-            known.replaceAll((key, values) -> values.or(state.getOrDefault(key, initial(key))));
+            current.replaceAll((key, values) -> values.union(valueIn(state, key)));
         }
+    }
+
+    private Values valueIn(Map<Object, Values> state, Object key) {
+        return state.getOrDefault(key, initial(key));
     }
 }

@@ -4,19 +4,23 @@ import module java.base;
 import bench.program.shell.ShellState.Slot;
 import bench.program.shell.ShellSyntax.Redirection;
 
-/** Tracks where the standard streams of a shell may lead, and what has been printed. */
+/**
+ * Tracks where a shell script's stdin, stdout and stderr may be connected, and what its command substitutions print.
+ *
+ * <p>A node exchanges its messages through stdin and stdout, so Java must get those two streams unchanged.
+ */
 record ShellStreams(ShellState state) {
 
+    // What a stream can be connected to. These are the values of the slots STDIN, STDOUT and STDERR.
     private static final String NODE_STDIN = "stdin";
     private static final String NODE_STDOUT = "stdout";
     private static final String NODE_STDERR = "stderr";
     private static final String SUBSTITUTION = "substitution";
     private static final String FILE = "file";
     private static final String PIPE = "pipe";
+    private static final String NOWHERE = "elsewhere"; // a closed stream, or /dev/null
 
-    /** A closed stream, or {@code /dev/null}. */
-    private static final String ELSEWHERE = "elsewhere";
-
+    /** Connects the three streams as they are when a node starts. */
     void connectToNode() {
         state.set(Slot.STDIN, Values.of(NODE_STDIN));
         state.set(Slot.STDOUT, Values.of(NODE_STDOUT));
@@ -27,61 +31,72 @@ record ShellStreams(ShellState state) {
         state.set(stream, Values.of(PIPE));
     }
 
-    /** Returns whether this may open a file for writing. */
+    /**
+     * Applies a redirection, and returns whether it may open a file for writing.
+     *
+     * @param targets the possible values of the redirection's target
+     */
     boolean redirect(Redirection redirection, Values targets) {
-        Values names = redirection.isCopy() ? targets.map("/dev/fd/"::concat) : targets;
-        state.set(
-                Slot.STREAMS.get(redirection.descriptor()),
-                names.flatMap(name -> device(name).orElse(Values.of(FILE))));
-        return redirection.descriptor() > 0 && names.all().stream().anyMatch(name -> device(name).isEmpty());
+        Values files = redirection.isCopy() ? targets.map("/dev/fd/"::concat) : targets; // >&2 is like > /dev/fd/2
+        Slot stream = Slot.STREAMS.get(redirection.descriptor());
+        state.set(stream, files.flatMap(file -> connectionOfDevice(file).orElse(Values.of(FILE))));
+
+        boolean isOutput = stream != Slot.STDIN;
+        boolean mayBeOrdinaryFile = files.all().stream().anyMatch(file -> connectionOfDevice(file).isEmpty());
+        return isOutput && mayBeOrdinaryFile;
     }
 
-    private Optional<Values> device(String name) {
-        return switch (name) {
+    /** Returns what a device such as {@code /dev/stderr} is connected to now, or empty for an ordinary file. */
+    private Optional<Values> connectionOfDevice(String file) {
+        return switch (file) {
             case "/dev/fd/0" -> Optional.of(state.get(Slot.STDIN));
             case "/dev/fd/1", "/dev/stdout" -> Optional.of(state.get(Slot.STDOUT));
             case "/dev/fd/2", "/dev/stderr" -> Optional.of(state.get(Slot.STDERR));
-            case "/dev/fd/-", "/dev/null" -> Optional.of(Values.of(ELSEWHERE));
+            case "/dev/fd/-", "/dev/null" -> Optional.of(Values.of(NOWHERE));
             default -> Optional.empty();
         };
     }
 
-    /** Follows a command substitution, and gives what it may print. */
+    /** Follows the commands of a command substitution, and returns what they may print. */
     Values capture(Runnable commands) {
-        Values outer = state.get(Slot.CAPTURED);
+        Values outerOutput = state.get(Slot.CAPTURED);
         state.set(Slot.CAPTURED, Values.EMPTY);
         state.inSubshell(() -> {
             state.set(Slot.STDOUT, Values.of(SUBSTITUTION));
             commands.run();
         });
         Values output = state.get(Slot.CAPTURED);
-        state.set(Slot.CAPTURED, outer);
+        state.set(Slot.CAPTURED, outerOutput);
         return output;
     }
 
+    /** Records that a command prints a line on stdout. The text is kept only if a substitution may capture it. */
     void printLine(Values text) {
         if (state.get(Slot.STDOUT).mayBe(SUBSTITUTION)) {
             state.set(Slot.CAPTURED, state.get(Slot.CAPTURED).concat(text).concat(Values.of("\n")));
         }
     }
 
-    /** Whether the script itself may read what is printed now. */
+    /** Whether the script itself may read what is printed on stdout now, through a substitution or a pipe. */
     boolean isReadBack() {
-        return state.get(Slot.STDOUT).mayBe(SUBSTITUTION) || state.get(Slot.STDOUT).mayBe(PIPE);
+        Values stdout = state.get(Slot.STDOUT);
+        return stdout.mayBe(SUBSTITUTION) || stdout.mayBe(PIPE);
     }
 
+    /** Whether stdout is the node's stdout on every path. */
     boolean printsToNodeStdout() {
-        return state.get(Slot.STDOUT).is(NODE_STDOUT);
+        return state.get(Slot.STDOUT).isAlways(NODE_STDOUT);
     }
 
+    /** Whether a stream leads to the node's stderr on every path. */
     boolean leadsToNodeStderr(Slot stream) {
-        return state.get(stream).is(NODE_STDERR);
+        return state.get(stream).isAlways(NODE_STDERR);
     }
 
-    /** Whether a program gets the node's stdin and stdout, and its log stays out of the messages. */
+    /** Whether a program that starts now gets the node's stdin and stdout, and its stderr stays out of the messages. */
     boolean carryOnlyMessages() {
-        return state.get(Slot.STDIN).is(NODE_STDIN)
-                && printsToNodeStdout()
-                && !state.get(Slot.STDERR).mayBe(NODE_STDOUT);
+        boolean readsNodeStdin = state.get(Slot.STDIN).isAlways(NODE_STDIN);
+        boolean mayLogToNodeStdout = state.get(Slot.STDERR).mayBe(NODE_STDOUT);
+        return readsNodeStdin && printsToNodeStdout() && !mayLogToNodeStdout;
     }
 }

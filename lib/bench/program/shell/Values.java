@@ -2,70 +2,86 @@ package bench.program.shell;
 
 import module java.base;
 
-/** The strings that a variable or a word may be when the script runs. */
+/**
+ * The set of strings that a shell variable or a word may evaluate to when the script runs.
+ *
+ * <p>After {@code if ...; then heap=1g; else heap=2g; fi}, the word {@code -Xmx$heap} has two values. A string may be
+ * only partly known: {@code $(uname)/java} is the marker {@link #ANY}, followed by "/java".
+ */
 record Values(SortedSet<String> all) {
 
-    /** In a string, this stands for any text. No argument or variable can contain it. */
+    /** Inside a string, this marker stands for any text. No real argument or variable can contain a null character. */
     static final String ANY = "\0";
 
-    /** In a string, this marks where the shell splits it into arguments. */
+    /** Inside a string, this marker shows where the shell splits an unquoted expansion into separate fields. */
     static final String SPLIT = "\1";
 
+    /** Any string at all. */
     static final Values UNKNOWN = of(ANY);
+
+    /** Only the empty string. */
     static final Values EMPTY = of("");
 
-    /** More count as unknown. So the values of a variable that a loop appends to stop changing. */
+    /** A larger set becomes {@link #UNKNOWN}. Otherwise, a variable that a loop appends to would grow forever. */
     private static final int MAX_SIZE = 32;
 
     static Values of(String value) {
         return new Values(new TreeSet<>(Set.of(value)));
     }
 
-    private static Values of(Stream<String> values) {
+    private static Values collect(Stream<String> values) {
         SortedSet<String> all = values.collect(Collectors.toCollection(TreeSet::new));
         return all.size() > MAX_SIZE || all.contains(ANY) ? UNKNOWN : new Values(all);
     }
 
-    /** Whether a string is one argument, all of which is known. */
+    /** Whether a string is fully known, and is a single field. */
     static boolean isKnown(String value) {
         return !value.contains(ANY) && !value.contains(SPLIT);
     }
 
+    /** Returns the fields of a string: the arguments that the shell makes of it. */
     static Stream<String> fields(String value) {
         return Stream.of(value.split(SPLIT)).filter(field -> !field.isEmpty());
     }
 
-    boolean is(String value) {
+    /** Whether this string is the only possible value. */
+    boolean isAlways(String value) {
         return all.equals(Set.of(value));
     }
 
+    /** Whether this string is one of the values. The comparison is literal, so {@link #ANY} is not a wildcard here. */
     boolean mayBe(String value) {
         return all.contains(value);
     }
 
-    boolean matches(String regex) {
+    boolean allMatch(String regex) {
         return all.stream().allMatch(value -> value.matches(regex));
     }
 
-    Values or(Values other) {
-        return of(Stream.concat(all.stream(), other.all.stream()));
+    Values union(Values other) {
+        return collect(Stream.concat(all.stream(), other.all.stream()));
     }
 
-    /** The beginning stays known in any case: it may be the name in an assignment. */
-    Values concat(Values next) {
-        Values ends = all.size() * next.all.size() > MAX_SIZE ? UNKNOWN : next;
-        return flatMap(start -> ends.map(start::concat));
+    /**
+     * Returns each of these values followed by each of the suffixes. If there are too many combinations, only the
+     * suffix becomes unknown, because the beginning may be the {@code NAME=} of an assignment.
+     */
+    Values concat(Values suffixes) {
+        boolean isTooLarge = all.size() * suffixes.all.size() > MAX_SIZE;
+        Values usedSuffixes = isTooLarge ? UNKNOWN : suffixes;
+        return flatMap(prefix -> usedSuffixes.map(prefix::concat));
     }
 
     Values map(UnaryOperator<String> function) {
-        return of(all.stream().map(function));
+        return collect(all.stream().map(function));
     }
 
+    /** Applies a function to the fully known values. For any other value, the result is unknown. */
     Values mapKnown(UnaryOperator<String> function) {
         return map(value -> isKnown(value) ? function.apply(value) : ANY);
     }
 
     Values flatMap(Function<String, Values> function) {
-        return of(all.stream().flatMap(value -> function.apply(value).all.stream()));
+        return collect(all.stream().flatMap(value -> function.apply(value).all.stream()));
     }
 }

@@ -10,60 +10,90 @@ import bench.program.shell.ShellSyntax.Unknown;
 import bench.program.shell.ShellSyntax.Word;
 
 /**
- * Works out the values that a word may have.
+ * Works out the strings that a word of a shell script may expand to, given the possible values of the variables.
  *
- * @param outputOf follows a command substitution, and gives what that may print
- * @param onUse    gets the name of each variable that is read
+ * @param outputOf follows the command of a command substitution, and returns what that command may print
+ * @param onRead   is called with the name of each variable that is read
  */
-record WordExpander(ShellState state, Function<Command, Values> outputOf, Consumer<String> onUse) {
+record WordExpander(ShellState state, Function<Command, Values> outputOf, Consumer<String> onRead) {
 
+    /** Expands a word. As in a shell, the value of an assignment is not split into fields. */
     Values expand(Word word) {
-        return expand(word, !word.isAssignment());
+        boolean splitsFields = !word.isAssignment();
+        return expandParts(word, splitsFields);
     }
 
-    private Values expand(Word word, boolean splits) {
+    private Values expandWithoutSplitting(Word word) {
+        return expandParts(word, /* splitsFields= */ false);
+    }
+
+    private Values expandParts(Word word, boolean splitsFields) {
         Values result = Values.EMPTY;
         for (Part part : word.parts()) {
-            result =
-                    result.concat(
-                            switch (part) {
-                                case Text(String text) -> Values.of(text);
-                                case Unknown(Word inputs) -> expand(inputs, false).flatMap(_ -> Values.UNKNOWN);
-                                case Parameter parameter ->
-                                        splitIf(splits && !parameter.isQuoted(), valuesOf(parameter));
-                                case Substitution(Command command, boolean isQuoted) ->
-                                        splitIf(
-                                                splits && !isQuoted,
-                                                outputOf.apply(command)
-                                                        .map(output -> output.replaceFirst("\n+\\z", "")));
-                            });
+            Values values = valuesOf(part);
+            if (splitsFields && isUnquotedExpansion(part)) {
+                values = values.map(WordExpander::markFieldsAndGlobs);
+            }
+            result = result.concat(values);
         }
         return result;
     }
 
-    private static Values splitIf(boolean isUnquoted, Values values) {
-        return !isUnquoted
-                ? values
-                : values.map(value -> value.replaceAll("\\s+", Values.SPLIT).replaceAll("[*?\\[]", Values.ANY));
+    private static boolean isUnquotedExpansion(Part part) {
+        return switch (part) {
+            case Parameter parameter -> !parameter.isQuoted();
+            case Substitution substitution -> !substitution.isQuoted();
+            case Text _, Unknown _ -> false;
+        };
     }
 
-    /** An empty variable may also be unset, which matters to the operators without a colon. */
-    private Values valuesOf(Parameter parameter) {
-        onUse.accept(parameter.name());
-        Values own = state.get(parameter.name());
-        Values operand = expand(parameter.operand(), false);
+    /** The shell splits an unquoted expansion at whitespace, and expands its globs, whose results are unknown. */
+    private static String markFieldsAndGlobs(String value) {
+        return value.replaceAll("\\s+", Values.SPLIT).replaceAll("[*?\\[]", Values.ANY);
+    }
+
+    private Values valuesOf(Part part) {
+        return switch (part) {
+            case Text(String text) -> Values.of(text);
+            case Parameter parameter -> expandParameter(parameter);
+            case Substitution(Command command, _) -> outputOf.apply(command).map(WordExpander::stripFinalLineBreaks);
+            case Unknown(Word inputs) -> {
+                expandWithoutSplitting(inputs); // only for its effects: it may read variables and run commands
+                yield Values.UNKNOWN;
+            }
+        };
+    }
+
+    private static String stripFinalLineBreaks(String output) {
+        return output.replaceFirst("\n+\\z", "");
+    }
+
+    /**
+     * Expands a parameter such as <code>${name:-operand}</code>. The state does not tell an empty variable from an
+     * unset one, so the operators that do, which are those without a colon, get both results.
+     */
+    private Values expandParameter(Parameter parameter) {
+        onRead.accept(parameter.name());
+        Values variable = state.get(parameter.name());
+        Values operand = expandWithoutSplitting(parameter.operand());
         Values result =
                 switch (parameter.operator()) {
-                    case "", "?", ":?" -> own;
-                    case ":-", ":=" -> own.flatMap(value -> value.isEmpty() ? operand : Values.of(value));
-                    case "-", "=" -> own.mayBe("") ? own.or(operand) : own;
-                    case "+", ":+" -> operand.or(Values.EMPTY);
-                    case "%/*" -> own.mapKnown(value -> value.replaceFirst("/[^/]*\\z", ""));
+                    case "", "?", ":?" -> variable;
+                    case ":-", ":=" -> variable.flatMap(value -> value.isEmpty() ? operand : Values.of(value));
+                    case "-", "=" -> variable.mayBe("") ? variable.union(operand) : variable;
+                    case "+", ":+" -> operand.union(Values.EMPTY);
+                    case "%/*" -> variable.mapKnown(WordExpander::removeLastComponent);
                     default -> Values.UNKNOWN;
                 };
-        if (parameter.operator().endsWith("=")) {
+
+        boolean assignsDefault = parameter.operator().endsWith("=");
+        if (assignsDefault) {
             state.set(parameter.name(), result);
         }
         return result;
+    }
+
+    private static String removeLastComponent(String path) {
+        return path.replaceFirst("/[^/]*\\z", "");
     }
 }
