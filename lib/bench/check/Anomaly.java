@@ -6,26 +6,30 @@ import bench.history.format.EdnMap;
 import bench.history.format.Keyword;
 
 /**
- * What is known of an anomaly, besides how a checker finds it; {@code anomalies.txt} has all of them. Everybody who
- * speaks of one asks here.
+ * Describes one kind of anomaly that the checkers can find, such as a lost value or the cycle G1c. All descriptions
+ * come from {@code anomalies.txt}, so that reports, progress lines and summaries use the same words.
  *
- * @param name    as the checkers call it: Jepsen's name if there is one, such as {@code lost} or {@code G1c}
- * @param noun    a few words for a list of many runs, such as {@code a value lost}; often the name again
- * @param inWords a few words without jargon, for a line of progress; the noun, unless that is only the name
- * @param meaning what happened, where neither the name nor the checker says it; otherwise null
- * @param hint    the rule that it breaks, and which page explains it; may be empty
- * @param causes  others that explain it completely, so that its own words would mislead; mostly none
+ * @param name    the name that checkers report: Jepsen's name if there is one, such as {@code lost} or {@code G1c}
+ * @param noun    a few words for a list of many runs, such as {@code a value lost}; defaults to the name
+ * @param inWords a few words without jargon, for a progress line; defaults to the noun
+ * @param meaning what happened, or null if the name or the checker's own message already says so
+ * @param hint    lines that state the violated rule, and name the page that explains it; may be empty
+ * @param causes  the names of other anomalies that explain this one completely. If one of them was found too, a report
+ *                of this anomaly would mislead. Usually empty
  */
 public record Anomaly(String name, String noun, String inWords, String meaning, List<String> hint, Set<String> causes) {
 
-    /** The suffix of a cycle that needs more than the data: the order of each process. */
+    /** The name suffix of a cycle that exists only if the order of each process's transactions counts. */
     public static final String PROCESS = "-process";
 
-    /** The suffix of a cycle that needs real time. */
+    /** The name suffix of a cycle that exists only if the real-time order of transactions counts. */
     public static final String REALTIME = "-realtime";
 
-    /** Those that cause others; what explains most comes first. A lost message, for one, makes polls skip it. */
-    private static final List<String> CAUSES =
+    /**
+     * The anomalies that tend to cause others, beginning with the one that explains most. For example, a lost message
+     * also makes polls skip that message.
+     */
+    private static final List<String> ROOT_CAUSES =
             List.of(
                     "other-steps",
                     "internal",
@@ -45,90 +49,115 @@ public record Anomaly(String name, String noun, String inWords, String meaning, 
                     "stale-initial-read",
                     "stale-read");
 
-    private static final Pattern HEAD =
-            Pattern.compile("(?<name>\\S+?)(?: \\((?<noun>.*?)\\))?" + "(?: \\[(?<words>.*?)])?(?:: (?<meaning>.*))?");
+    /** Matches a heading in {@code anomalies.txt}: {@code name (noun) [words]: meaning}. Only the name is required. */
+    private static final Pattern HEADING =
+            Pattern.compile("(?<name>\\S+?)(?: \\((?<noun>.*?)\\))?(?: \\[(?<words>.*?)])?(?:: (?<meaning>.*))?");
+
+    /** Begins the optional first line below a heading, which lists the {@link #causes}. */
     private static final String FOLLOWS_FROM = "follows from: ";
+
+    /** The fields of a checker's result that list anomalies by name. */
+    private static final Set<String> LIST_FIELDS = Set.of("anomaly-types", "bad-error-types");
+
+    /** The fields of a checker's result that count the cases of one anomaly. */
+    private static final Set<String> COUNT_FIELDS = Set.of("lost-count", "duplicated-count");
+
     private static final Map<String, Anomaly> BY_NAME = new HashMap<>();
 
     static {
-        Paragraph.read("bench/check/anomalies.txt").forEach(Anomaly::read);
+        Paragraph.read("bench/check/anomalies.txt").forEach(Anomaly::register);
     }
 
-    private static final Set<String> LISTS = Set.of("anomaly-types", "bad-error-types");
-    private static final Set<String> COUNTS = Set.of("lost-count", "duplicated-count");
-
-    /** Reads some anomalies, and what is the same for all of them. */
-    private static void read(Paragraph entry) {
-        List<String> hint = new ArrayList<>(entry.body());
-        Set<String> causes =
-                !hint.isEmpty() && hint.getFirst().startsWith(FOLLOWS_FROM)
-                        ? Set.of(hint.removeFirst().substring(FOLLOWS_FROM.length()).split(", "))
-                        : Set.of();
-        entry.headings().stream()
-                .map(HEAD::matcher)
-                .filter(Matcher::matches)
-                .forEach(head -> {
-                    String name = head.group("name");
-                    String noun = Objects.requireNonNullElse(head.group("noun"), name);
-                    String inWords = Objects.requireNonNullElse(head.group("words"), noun);
-                    BY_NAME.put(
-                            name,
-                            new Anomaly(
-                                    name,
-                                    noun,
-                                    inWords,
-                                    head.group("meaning"),
-                                    hint.stream().map(line -> line.replace("{name}", name)).toList(),
-                                    causes));
-                });
-    }
-
-    /** The anomaly with this name. Of an unknown one, only the name is known. */
-    public static Anomaly named(String name) {
-        String plain = name.replace(PROCESS, "").replace(REALTIME, "");
-        Anomaly known = BY_NAME.get(plain);
-        if (known != null && name.equals(plain)) {
-            return known;
-        } else if (known == null || known.meaning == null) {
-            return new Anomaly(name, name, name, null, List.of(), Set.of());
+    /** Registers an anomaly for each heading of a paragraph. They share the paragraph's hint and causes. */
+    private static void register(Paragraph paragraph) {
+        List<String> hint = new ArrayList<>(paragraph.body());
+        Set<String> causes = Set.of();
+        if (!hint.isEmpty() && hint.getFirst().startsWith(FOLLOWS_FROM)) {
+            String causeNames = hint.removeFirst().substring(FOLLOWS_FROM.length());
+            causes = Set.of(causeNames.split(", "));
         }
-        return new Anomaly(
-                name,
-                name,
-                known.inWords,
-                known.meaning
-                        + (name.endsWith(PROCESS) ? ", counting the order of each process" : ", counting real time"),
+
+        for (String line : paragraph.headings()) {
+            Matcher heading = HEADING.matcher(line);
+            if (heading.matches()) {
+                Anomaly anomaly = fromHeading(heading, hint, causes);
+                BY_NAME.put(anomaly.name, anomaly);
+            }
+        }
+    }
+
+    private static Anomaly fromHeading(Matcher heading, List<String> hintTemplate, Set<String> causes) {
+        String name = heading.group("name");
+        String noun = Objects.requireNonNullElse(heading.group("noun"), name);
+        String inWords = Objects.requireNonNullElse(heading.group("words"), noun);
+        List<String> hint = hintTemplate.stream().map(line -> line.replace("{name}", name)).toList();
+        return new Anomaly(name, noun, inWords, heading.group("meaning"), hint, causes);
+    }
+
+    /**
+     * Returns the anomaly with this name. A variant of a cycle, such as {@code G1c-realtime}, is described in terms of
+     * the plain cycle. For an unknown name, the result has nothing but that name.
+     */
+    public static Anomaly named(String name) {
+        String plainName = name.replace(PROCESS, "").replace(REALTIME, "");
+        Anomaly plain = BY_NAME.get(plainName);
+        if (plain == null) {
+            return undescribed(name);
+        }
+        if (name.equals(plainName)) {
+            return plain;
+        }
+        return plain.meaning == null ? undescribed(name) : plain.variant(name);
+    }
+
+    private static Anomaly undescribed(String name) {
+        return new Anomaly(name, name, name, /* meaning= */ null, List.of(), Set.of());
+    }
+
+    /** Returns this cycle's variant whose name ends in {@link #PROCESS} or {@link #REALTIME}. */
+    private Anomaly variant(String variantName) {
+        String order = variantName.endsWith(PROCESS) ? ", counting the order of each process" : ", counting real time";
+        List<String> variantHint =
                 List.of(
                         "A transaction must take effect after those that ended before it began.",
-                        "See jepsen.io/consistency/phenomena, " + name + "."),
-                Set.of());
+                        "See jepsen.io/consistency/phenomena, " + variantName + ".");
+        return new Anomaly(variantName, variantName, inWords, meaning + order, variantHint, Set.of());
     }
 
-    /** What to change in a node of this workload; mostly empty. */
+    /** Returns lines that say what to change in a node of this workload. Most anomalies have none. */
     public List<String> advice(String workload) {
         return named(name + "@" + workload).hint;
     }
 
-    /** Where it stands among others that a checker found: the smaller, the more it explains. */
+    /** Returns a sort key for the anomalies of one run. The lower the rank, the more the anomaly explains. */
     public int rank() {
-        int place = CAUSES.indexOf(name);
-        return place < 0 ? CAUSES.size() : place;
-    }
-
-    /** @param prefix comes before its meaning, and may be empty */
-    public String describe(String prefix) {
-        String text = prefix + meaning;
-        return meaning == null ? name : Character.toUpperCase(text.charAt(0)) + text.substring(1) + " (" + name + ")";
+        int index = ROOT_CAUSES.indexOf(name);
+        return index < 0 ? ROOT_CAUSES.size() : index;
     }
 
     /**
-     * The names of an invalid checker's anomalies, from its entry in a {@code results.edn} of Jepsen's or of the bench:
-     * Jepsen's if it has them, or what it counts or lists, or else its own name. None if it is valid.
+     * Returns the capitalized meaning, followed by the name in parentheses. Without a meaning, returns the name alone.
+     *
+     * @param prefix goes before the meaning; may be empty
+     */
+    public String describe(String prefix) {
+        if (meaning == null) {
+            return name;
+        }
+        String text = prefix + meaning;
+        return Character.toUpperCase(text.charAt(0)) + text.substring(1) + " (" + name + ")";
+    }
+
+    /**
+     * Returns the names of the anomalies that a checker has found, or an empty set unless its verdict is invalid. If
+     * the result names no anomaly, the checker's own name stands in.
+     *
+     * @param entry the checker's result in a {@code results.edn}, written by Jepsen or by the bench
      */
     public static Set<String> namesIn(String checker, EdnMap entry) {
         Set<String> names = new TreeSet<>();
         if (Status.of(entry) == Status.INVALID) {
-            entry.names().forEach(field -> names.addAll(names(field, entry.get(field))));
+            entry.names().forEach(field -> names.addAll(namesInField(field, entry.get(field))));
             if (names.isEmpty()) {
                 names.add(checker);
             }
@@ -136,12 +165,12 @@ public record Anomaly(String name, String noun, String inWords, String meaning, 
         return names;
     }
 
-    private static Set<String> names(String field, Object value) {
+    private static Set<String> namesInField(String field, Object value) {
         return switch (value) {
-            case Collection<?> types when LISTS.contains(field) ->
+            case Collection<?> types when LIST_FIELDS.contains(field) ->
                     types.stream().map(type -> ((Keyword) type).name()).collect(Collectors.toSet());
             case Collection<?> errors when field.equals("errors") && !errors.isEmpty() -> Set.of(field);
-            case Number count when COUNTS.contains(field) && count.longValue() > 0 ->
+            case Number count when COUNT_FIELDS.contains(field) && count.longValue() > 0 ->
                     Set.of(field.replace("-count", ""));
             case null, default -> Set.of();
         };

@@ -10,167 +10,138 @@ import bench.history.OpError;
 import bench.history.format.Json;
 
 /**
- * Notices that nodes do not keep what they should, or keep more. Maelstrom takes a read that fails for one that says
- * nothing, and does not ask where the elements of a set come from.
+ * Finds nodes that lose data which clients wrote, or that return data which no client wrote.
+ *
+ * <p>Upstream Maelstrom misses both. It ignores a read that fails, even with "key does not exist", and it does not ask
+ * where the elements of a set come from.
  */
 public final class DurabilityChecker {
-
-    /** A right node in a short run may miss a value a few times, such as while it waits for another node. */
-    private static final int FEWEST_MISSES = 5;
 
     private DurabilityChecker() {}
 
     /**
-     * Finds keys of registers that were written, and gone later; nothing in a workload deletes a key.
+     * Proof that a key has disappeared.
      *
-     * @param readsProve whether a value that was read shows that, too. Its write may have timed out
+     * @param witness the completion of an operation that shows that the key existed
+     * @param miss    the completion of an operation that began later, and did not find the key
+     */
+    private record Disappearance(Object key, Op witness, Op miss) {
+
+        String describe(Violation.Clients clients) {
+            String verb = witness.f().equals("read") ? "read" : "wrote";
+            String existed = "%s %s it at %s".formatted(clients.of(witness), verb, Times.seconds(witness.time()));
+            String missed = "%s did not find it at %s".formatted(clients.of(miss), Times.seconds(miss.time()));
+            return "Key %s must exist: %s, and %s.".formatted(Json.write(key), existed, missed);
+        }
+    }
+
+    /**
+     * Finds a register that existed, and was missing later. That is always a bug, because no workload deletes a key.
+     *
+     * @param readsProve whether a successful read proves that a key exists, as an acknowledged write does. This matters
+     *                   if the write has timed out
      */
     public static Optional<Violation> forgotten(History history, boolean readsProve) {
-        Map<Object, Op> written = new HashMap<>();
-        Map<Op, Op> begun = new HashMap<>(); // for an operation that is under way, the last write before it
-        Map<Object, List<Op>> gone = new LinkedHashMap<>();
-        history.clientOps()
-                .filter(op -> RegisterCall.isOne(history.invocationOf(op)))
-                .forEach(op -> {
-                    Object key = RegisterCall.of(history.invocationOf(op)).key();
-                    if (op.isInvoke()) {
-                        begun.put(op, written.get(key));
-                        return;
-                    }
-                    Op before = begun.remove(history.invocationOf(op));
-                    if (before != null && foundNothing(op)) {
-                        gone.putIfAbsent(key, List.of(before, op));
-                    } else if (op.isOk() && !op.f().equals("read")) {
-                        written.put(key, op);
-                    } else if (readsProve && op.isOk() && !foundNothing(op)) {
-                        written.putIfAbsent(key, op);
-                    }
-                });
-        return gone.entrySet().stream()
-                .findFirst()
-                .map(first ->
-                        new Violation(
-                                "forgotten-key",
-                                List.of(first.getKey()),
-                                first.getValue(),
-                                clients ->
-                                        List.of(
-                                                "Key %s must exist: %s %s it at %s, and %s did not find it at %s."
-                                                        .formatted(
-                                                                Json.write(first.getKey()),
-                                                                clients.of(first.getValue().getFirst()),
-                                                                first.getValue().getFirst().f().equals("read")
-                                                                        ? "read"
-                                                                        : "wrote",
-                                                                Times.seconds(first.getValue().getFirst().time()),
-                                                                clients.of(first.getValue().getLast()),
-                                                                Times.seconds(first.getValue().getLast().time()))),
-                                Violation.Others.after(List.copyOf(gone.keySet()), "key")));
+        SequencedMap<Object, Disappearance> byKey = disappearances(history, readsProve);
+        if (byKey.isEmpty()) {
+            return Optional.empty();
+        }
+
+        Disappearance first = byKey.firstEntry().getValue();
+        List<Op> operations = List.of(first.witness, first.miss);
+        Violation.Proof proof = clients -> List.of(first.describe(clients));
+        Violation.Others otherKeys = Violation.Others.after(List.copyOf(byKey.keySet()), "key");
+        return Optional.of(new Violation("forgotten-key", List.of(first.key), operations, proof, otherKeys));
     }
 
+    /** Returns the first disappearance of each key, in the order of the history. */
+    private static SequencedMap<Object, Disappearance> disappearances(History history, boolean readsProve) {
+        Map<Object, Op> witnessByKey = new HashMap<>();
+        // For each invocation in flight, its key's witness when it began, or null if there was none yet.
+        Map<Op, Op> witnessByInvocation = new HashMap<>();
+        SequencedMap<Object, Disappearance> disappearances = new LinkedHashMap<>();
+
+        for (Op op : history.clientOps().toList()) {
+            Op invocation = history.invocationOf(op);
+            if (!RegisterCall.isOne(invocation)) {
+                continue;
+            }
+            Object key = RegisterCall.of(invocation).key();
+            if (op.isInvoke()) {
+                witnessByInvocation.put(op, witnessByKey.get(key));
+                continue;
+            }
+
+            Op witness = witnessByInvocation.remove(invocation);
+            if (witness != null && foundNothing(op)) {
+                disappearances.putIfAbsent(key, new Disappearance(key, witness, op));
+            } else if (op.isOk() && !op.f().equals("read")) {
+                witnessByKey.put(key, op);
+            } else if (readsProve && op.isOk() && !foundNothing(op)) {
+                witnessByKey.putIfAbsent(key, op);
+            }
+        }
+        return disappearances;
+    }
+
+    /** Whether an operation on a register got the error "key does not exist", or read null. */
     private static boolean foundNothing(Op end) {
-        return end.error() instanceof OpError.Reply(int code, _) && code == RegisterCall.NO_SUCH_KEY
-                || end.isOk() && end.f().equals("read") && RegisterCall.of(end).found() == null;
+        if (end.error() instanceof OpError.Reply(int code, _) && code == RegisterCall.NO_SUCH_KEY) {
+            return true;
+        }
+        return end.isOk() && end.f().equals("read") && RegisterCall.of(end).found() == null;
     }
 
-    /** A value that no client wrote. If there are more values than clients wrote, that points to an earlier run. */
+    /**
+     * Finds a read of a value that no client wrote. If there is one, and {@link #leftOver} applies too, returns that
+     * violation instead, because it points to the cause: data of an earlier run.
+     */
     public static Optional<Violation> unwritten(History history, KeyAccess.Reader accesses) {
-        return ReadChecker.unwrittenValue(history, accesses).map(found -> leftOver(history, accesses).orElse(found));
+        Optional<Violation> unwritten = ReadChecker.unwrittenValue(history, accesses);
+        if (unwritten.isEmpty()) {
+            return Optional.empty();
+        }
+        Optional<Violation> leftOver = leftOver(history, accesses);
+        return leftOver.isPresent() ? leftOver : unwritten;
     }
 
-    /** Finds the first read of more than clients had written until then. */
+    /**
+     * Finds the first read that returned more values than clients had begun to write to its key. Such values are
+     * usually left over from an earlier run.
+     */
     public static Optional<Violation> leftOver(History history, KeyAccess.Reader accesses) {
-        Map<Object, Integer> begun = new HashMap<>();
-        for (Op op : history.clientOps().filter(each -> each.isInvoke() || each.isOk()).toList()) {
+        Map<Object, Integer> writesByKey = new HashMap<>();
+        List<Op> invocationsAndSuccesses = history.clientOps().filter(op -> op.isInvoke() || op.isOk()).toList();
+        for (Op op : invocationsAndSuccesses) {
             for (KeyAccess access : accesses.of(op)) {
                 if (op.isInvoke() && access.isWrite()) {
-                    begun.merge(access.key(), 1, Integer::sum);
-                } else if (op.isOk() && !access.isWrite() && access.hasMoreThan(begun.getOrDefault(access.key(), 0))) {
-                    return Optional.of(leftOver(op, access, begun.getOrDefault(access.key(), 0)));
+                    writesByKey.merge(access.key(), 1, Integer::sum);
+                } else if (op.isOk() && !access.isWrite()) {
+                    int writes = writesByKey.getOrDefault(access.key(), 0);
+                    if (access.hasMoreThan(writes)) {
+                        return Optional.of(leftOverViolation(op, access, writes));
+                    }
                 }
             }
         }
         return Optional.empty();
     }
 
-    private static Violation leftOver(Op op, KeyAccess access, int begun) {
-        return new Violation(
-                "left-over",
-                List.of(access.key(), access.value()),
-                List.of(op),
-                clients ->
-                        List.of(
-                                "%s read %s%s at %s, but until then clients had written %s there."
-                                        .formatted(
-                                                clients.of(op),
-                                                access.value() instanceof Collection<?> items
-                                                        ? Nouns.count(items.size(), "value")
-                                                        : Json.write(access.value()),
-                                                access.key().equals(KeyAccess.ONLY_KEY)
-                                                        ? ""
-                                                        : " from key " + Json.write(access.key()),
-                                                Times.seconds(op.time()),
-                                                begun == 0 ? "nothing" : "only " + begun)));
+    private static Violation leftOverViolation(Op read, KeyAccess access, int writes) {
+        Violation.Proof proof = clients -> List.of(describeLeftOver(clients, read, access, writes));
+        return new Violation("left-over", List.of(access.key(), access.value()), List.of(read), proof);
     }
 
-    /**
-     * Finds that no transaction ever read what another one wrote. Maelstrom finds such a run valid under weak models,
-     * because nobody ever saw a wrong value. Yet a store that stores nothing looks just like this.
-     */
+    private static String describeLeftOver(Violation.Clients clients, Op read, KeyAccess access, int writes) {
+        Object value = access.value();
+        String found = value instanceof Collection<?> items ? Nouns.count(items.size(), "value") : Json.write(value);
+        String written = writes == 0 ? "nothing" : "only " + writes;
+        return "%s read %s%s at %s, but until then clients had written %s there."
+                .formatted(clients.of(read), found, access.fromKeyClause(), Times.seconds(read.time()), written);
+    }
+
+    /** Finds that no transaction ever read what another one wrote; see {@link EmptyStoreChecker}. */
     public static Optional<Violation> nothingRead(History history, KeyAccess.Reader accesses) {
-        Predicate<KeyAccess> wasRequested = requestedIn(history, accesses);
-        Map<List<Object>, Integer> written = new HashMap<>(); // by process and key, when a write was first acknowledged
-        int writes = 0;
-        List<Op> misses = new ArrayList<>();
-        boolean ownWritesRead = false;
-        boolean othersRead = false;
-        for (Op begin : history.invocations().toList()) {
-            Op end = history.completionOf(begin);
-            Set<Object> own = new HashSet<>();
-            for (KeyAccess access : end.isOk() ? accesses.of(end) : List.<KeyAccess>of()) {
-                boolean isEmpty =
-                        switch (access.value()) {
-                            case null -> true;
-                            case List<?> list -> list.isEmpty();
-                            case Object value -> !wasRequested.test(new KeyAccess(access.key(), value, true));
-                        };
-                othersRead |= isEmpty && access.value() != null && !(access.value() instanceof List<?>);
-                if (access.isWrite()) {
-                    own.add(access.key());
-                    writes++;
-                } else if (own.contains(access.key())) {
-                    ownWritesRead |= !isEmpty;
-                } else if (!isEmpty) {
-                    return Optional.empty();
-                } else if (written.getOrDefault(Arrays.asList(begin.process(), access.key()), Integer.MAX_VALUE)
-                        < begin.index()) {
-                    misses.add(end);
-                }
-            }
-            own.forEach(key -> written.putIfAbsent(Arrays.asList(begin.process(), key), end.index()));
-        }
-        String claim =
-                "No read ever returned a value%s, though %s acknowledged."
-                        .formatted(
-                                ownWritesRead
-                                        ? " from an earlier transaction"
-                                        : othersRead ? " that a client had written" : "",
-                                Nouns.count(writes, "write") + (writes == 1 ? " was" : " were"));
-        return misses.size() < FEWEST_MISSES
-                ? Optional.empty()
-                : Optional.of(
-                        new Violation("nothing-read", List.of(), List.of(misses.getFirst()), _ -> List.of(claim)));
-    }
-
-    /** Whether any client asked for an access. It reads no more of the history than its answers need. */
-    private static Predicate<KeyAccess> requestedIn(History history, KeyAccess.Reader accesses) {
-        Set<KeyAccess> requested = new HashSet<>();
-        Iterator<Op> unread = history.invocations().iterator();
-        return access -> {
-            while (!requested.contains(access) && unread.hasNext()) {
-                requested.addAll(accesses.of(unread.next()));
-            }
-            return requested.contains(access);
-        };
+        return new EmptyStoreChecker(history, accesses).check();
     }
 }

@@ -7,101 +7,83 @@ import bench.history.OpError;
 import bench.history.format.Json;
 
 /**
- * Compares answers with those that a scenario expects. The value of such an operation is a {@link RequestExpectation}.
+ * Checks that the requests which a scenario spells out in JSON get the answers that the scenario expects, as in
+ * {@code n0 {"type":"read"} -> {"type":"read_ok","value":[]}}. In the history, the invocation of such a request has a
+ * {@link RequestExpectation} as its value.
  */
 public record ExpectedReplyChecker() implements Checker {
 
+    private static final String NOTHING_EXPECTED =
+            "The scenario does not say which answer to expect, as in: "
+                    + "n0 {\"type\":\"read\"} -> {\"type\":\"read_ok\",\"value\":[]}";
+
     @Override
     public Verdict check(History history) {
-        List<Op> requests = requests(history).filter(op -> !question(op).expected().isEmpty()).toList();
-        if (requests.isEmpty()) {
-            return Verdict.unknown(
-                    Map.of(),
-                    "The scenario does not say which answer to expect, as in: "
-                            + "n0 {\"type\":\"read\"} -> {\"type\":\"read_ok\",\"value\":[]}");
+        List<Op> checkable = requests(history).stream().filter(op -> !expectationOf(op).expected().isEmpty()).toList();
+        if (checkable.isEmpty()) {
+            return Verdict.unknown(Map.of(), NOTHING_EXPECTED);
         }
-        List<Op> wrong = requests.stream().filter(op -> !isExpected(history, op, question(op).isInAnyOrder())).toList();
-        return Verdict.of(
-                Map.of(),
-                wrong.isEmpty()
-                        ? List.of()
-                        : List.of(
-                                new Violation(
-                                        "unexpected-answer",
-                                        List.of(),
-                                        List.of(history.completionOf(wrong.getFirst())),
-                                        clients -> lines(history, wrong.getFirst(), clients),
-                                        Violation.Others.after(
-                                                wrong.stream().map(op -> question(op).body()).toList(), "request"))));
+
+        List<Op> failed = new ArrayList<>();
+        for (Op request : checkable) {
+            ReplyMatcher matcher = new ReplyMatcher(expectationOf(request).isInAnyOrder());
+            if (!gotExpectedAnswer(history, request, matcher)) {
+                failed.add(request);
+            }
+        }
+        List<Violation> violations = failed.isEmpty() ? List.of() : List.of(violation(history, failed));
+        return Verdict.of(Map.of(), violations);
     }
 
-    private static Stream<Op> requests(History history) {
-        return history.invocations().filter(op -> op.f().equals(RequestExpectation.REQUEST));
+    private static List<Op> requests(History history) {
+        return history.invocations().filter(op -> op.f().equals(RequestExpectation.REQUEST)).toList();
     }
 
-    private static RequestExpectation question(Op request) {
+    private static RequestExpectation expectationOf(Op request) {
         return RequestExpectation.of(request.value());
     }
 
-    private static List<String> lines(History history, Op request, Violation.Clients clients) {
-        RequestExpectation question = question(request);
-        Op end = history.completionOf(request);
-        Object answer = end.error() instanceof OpError.Reply ? clients.errorReply(end) : answer(history, request);
-        List<String> lines =
-                new ArrayList<>(
-                        List.of(
-                                "%s asked %s, and got %s."
-                                        .formatted(
-                                                clients.at(request),
-                                                Json.write(question.body()),
-                                                answer == null ? "no answer" : Json.write(answer))));
-        if (!question.expectsTheSame()) {
-            lines.add(
-                    "The scenario expects %s."
-                            .formatted(
-                                    question.expected().stream().map(Json::write).collect(Collectors.joining(" or "))));
-        } else {
-            lines.add(
-                    "The scenario expects the same answer everywhere"
-                            + likeWhich(history, question)
-                                    .map(other ->
-                                            ", and %s got %s."
-                                                    .formatted(clients.at(other), Json.write(answer(history, other))))
-                                    .orElse(", and no error."));
+    private static boolean gotExpectedAnswer(History history, Op request, ReplyMatcher matcher) {
+        RequestExpectation expectation = expectationOf(request);
+        Object answer = answerTo(history, request);
+        if (!expectation.expectsTheSame()) {
+            return expectation.expected().stream().anyMatch(expected -> matcher.matches(expected, answer));
         }
-        if (isExpected(history, request, true)) {
-            lines.add("Only the order differs. If it does not matter, end the scenario line with: in any order");
+
+        Optional<Op> reference = referenceRequest(history, expectation.body());
+        if (reference.isEmpty()) {
+            return false;
         }
-        return lines;
+        // A match allows extra fields, so equality needs a match in both directions.
+        Object referenceAnswer = answerTo(history, reference.get());
+        return matcher.matches(referenceAnswer, answer) && matcher.matches(answer, referenceAnswer);
     }
 
-    private static boolean isExpected(History history, Op request, boolean isInAnyOrder) {
-        RequestExpectation question = question(request);
-        Object answer = answer(history, request);
-        return question.expectsTheSame()
-                ? likeWhich(history, question)
-                        .map(first -> answer(history, first))
-                        .filter(first -> matches(first, answer, isInAnyOrder) && matches(answer, first, isInAnyOrder))
-                        .isPresent()
-                : question.expected().stream().anyMatch(each -> matches(each, answer, isInAnyOrder));
+    /**
+     * Among the requests with this body that must all get the same answer, returns the first whose answer is not an
+     * error. The others are compared with it.
+     */
+    private static Optional<Op> referenceRequest(History history, Object body) {
+        for (Op request : requests(history)) {
+            RequestExpectation expectation = expectationOf(request);
+            boolean isInGroup = expectation.expectsTheSame() && expectation.body().equals(body);
+            if (isInGroup && isSuccess(answerTo(history, request))) {
+                return Optional.of(request);
+            }
+        }
+        return Optional.empty();
     }
 
-    /** Of the steps that must all get the same answer to this request, the first whose answer is no error. */
-    private static Optional<Op> likeWhich(History history, RequestExpectation question) {
-        return requests(history)
-                .filter(op ->
-                        question(op).expectsTheSame()
-                                && question(op).body().equals(question.body())
-                                && answer(history, op) instanceof Map<?, ?> answer
-                                && !"error".equals(answer.get("type")))
-                .findFirst();
+    private static boolean isSuccess(Object answer) {
+        return answer instanceof Map<?, ?> body && !"error".equals(body.get("type"));
     }
 
-    /** The body of the answer, as far as the history has it; null if there was none. */
-    private static Object answer(History history, Op request) {
+    /** Returns the body of the answer, or null if there was none. Of an error, the history has only code and text. */
+    private static Object answerTo(History history, Op request) {
         Op end = history.completionOf(request);
         if (end.error() instanceof OpError.Reply(int code, String text)) {
-            Map<String, Object> body = new LinkedHashMap<>(Map.of("type", "error"));
+            Map<String, Object> body = new LinkedHashMap<>();
+            body.put("type", "error");
             body.put("code", code);
             body.put("text", text);
             return body;
@@ -109,39 +91,42 @@ public record ExpectedReplyChecker() implements Checker {
         return end.isOk() ? end.value() : null;
     }
 
-    /** Whether a value has all that is expected. An object may have more fields. */
-    private static boolean matches(Object expected, Object actual, boolean inAnyOrder) {
-        return switch (expected) {
-            case Map<?, ?> fields ->
-                    actual instanceof Map<?, ?> map
-                            && fields.entrySet().stream()
-                                    .allMatch(field ->
-                                            map.containsKey(field.getKey())
-                                                    && matches(field.getValue(), map.get(field.getKey()), inAnyOrder));
-            case List<?> items ->
-                    actual instanceof List<?> list
-                            && items.size() == list.size()
-                            && (inAnyOrder
-                                    ? matchesSome(items, list)
-                                    : IntStream.range(0, items.size())
-                                            .allMatch(i -> matches(items.get(i), list.get(i), false)));
-            case Number number ->
-                    actual instanceof Number other
-                            && new BigDecimal(number.toString()).compareTo(new BigDecimal(other.toString())) == 0;
-            case null, default -> Objects.equals(expected, actual);
-        };
+    /** Returns a violation that explains the first of the failed requests, and counts the others. */
+    private static Violation violation(History history, List<Op> failed) {
+        Op first = failed.getFirst();
+        List<Object> bodies = failed.stream().map(request -> expectationOf(request).body()).toList();
+        Violation.Proof proof = clients -> explain(history, first, clients);
+        Violation.Others others = Violation.Others.after(bodies, "request");
+        return new Violation("unexpected-answer", List.of(), List.of(history.completionOf(first)), proof, others);
     }
 
-    private static boolean matchesSome(List<?> items, List<?> list) {
-        List<Object> left = new ArrayList<>(list);
-        for (Object item : items) {
-            OptionalInt same =
-                    IntStream.range(0, left.size()).filter(i -> matches(item, left.get(i), true)).findFirst();
-            if (same.isEmpty()) {
-                return false;
-            }
-            left.remove(same.getAsInt());
+    private static List<String> explain(History history, Op request, Violation.Clients clients) {
+        RequestExpectation expectation = expectationOf(request);
+        Op end = history.completionOf(request);
+        Object answer = end.error() instanceof OpError.Reply ? clients.errorReply(end) : answerTo(history, request);
+        String got = answer == null ? "no answer" : Json.write(answer);
+
+        List<String> lines = new ArrayList<>();
+        lines.add("%s asked %s, and got %s.".formatted(clients.at(request), Json.write(expectation.body()), got));
+        lines.add(describeExpectation(history, expectation, clients));
+        if (gotExpectedAnswer(history, request, ReplyMatcher.IN_ANY_ORDER)) {
+            lines.add("Only the order differs. If it does not matter, end the scenario line with: in any order");
         }
-        return true;
+        return lines;
+    }
+
+    private static String describeExpectation(
+            History history, RequestExpectation expectation, Violation.Clients clients) {
+        if (!expectation.expectsTheSame()) {
+            String alternatives = expectation.expected().stream().map(Json::write).collect(Collectors.joining(" or "));
+            return "The scenario expects %s.".formatted(alternatives);
+        }
+
+        Optional<Op> reference = referenceRequest(history, expectation.body());
+        if (reference.isEmpty()) {
+            return "The scenario expects the same answer everywhere, and no error.";
+        }
+        return "The scenario expects the same answer everywhere, and %s got %s."
+                .formatted(clients.at(reference.get()), Json.write(answerTo(history, reference.get())));
     }
 }

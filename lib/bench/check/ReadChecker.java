@@ -6,90 +6,115 @@ import bench.history.Op;
 import bench.history.format.Json;
 
 /**
- * Finds reads that no delay can explain. Upstream Maelstrom checks only the final reads of a
- * counter, and only which elements a set has, not how often.
+ * Finds reads whose results are wrong, however stale the node may be. Upstream Maelstrom misses these: it checks only
+ * the final reads of a counter, and only which elements a set has, not how often they occur.
  */
 public final class ReadChecker {
 
     private ReadChecker() {}
 
+    /** A read of a counter whose total is outside the range from {@code lowest} to {@code highest}. */
+    private record ImpossibleRead(Op read, long total, long lowest, long highest) {
+
+        String describe(Violation.Clients clients) {
+            String bound = total < lowest ? "at least " + lowest : "at most " + highest;
+            return "%s read %d, but any sum of the additions so far is %s.".formatted(clients.at(read), total, bound);
+        }
+    }
+
     /**
-     * Finds a read of a counter that is outside the range of all sums of the additions that had begun. There is none to
-     * report if a final read is outside, too, because then the verdict says it.
+     * Finds a read of a counter that is lower or higher than any sum of the additions that had begun. Returns empty if
+     * a final read is out of range, because the workload's own checker then reports the bug.
      */
     public static Optional<Violation> impossibleTotal(History history) {
         long lowest = 0;
         long highest = 0;
-        List<Violation> found = new ArrayList<>();
+        List<ImpossibleRead> impossible = new ArrayList<>();
         for (Op op : history.clientOps().toList()) {
-            if (op.isInvoke() && op.f().equals("add") && op.value() instanceof Long delta) {
+            boolean beginsAddition = op.isInvoke() && op.f().equals("add");
+            if (beginsAddition && op.value() instanceof Long delta) {
                 lowest += Math.min(delta, 0);
                 highest += Math.max(delta, 0);
-            } else if (isRead(op) && op.value() instanceof Long total && (total < lowest || total > highest)) {
-                if (op.isFinal()) {
-                    return Optional.empty();
+            } else if (isSuccessfulRead(op) && op.value() instanceof Long total) {
+                if (total < lowest || total > highest) {
+                    impossible.add(new ImpossibleRead(op, total, lowest, highest));
                 }
-                String bound = total < lowest ? "at least " + lowest : "at most " + highest;
-                found.add(
-                        new Violation(
-                                "impossible-total",
-                                List.of(),
-                                List.of(op),
-                                clients ->
-                                        List.of(
-                                                "%s read %d, but any sum of the additions so far is %s."
-                                                        .formatted(clients.at(op), total, bound))));
             }
         }
-        return found.stream()
-                .findFirst()
-                .map(first ->
-                        new Violation(
-                                first.anomaly(),
-                                first.values(),
-                                first.operations(),
-                                first.proof(),
-                                new Violation.Others(found.size() - 1, "read", List.of())));
+
+        boolean includesFinalRead = impossible.stream().map(ImpossibleRead::read).anyMatch(Op::isFinal);
+        if (impossible.isEmpty() || includesFinalRead) {
+            return Optional.empty();
+        }
+        ImpossibleRead first = impossible.getFirst();
+        Violation.Proof proof = clients -> List.of(first.describe(clients));
+        Violation.Others others = new Violation.Others(impossible.size() - 1, "read", List.of());
+        return Optional.of(new Violation("impossible-total", List.of(), List.of(first.read), proof, others));
     }
 
     /**
-     * Finds an element that a read of a set has more often than clients added it. Sets only grow, so the last read of
-     * each process is enough.
+     * Finds an element that occurs more often in a read of a set than clients added it. Sets only grow, so checking the
+     * last read of each process is enough.
      */
     public static Optional<Violation> repeatedElement(History history) {
-        Map<Object, Integer> added = new HashMap<>();
-        Map<Integer, Op> lastReads = new TreeMap<>();
-        history.clientOps()
-                .forEach(op -> {
-                    if (op.isInvoke() && (op.f().equals("add") || op.f().equals("broadcast"))) {
-                        added.merge(op.value(), 1, Integer::sum);
-                    } else if (isRead(op)) {
-                        lastReads.put(op.process(), op);
-                    }
-                });
-        for (Op read : lastReads.values()) {
-            Map<Object, Integer> seen = new HashMap<>();
+        Map<Object, Integer> timesAdded = new HashMap<>();
+        Map<Integer, Op> lastReadByProcess = new TreeMap<>();
+        for (Op op : history.clientOps().toList()) {
+            boolean isAddition = op.f().equals("add") || op.f().equals("broadcast");
+            if (op.isInvoke() && isAddition) {
+                timesAdded.merge(op.value(), 1, Integer::sum);
+            } else if (isSuccessfulRead(op)) {
+                lastReadByProcess.put(op.process(), op);
+            }
+        }
+
+        for (Op read : lastReadByProcess.values()) {
+            Map<Object, Integer> timesSeen = new HashMap<>();
             for (Object element : read.elements()) {
-                if (added.containsKey(element) && seen.merge(element, 1, Integer::sum) > added.get(element)) {
-                    return Optional.of(repeated(read, element, added.get(element)));
+                Integer added = timesAdded.get(element);
+                if (added == null) {
+                    continue; // unwrittenValue reports elements that nobody added
+                }
+                int seen = timesSeen.merge(element, 1, Integer::sum);
+                if (seen > added) {
+                    Violation.Proof proof = clients -> List.of(describeRepetition(clients, read, element, added));
+                    return Optional.of(new Violation("repeated-element", List.of(element), List.of(read), proof));
                 }
             }
         }
         return Optional.empty();
     }
 
-    /** Finds the first read of a value that no client had begun to write to that key. It does not suit counters. */
+    private static String describeRepetition(Violation.Clients clients, Op read, Object element, int added) {
+        int seen = Collections.frequency(read.elements(), element);
+        return "%s read the value %s %s, but clients sent it %s."
+                .formatted(clients.at(read), Json.write(element), times(seen), times(added));
+    }
+
+    private static String times(int count) {
+        return switch (count) {
+            case 1 -> "once";
+            case 2 -> "twice";
+            default -> count + " times";
+        };
+    }
+
+    /**
+     * Finds the first read of a value that no client had begun to write to that key. Do not use this for a counter,
+     * whose reads are sums of what was written.
+     */
     public static Optional<Violation> unwrittenValue(History history, KeyAccess.Reader accesses) {
-        Map<Object, Set<Object>> written = new HashMap<>();
-        for (Op op : history.clientOps().filter(each -> each.isInvoke() || each.isOk()).toList()) {
+        Map<Object, Set<Object>> writtenByKey = new HashMap<>();
+        List<Op> invocationsAndSuccesses = history.clientOps().filter(op -> op.isInvoke() || op.isOk()).toList();
+        for (Op op : invocationsAndSuccesses) {
             for (KeyAccess access : accesses.of(op)) {
-                Set<Object> known = written.computeIfAbsent(access.key(), _ -> new HashSet<>());
+                Set<Object> written = writtenByKey.computeIfAbsent(access.key(), _ -> new HashSet<>());
                 if (op.isInvoke() && access.isWrite()) {
-                    known.add(access.value());
-                } else if (op.isOk() && !access.isWrite() && access.value() != null) {
-                    for (Object value : access.value() instanceof List<?> all ? all : List.of(access.value())) {
-                        if (!known.contains(value)) {
-                            return Optional.of(unwritten(op, access, value, Phrases.lookalike(value, known)));
+                    written.add(access.value());
+                } else if (op.isOk() && !access.isWrite()) {
+                    for (Object value : valuesRead(access)) {
+                        if (!written.contains(value)) {
+                            return Optional.of(unwrittenViolation(op, access, value, written));
                         }
                     }
                 }
@@ -98,43 +123,27 @@ public final class ReadChecker {
         return Optional.empty();
     }
 
-    private static Violation unwritten(Op read, KeyAccess access, Object value, Object lookalike) {
-        return new Violation(
-                "left-over",
-                Arrays.asList(access.key(), access.value()),
-                List.of(read),
-                clients ->
-                        List.of(
-                                "%s read %s%s, which no client had written%s."
-                                        .formatted(
-                                                clients.at(read),
-                                                Phrases.brief(value),
-                                                KeyAccess.ONLY_KEY.equals(access.key())
-                                                        ? ""
-                                                        : " from key " + Json.write(access.key()),
-                                                Phrases.difference(lookalike, value))));
+    private static List<?> valuesRead(KeyAccess read) {
+        return switch (read.value()) {
+            case null -> List.of();
+            case List<?> values -> values;
+            case Object value -> List.of(value);
+        };
     }
 
-    private static Violation repeated(Op read, Object element, int added) {
-        return new Violation(
-                "repeated-element",
-                List.of(element),
-                List.of(read),
-                clients ->
-                        List.of(
-                                "%s read the value %s %s, but clients sent it %s."
-                                        .formatted(
-                                                clients.at(read),
-                                                Json.write(element),
-                                                times(Collections.frequency(read.elements(), element)),
-                                                times(added))));
+    private static Violation unwrittenViolation(Op read, KeyAccess access, Object value, Set<Object> written) {
+        Object lookalike = Phrases.lookalike(value, written);
+        Violation.Proof proof = clients -> List.of(describeUnwritten(clients.at(read), access, value, lookalike));
+        return new Violation("left-over", Arrays.asList(access.key(), access.value()), List.of(read), proof);
     }
 
-    private static String times(int count) {
-        return count == 1 ? "once" : count == 2 ? "twice" : count + " times";
+    /** @param lookalike a written value that differs only in its type, as 1 does from "1"; null if there is none */
+    private static String describeUnwritten(String reader, KeyAccess access, Object value, Object lookalike) {
+        return "%s read %s%s, which no client had written%s."
+                .formatted(reader, Phrases.brief(value), access.fromKeyClause(), Phrases.difference(lookalike, value));
     }
 
-    private static boolean isRead(Op op) {
+    private static boolean isSuccessfulRead(Op op) {
         return op.isOk() && op.f().equals("read");
     }
 }

@@ -5,31 +5,31 @@ import module java.base;
 /**
  * A request that a scenario spells out in JSON, with the answers that it expects.
  *
- * @param expected     the answers of which one must come; none if any will do
- * @param isInAnyOrder whether lists in them may have another order
+ * @param body         the body of the request
+ * @param expected     the acceptable answers, or {@link #SAME}; empty if any answer will do
+ * @param isInAnyOrder whether the lists in an answer may have their items in any order
  */
 public record RequestExpectation(Object body, List<?> expected, boolean isInAnyOrder) {
 
-    /** What such an operation is called in a history. */
+    /** The name ({@code f}) of such an operation in a history. */
     public static final String REQUEST = "request";
 
-    /** Stands in place of an expected answer: all steps with this request must get the same one, and no error. */
+    /** A placeholder for an answer: all steps that send this request must get the same answer, and not an error. */
     public static final String SAME = "same";
 
+    // The keys of the map that stands for an expectation in a history.
     private static final String BODY = "body";
     private static final String EXPECTED = "expected";
     private static final String IN_ANY_ORDER = "in-any-order";
 
-    /** Reads the value of an invocation. */
+    /** Parses the value of an invocation. This is the inverse of {@link #value}. */
     public static RequestExpectation of(Object value) {
-        Map<?, ?> parts = (Map<?, ?>) value;
-        return new RequestExpectation(
-                parts.get(BODY),
-                parts.get(EXPECTED) instanceof List<?> answers ? answers : List.of(),
-                parts.containsKey(IN_ANY_ORDER));
+        Map<?, ?> fields = (Map<?, ?>) value;
+        List<?> expected = fields.get(EXPECTED) instanceof List<?> answers ? answers : List.of();
+        return new RequestExpectation(fields.get(BODY), expected, fields.containsKey(IN_ANY_ORDER));
     }
 
-    /** The same in the notation of the history. */
+    /** Returns this expectation as the value of an invocation in a history. */
     public Map<String, Object> value() {
         Map<String, Object> value = new LinkedHashMap<>(Map.of(BODY, body));
         if (!expected.isEmpty()) {

@@ -3,8 +3,8 @@ package bench.check;
 import module java.base;
 
 /**
- * What a level asks of a node beyond upstream Maelstrom's checkers. A violation fails a test that has the requirement,
- * and is a warning in any other.
+ * A property that a test can require of the nodes, in addition to what upstream Maelstrom checks. Levels and the option
+ * {@code --require} choose these. A violation fails a test that has the requirement, and is a warning in other tests.
  */
 public enum Requirement {
     LIVENESS("Without faults, and after recovery, the nodes serve every kind of request."),
@@ -18,27 +18,29 @@ public enum Requirement {
         this.rule = rule;
     }
 
-    /** The names that {@link #named} accepts. */
+    /** Returns the names that {@link #named} accepts. */
     public static List<String> names() {
         return Stream.of(values()).map(Requirement::toString).toList();
     }
 
+    /** Parses names such as {@code no-services}. Throws an {@link IllegalArgumentException} for an unknown name. */
     public static Set<Requirement> named(List<String> names) {
         return names.stream()
                 .map(name -> valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_')))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** The value of {@code --require}, such as {@code liveness,safety}. */
+    /** Formats requirements as the value of {@code --require}, such as {@code liveness,safety}. */
     public static String join(Set<Requirement> requirements) {
         return requirements.stream().sorted().map(Requirement::toString).collect(Collectors.joining(","));
     }
 
-    /** One sentence for the user. */
+    /** Returns a sentence that states this requirement for the user. */
     public String rule() {
         return rule;
     }
 
+    /** Returns the name on the command line, such as {@code no-services}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

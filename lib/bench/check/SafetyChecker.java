@@ -5,19 +5,28 @@ import bench.history.Event;
 import bench.history.History;
 import bench.history.Journal;
 
-/** Checks one run of a workload for {@link Requirement#SAFETY}. It first gets all events of that run. */
+/**
+ * Checks one run of a workload for {@link Requirement#SAFETY}: acknowledged writes become visible, and nothing is read
+ * that nobody wrote. As a {@link Journal}, the checker receives all events of the run before it is asked for a result.
+ */
 @FunctionalInterface
 public interface SafetyChecker extends Journal {
 
+    /** Finds nothing. For workloads to which the requirement does not apply. */
     SafetyChecker NONE = (_, _) -> List.of();
 
-    /** @param audited what the closing audit has found already */
+    /**
+     * Returns the violations in a finished run.
+     *
+     * @param audited the violations that are already known from the audit, the bench's own reads after the test
+     */
     List<Violation> violations(History history, List<Violation> audited);
 
-    /** Most checkers need only the history. */
+    /** Ignores the event, because most checkers need only the history. */
     @Override
     default void record(long nanos, Event event) {}
 
+    /** Adapts a check that needs only the history, and finds at most one violation. */
     static SafetyChecker of(Function<History, Optional<Violation>> check) {
         return (history, _) -> check.apply(history).stream().toList();
     }

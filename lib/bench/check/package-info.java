@@ -1,6 +1,9 @@
 /**
- * Checkers, which decide whether a history is correct. Each is a {@link Checker} and returns a {@link Verdict};
- * {@code anomalies.txt} describes what they can find. The checkers of echo, unique ids and counters are short, and
- * stand in their workloads. Uses {@code base} and {@code history}.
+ * The checkers, which decide whether the history of a run is correct. Begin with {@link Checker}, which returns a
+ * {@link Verdict} with a {@link Violation} for each kind of anomaly that it has found. {@code anomalies.txt} describes
+ * all these kinds.
+ *
+ * <p>The checkers for echo, unique ids and counters are short, so they are in the classes of their workloads. This
+ * package uses {@code base} and {@code history}.
  */
 package bench.check;
