@@ -8,16 +8,21 @@ import bench.history.OpError;
 import bench.history.format.Json;
 
 /**
- * Says why a read or a compare-and-set cannot have found its value. The reason is taken from all operations on the key,
- * because a trace shows more than the proof. A compare-and-set counts as a write of the value that it leaves.
+ * Explains why a read or a compare-and-set, the <i>observer</i>, cannot have found its value in a linearizable
+ * register: for example, the value had been overwritten, or nobody had begun to write it.
+ *
+ * <p>The reason is taken from all operations on the key, because a trace shows more than the proof. A compare-and-set
+ * counts as a write of the value that it leaves.
  */
 final class Contradiction {
 
     private final History history;
     private final Op observer;
+
+    /** The value that the observer found. */
     private final Object value;
 
-    /** The writes of the value that began in time and were not refused, in the order of their ends. */
+    /** The writes of the value that began before the observer ended and were not refused, ordered by their ends. */
     private final List<Op> sources;
 
     /** A write that began after all sources were acknowledged, and was acknowledged before the observer began. */
@@ -35,39 +40,56 @@ final class Contradiction {
         this.history = history;
         this.observer = observer;
         this.value = call(observer).found();
-        List<Op> writes =
-                ops.stream()
-                        .filter(op -> op.isInvoke() && op.index() < observer.index())
-                        .map(history::completionOf)
-                        .filter(end -> !end.equals(observer) && !call(end).isRead())
-                        .sorted(Comparator.comparingInt(Op::index))
-                        .toList();
-        List<Op> ofValue = writes.stream().filter(end -> Objects.equals(call(end).left(), value)).toList();
-        this.sources = ofValue.stream().filter(end -> !end.isFail()).toList();
-        this.overwrite =
-                writes.reversed().stream().filter(this::overwritesSources).max(Comparator.comparing(proof::contains));
-        this.refused =
-                ofValue.reversed().stream()
-                        .filter(Op::isFail)
-                        .filter(this::isSuspect)
-                        .min(Comparator.comparing(RegisterCall::isNegativeAnswer));
+
+        List<Op> writes = writesBegunInTime(ops);
+        List<Op> writesOfValue = writes.stream().filter(end -> Objects.equals(call(end).left(), value)).toList();
+        this.sources = writesOfValue.stream().filter(end -> !end.isFail()).toList();
+        this.overwrite = chooseOverwrite(writes, proof); // needs the sources
+        this.refused = chooseRefused(writesOfValue); // needs the sources and the overwrite
+    }
+
+    /** Returns the ends of all other writes that began before the observer ended, in the order of those ends. */
+    private List<Op> writesBegunInTime(List<Op> ops) {
+        return ops.stream()
+                .filter(op -> op.isInvoke() && op.index() < observer.index())
+                .map(history::completionOf)
+                .filter(end -> !end.equals(observer) && !call(end).isRead())
+                .sorted(Comparator.comparingInt(Op::index))
+                .toList();
+    }
+
+    /** Returns the latest write that overwrote all sources, preferring those that are part of the proof. */
+    private Optional<Op> chooseOverwrite(List<Op> writes, List<Op> proof) {
+        List<Op> latestFirst = writes.reversed().stream().filter(this::overwritesSources).toList();
+        return latestFirst.stream().max(Comparator.comparing(proof::contains));
     }
 
     private boolean overwritesSources(Op write) {
-        return write.isOk()
-                && precedes(write, observer)
-                && !sources.isEmpty()
-                && sources.stream().allMatch(source -> source.isOk() && precedes(source, write));
+        if (sources.isEmpty() || !write.isOk() || !precedes(write, observer)) {
+            return false;
+        }
+        return sources.stream().allMatch(source -> source.isOk() && precedes(source, write));
     }
 
-    /** Correct nodes refuse many writes. If the value has another source, only a recent error is worth naming. */
+    /** Returns the latest suspect refusal, preferring real errors to answers such as "precondition failed". */
+    private Optional<Op> chooseRefused(List<Op> writesOfValue) {
+        List<Op> latestFirst = writesOfValue.reversed().stream().filter(Op::isFail).filter(this::isSuspect).toList();
+        return latestFirst.stream().min(Comparator.comparing(RegisterCall::isNegativeAnswer));
+    }
+
+    /**
+     * Whether a refused write is worth naming. Correct nodes refuse many writes, so if the value has another source,
+     * only a real error counts, and only if it did not end before the overwrite began.
+     */
     private boolean isSuspect(Op refusal) {
-        return sources.isEmpty()
-                || overwrite.isPresent()
-                        && !precedes(refusal, overwrite.get())
-                        && !RegisterCall.isNegativeAnswer(refusal);
+        if (sources.isEmpty()) {
+            return true;
+        }
+        boolean isRecent = overwrite.isPresent() && !precedes(refusal, overwrite.get());
+        return isRecent && !RegisterCall.isNegativeAnswer(refusal);
     }
 
+    /** Whether one operation ended before the other began. */
     private boolean precedes(Op end, Op other) {
         return end.index() < history.invocationOf(other).index();
     }
@@ -76,16 +98,21 @@ final class Contradiction {
         return RegisterCall.of(history, history.invocationOf(op));
     }
 
-    /** The writes that the {@link #lines} name. */
+    /** Returns the writes that the {@link #lines} name. */
     Stream<Op> writes() {
-        return Stream.concat(refused.stream(), overwrite.stream().flatMap(end -> Stream.of(sources.getLast(), end)));
+        List<Op> named = new ArrayList<>();
+        refused.ifPresent(named::add);
+        if (overwrite.isPresent()) {
+            named.add(sources.getLast());
+            named.add(overwrite.get());
+        }
+        return named.stream();
     }
 
     List<String> lines(Clients clients) {
-        String claim =
-                "The %s %s found %s, but %s."
-                        .formatted(clients.areTraced() ? "marked" : "last", observer.f(), Json.write(value), reason());
-        return refused.map(end -> List.of(claim, refusal(end, clients))).orElse(List.of(claim));
+        String which = clients.areTraced() ? "marked" : "last";
+        String claim = "The %s %s found %s, but %s.".formatted(which, observer.f(), Json.write(value), reason());
+        return refused.isPresent() ? List.of(claim, describeRefusal(refused.get(), clients)) : List.of(claim);
     }
 
     private String reason() {
@@ -96,16 +123,16 @@ final class Contradiction {
         if (!sources.isEmpty() || value == null) { // a register begins with null, so that needs no write
             return "no order of the operations on its key explains that";
         }
-        String write = (value.equals(call(observer).left()) ? "other write of " : "write of ") + Json.write(value);
+        boolean observerWritesValue = value.equals(call(observer).left()); // as a cas from 3 to 3 does
+        String write = (observerWritesValue ? "other write of " : "write of ") + Json.write(value);
         return refused.isPresent() ? "every " + write + " that had begun was refused" : "no " + write + " had begun";
     }
 
-    private String refusal(Op end, Clients clients) {
+    private String describeRefusal(Op end, Clients clients) {
         String write = name(end) + " by " + clients.at(end);
         if (end.error() instanceof OpError.Reply(int code, _)) {
-            return ("Error %d promised that %s would never take effect. If it still can, reply with error 0, which "
-                            + "means that the outcome is unknown.")
-                    .formatted(code, write);
+            String promise = "Error %d promised that %s would never take effect.".formatted(code, write);
+            return promise + " If it still can, reply with error 0, which means that the outcome is unknown.";
         }
         return "Since %s failed, it must not take effect.".formatted(write);
     }

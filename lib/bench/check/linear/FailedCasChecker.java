@@ -8,8 +8,11 @@ import bench.history.OpError;
 import bench.history.format.Json;
 
 /**
- * Finds a compare-and-set that reported another value although the register certainly held the expected one. A check
- * of linearizability ignores failed operations.
+ * Finds a compare-and-set that failed with "precondition failed", although the register certainly held the expected
+ * value. The linearizability check cannot find this, because it ignores failed operations.
+ *
+ * <p>A register's value is certain after a <i>witness</i>: a successful operation that overlapped with no other. After
+ * an operation with an unknown outcome, a key has no more witnesses, because that operation may still take effect.
  */
 public final class FailedCasChecker {
 
@@ -17,51 +20,51 @@ public final class FailedCasChecker {
 
     private FailedCasChecker() {}
 
-    /** A value is certain after an operation that ran alone, unless an earlier one may still take effect. */
+    /** Returns the first wrong failure of a compare-and-set in a history of register operations. */
     public static Optional<Violation> in(History history) {
-        Map<Object, Op> witnesses = new HashMap<>();
+        Map<Object, Op> witnessByKey = new HashMap<>();
         Set<Object> uncertainKeys = new HashSet<>();
-        int open = 0;
+        int inFlight = 0;
         for (Op op : history.clientOps().toList()) {
-            open += op.isInvoke() ? 1 : -1;
             if (op.isInvoke()) {
+                inFlight++;
                 continue;
             }
-            RegisterCall call = RegisterCall.of(history.invocationOf(op));
-            Op witness = witnesses.remove(call.key());
-            boolean ranAlone = open == 0 && history.invocationOf(op).index() == op.index() - 1;
+            inFlight--;
+
+            Op invocation = history.invocationOf(op);
+            RegisterCall call = RegisterCall.of(invocation);
+            Op witness = witnessByKey.remove(call.key()); // a witness counts only for the next operation on its key
+            boolean ranAlone = inFlight == 0 && invocation.index() == op.index() - 1;
             if (op.isInfo()) {
                 uncertainKeys.add(call.key());
             } else if (ranAlone && op.isOk() && !uncertainKeys.contains(call.key())) {
-                witnesses.put(call.key(), op);
-            } else if (ranAlone && witness != null && isMismatch(op) && call.canFollow(valueAfter(witness))) {
-                return Optional.of(violation(witness, op, call));
+                witnessByKey.put(call.key(), op);
+            } else if (ranAlone && witness != null && failsWrongly(op, call, witness)) {
+                Violation.Proof proof = clients -> explain(witness, op, call, clients);
+                return Optional.of(new Violation(WRONG_CAS_FAILURE, List.of(call.key()), List.of(witness, op), proof));
             }
         }
         return Optional.empty();
     }
 
-    private static boolean isMismatch(Op op) {
-        return op.f().equals("cas")
-                && op.error() instanceof OpError.Reply(int code, _)
-                && code == RegisterCall.PRECONDITION_FAILED;
+    /** Whether this is a compare-and-set that reported a mismatch, but expected the value which the witness left. */
+    private static boolean failsWrongly(Op end, RegisterCall call, Op witness) {
+        boolean isPreconditionFailed =
+                end.error() instanceof OpError.Reply(int code, _) && code == RegisterCall.PRECONDITION_FAILED;
+        return end.f().equals("cas") && isPreconditionFailed && call.canFollow(valueAfter(witness));
     }
 
-    private static Object valueAfter(Op op) {
-        RegisterCall call = RegisterCall.of(op);
+    private static Object valueAfter(Op witness) {
+        RegisterCall call = RegisterCall.of(witness);
         return call.result(call.found());
     }
 
-    private static Violation violation(Op witness, Op cas, RegisterCall call) {
-        return new Violation(
-                WRONG_CAS_FAILURE,
-                List.of(call.key()),
-                List.of(witness, cas),
-                clients ->
-                        List.of(
-                                "The cas of %s got error 22, although key %s held the expected value %s."
-                                        .formatted(clients.at(cas), Json.write(call.key()), Json.write(call.found())),
-                                "The %s of %s shows that value, and no request came in between."
-                                        .formatted(witness.f(), clients.at(witness))));
+    private static List<String> explain(Op witness, Op cas, RegisterCall call, Violation.Clients clients) {
+        return List.of(
+                "The cas of %s got error 22, although key %s held the expected value %s."
+                        .formatted(clients.at(cas), Json.write(call.key()), Json.write(call.found())),
+                "The %s of %s shows that value, and no request came in between."
+                        .formatted(witness.f(), clients.at(witness)));
     }
 }

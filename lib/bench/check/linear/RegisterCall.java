@@ -7,43 +7,53 @@ import bench.history.Op;
 import bench.history.OpError;
 
 /**
- * An operation on one of several registers: the value that it must find there, and the one that it leaves there; null
- * for none.
+ * A read, write or compare-and-set on one register of a key-value store, parsed from a history.
+ *
+ * @param f     {@code read}, {@code write} or {@code cas}
+ * @param found the value that the register must hold beforehand: what a read returned, or what a compare-and-set
+ *              expects. Null for a write, and for a read that has returned no value
+ * @param left  the value that the operation leaves in the register; null for a read
  */
 public record RegisterCall(String f, Object key, Object found, Object left) {
 
+    /** Maelstrom's error code {@code key-does-not-exist}. */
     public static final int NO_SUCH_KEY = 20;
+
+    /** Maelstrom's error code {@code precondition-failed}: a compare-and-set found another value. */
     public static final int PRECONDITION_FAILED = 22;
 
     private static final Set<String> KINDS = Set.of("read", "write", "cas");
 
-    /** Whether an operation that began like this is one. Reads of sets and counters have no key. */
+    /** Whether this invokes an operation on a register. The invocation of a read of a set or counter has no key. */
     public static boolean isOne(Op invocation) {
         return KINDS.contains(invocation.f()) && invocation.value() instanceof List<?>;
     }
 
-    /** Whether an operation failed with an error that is its answer: the key is missing, or has another value. */
+    /** Whether an operation ended with an error that is a proper answer: the key is missing, or has another value. */
     public static boolean isNegativeAnswer(Op end) {
         return isOne(end) && end.error() instanceof OpError.Reply(int code, _) && isNegativeAnswer(end.f(), code);
     }
 
-    /** Whether this error answers a request of this type. */
+    /** Whether this error code is a proper answer to a request of this type, rather than a failure to serve it. */
     public static boolean isNegativeAnswer(String type, int code) {
-        return code == NO_SUCH_KEY && !type.equals("write") || code == PRECONDITION_FAILED && type.equals("cas");
+        return switch (code) {
+            case NO_SUCH_KEY -> !type.equals("write");
+            case PRECONDITION_FAILED -> type.equals("cas");
+            default -> false;
+        };
     }
 
-    /** Reads the value of an operation: {@code [key value]}, or {@code [key [from to]]} for a compare-and-set. */
+    /** Parses the value of an operation: {@code [key value]}, or {@code [key [from to]]} for a compare-and-set. */
     public static RegisterCall of(String f, Object value) {
         List<?> pair = (List<?>) value;
+        Object key = pair.getFirst();
         return switch (f) {
-            case "read" -> new RegisterCall(f, pair.getFirst(), pair.getLast(), null);
-            case "cas" ->
-                    new RegisterCall(
-                            f,
-                            pair.getFirst(),
-                            ((List<?>) pair.getLast()).getFirst(),
-                            ((List<?>) pair.getLast()).getLast());
-            default -> new RegisterCall(f, pair.getFirst(), null, pair.getLast());
+            case "read" -> new RegisterCall(f, key, pair.getLast(), /* left= */ null);
+            case "cas" -> {
+                List<?> fromAndTo = (List<?>) pair.getLast();
+                yield new RegisterCall(f, key, fromAndTo.getFirst(), fromAndTo.getLast());
+            }
+            default -> new RegisterCall(f, key, /* found= */ null, pair.getLast());
         };
     }
 
@@ -51,32 +61,34 @@ public record RegisterCall(String f, Object key, Object found, Object left) {
         return of(op.f(), op.value());
     }
 
-    public static List<KeyAccess> accesses(Op op) {
-        RegisterCall call = of(op);
-        return List.of(new KeyAccess(call.key, call.isRead() ? call.found : call.left, !call.isRead()));
-    }
-
-    /** An operation as it ended if it succeeded, otherwise as it began. */
+    /** Parses the completion of an operation if it succeeded, and otherwise its invocation. */
     static RegisterCall of(History history, Op invocation) {
         Op end = history.completionOf(invocation);
         return of(end.isOk() ? end : invocation);
+    }
+
+    /** Returns the single access of an operation. A compare-and-set counts as a write of its new value. */
+    public static List<KeyAccess> accesses(Op op) {
+        RegisterCall call = of(op);
+        boolean isWrite = !call.isRead();
+        return List.of(new KeyAccess(call.key, isWrite ? call.left : call.found, isWrite));
     }
 
     public boolean isRead() {
         return f.equals("read");
     }
 
-    /** Whether the operation can take effect when the register holds this value. */
+    /** Whether this operation can take effect when the register holds the given value. */
     boolean canFollow(Object current) {
         return !isObserver() || Objects.equals(found, current);
     }
 
-    /** What the register holds afterwards. */
+    /** Returns the register's value after this operation, given the value before it. */
     Object result(Object current) {
         return isRead() ? current : left;
     }
 
-    /** Whether the operation depends on the value before it. */
+    /** Whether this operation depends on the register's value, as a read and a compare-and-set do. */
     boolean isObserver() {
         return !f.equals("write");
     }

@@ -1,2 +1,5 @@
-/** Checks that registers are linearizable. Begin with {@link Linearizable}. */
+/**
+ * Checks that registers are linearizable: each read, write and compare-and-set appears to take effect at one instant
+ * between its request and its reply. Begin with {@link Linearizable}.
+ */
 package bench.check.linear;
