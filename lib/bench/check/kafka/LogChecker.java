@@ -4,98 +4,55 @@ import static bench.check.kafka.KafkaChecker.Case.message;
 import static bench.check.kafka.KafkaChecker.Case.name;
 
 import module java.base;
+import bench.check.Violation.Clients;
 import bench.check.kafka.Evidence.KeyLog;
 import bench.check.kafka.KafkaChecker.Case;
 import bench.check.kafka.OpRecords.Message;
 import bench.history.Op;
 import bench.history.format.Keyword;
 
-/** Checks each log: every message has its own offset, and polls return all, none too early, and in order. */
+/**
+ * Checks the contents of each key's log, as reconstructed from all sends and polls: each offset has one message, each
+ * message has one offset, no acknowledged message is lost, and no message is polled before it was sent.
+ *
+ * <p>Each anomaly becomes a {@link Case}, with details for Jepsen's {@code results.edn} and a sentence for the user. A
+ * message is identified by its value. Its <i>witness</i> at an offset is the first operation that saw it there.
+ */
 final class LogChecker {
+
+    /** A sentence lists this many items, and only counts the rest. */
+    private static final int MAX_LISTED = 3;
+
+    /** The severity of anomalies whose cases are all equally bad, so that the first case is shown. */
+    private static final int UNRANKED = 0;
 
     private LogChecker() {}
 
-    /** Offsets at which different operations saw different messages. */
+    /** Finds offsets at which different operations saw different messages. */
     static List<Case> inconsistent(Evidence evidence) {
         List<Case> anomalies = new ArrayList<>();
-        evidence.logs.forEach((key, log) ->
-                log.entries.stream()
-                        .filter(entry -> entry.values().size() > 1)
-                        .forEach(entry -> anomalies.add(inconsistent(key, entry))));
+        evidence.logs.forEach((key, log) -> {
+            for (KeyLog.Entry entry : log.entries) {
+                if (entry.values().size() > 1) {
+                    anomalies.add(new SharedOffset(key, entry).toCase());
+                }
+            }
+        });
         return anomalies;
     }
 
-    private static Case inconsistent(String key, KeyLog.Entry entry) {
-        List<Object> values =
-                entry.values().stream().sorted(Comparator.comparingInt(value -> entry.witness(value).index())).toList();
-        return new Case(
-                "inconsistent-offsets",
-                values.size(),
-                key,
-                values.stream().map(entry::witness).toList(),
-                () ->
-                        Keyword.map(
-                                "key", key, "offset", entry.offset(), "index", entry.index(), "values", entry.values()),
-                clients ->
-                        "offset %d can hold only one message, but it had %s"
-                                .formatted(
-                                        entry.offset(),
-                                        listed(
-                                                values,
-                                                value ->
-                                                        "%s in %s"
-                                                                .formatted(
-                                                                        message(value),
-                                                                        name(clients, entry.witness(value))))));
-    }
-
-    /** Messages that have several offsets. */
+    /** Finds messages that were seen at several offsets. */
     static List<Case> duplicate(Evidence evidence) {
         List<Case> anomalies = new ArrayList<>();
-        evidence.logs.forEach((key, log) ->
-                log.entries.stream()
-                        .flatMap(entry -> entry.values().stream())
-                        .distinct()
-                        .filter(value -> log.places(value).size() > 1)
-                        .forEach(value -> anomalies.add(duplicate(key, value, log.places(value)))));
+        evidence.logs.forEach((key, log) -> {
+            List<Object> values = log.entries.stream().flatMap(entry -> entry.values().stream()).distinct().toList();
+            for (Object value : values) {
+                if (log.places(value).size() > 1) {
+                    anomalies.add(new Duplicate(key, value, log.places(value)).toCase());
+                }
+            }
+        });
         return anomalies;
-    }
-
-    private static Case duplicate(String key, Object value, List<KeyLog.Entry> places) {
-        List<KeyLog.Entry> inTime =
-                places.stream().sorted(Comparator.comparingInt(place -> place.witness(value).index())).toList();
-        return new Case(
-                "duplicate",
-                places.size(),
-                key,
-                inTime.stream().map(place -> place.witness(value)).toList(),
-                () ->
-                        Keyword.map(
-                                "key",
-                                key,
-                                "value",
-                                value,
-                                "count",
-                                places.size(),
-                                "offsets",
-                                places.stream().map(KeyLog.Entry::offset).toList()),
-                clients ->
-                        "%s was sent once, but it had %s"
-                                .formatted(
-                                        message(value),
-                                        listed(
-                                                inTime,
-                                                place ->
-                                                        "offset %d in %s"
-                                                                .formatted(
-                                                                        place.offset(),
-                                                                        name(clients, place.witness(value))))));
-    }
-
-    /** The first few of several items. */
-    private static <T> String listed(Collection<T> things, Function<T, String> words) {
-        return things.stream().limit(3).map(words).collect(Collectors.joining(", and "))
-                + (things.size() > 3 ? ", and %d more".formatted(things.size() - 3) : "");
     }
 
     /**
@@ -106,107 +63,188 @@ final class LogChecker {
         List<Case> anomalies = new ArrayList<>();
         for (String key : evidence.polledKeys) {
             KeyLog log = evidence.log(key);
-            // If a message has several offsets, a poll of it proves that polls reached the first one only.
-            Object latest = Collections.max(log.pollers.keySet(), Comparator.comparing(log::firstIndex));
-            for (KeyLog.Entry entry : log.entries.subList(0, log.firstIndex(latest) + 1)) {
-                entry.values().stream()
-                        .filter(value -> log.places(value).getLast() == entry && !log.pollers.containsKey(value))
-                        .forEach(value -> anomalies.add(lostWrite(key, log, value, latest)));
+            // If a message has several offsets, a poll of it proves only that polls reached the first of them.
+            Object lastPolled = Collections.max(log.pollers.keySet(), Comparator.comparing(log::firstIndex));
+            List<KeyLog.Entry> reached = log.entries.subList(0, log.firstIndex(lastPolled) + 1);
+            for (KeyLog.Entry entry : reached) {
+                for (Object value : entry.values()) {
+                    boolean isLastOffsetOfValue = log.places(value).getLast() == entry;
+                    if (isLastOffsetOfValue && !log.pollers.containsKey(value)) {
+                        anomalies.add(new LostWrite(key, log, value, lastPolled).toCase());
+                    }
+                }
             }
         }
         return anomalies;
     }
 
-    private static Case lostWrite(String key, KeyLog log, Object value, Object latest) {
-        Op sender = log.senders.get(value);
-        Op poller = log.pollers.get(latest);
-        return new Case(
-                "lost-write",
-                0,
-                key,
-                List.of(sender, poller),
-                () ->
-                        Keyword.map(
-                                "key",
-                                key,
-                                "value",
-                                value,
-                                "index",
-                                log.firstIndex(value),
-                                "max-read-index",
-                                log.firstIndex(latest),
-                                "writer",
-                                sender,
-                                "max-read",
-                                poller),
-                clients ->
-                        "%s has offset %d since %s, but no poll ever returned it, though %s returned %s of offset %d"
-                                .formatted(
-                                        message(value),
-                                        log.places(value).getFirst().offset(),
-                                        name(clients, sender),
-                                        name(clients, poller),
-                                        message(latest),
-                                        log.places(latest).getFirst().offset()));
-    }
-
     /**
-     * Finds messages that were polled before they were sent, or although their send failed. Elle would look for longer
-     * cycles too. Each of them contains such a pair: its earliest poll returned a message that was sent later still.
+     * Finds messages that were polled although their send failed (G1a), or before their send began (G1c-realtime).
+     *
+     * <p>Elle would also look for longer cycles of sends and polls. That is unnecessary: the earliest poll of such a
+     * cycle returned a message whose send began later, so this check finds that pair.
      */
     static List<Case> tooEarly(Evidence evidence) {
         List<Case> anomalies = new ArrayList<>();
         evidence.forEachMessage((key, message, end) -> {
-            Object value = message.value();
-            Op reader = end.op();
-            Op writer = evidence.log(key).senders.get(value);
             if (end.isSend()) {
                 return;
             }
+            Object value = message.value();
+            Op reader = end.op();
+            Op writer = evidence.log(key).senders.get(value);
             if (writer.isFail()) {
-                anomalies.add(tooEarly("G1a", key, value, writer, reader, "%s came in %s, although %s had failed"));
+                anomalies.add(new ImpossiblePoll(key, value, writer, reader).ofFailedSend());
             }
+            // Only the first poll of a message is reported as too early.
             if (evidence.log(key).pollers.get(value) == reader
                     && reader.index() < evidence.history.invocationOf(writer).index()) {
-                anomalies.add(tooEarly("G1c-realtime", key, value, writer, reader, "%s came in %s, before %s began"));
+                anomalies.add(new ImpossiblePoll(key, value, writer, reader).ofLaterSend());
             }
         });
         return anomalies;
     }
 
-    private static Case tooEarly(String type, String key, Object value, Op writer, Op reader, String pattern) {
-        return new Case(
-                type,
-                0,
-                key,
-                List.of(writer, reader),
-                () -> Keyword.map("key", key, "value", value, "writer", writer, "reader", reader),
-                clients -> pattern.formatted(message(value), name(clients, reader), name(clients, writer)));
-    }
-
     /**
-     * The acknowledged messages that nobody has polled, for each key that has any. If the last operation is a poll and
-     * the first one on a key, Jepsen counts the messages that it polled as unseen, and so do we.
+     * Returns the acknowledged messages that nobody has polled, for each key that has any.
+     *
+     * <p>This copies a quirk of Jepsen: if the last operation is a poll, and the first operation on one of its keys,
+     * then the messages that it polled from that key count as unseen.
      */
     static SortedMap<String, SequencedSet<Object>> unseen(Evidence evidence) {
         SortedMap<String, SequencedSet<Object>> unseen = new TreeMap<>();
-        Set<String> known = new HashSet<>();
+        Set<String> usedKeys = new HashSet<>();
         List<OpRecords> transfers = evidence.transfers();
-        for (OpRecords end : transfers) {
-            end.messages()
-                    .forEach((key, messages) -> {
-                        boolean isFirst = known.add(key);
-                        if (end.isSend()) {
-                            messages.stream()
-                                    .map(Message::value)
-                                    .filter(value -> !evidence.log(key).pollers.containsKey(value))
-                                    .forEach(value ->
-                                            unseen.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(value));
-                        } else if (isFirst && end == transfers.getLast() && !messages.isEmpty()) {
-                            unseen.put(key, new LinkedHashSet<>(evidence.log(key).pollers.keySet()));
-                        }
-                    });
+        for (OpRecords transfer : transfers) {
+            boolean isLastOperation = transfer == transfers.getLast();
+            for (var keyAndMessages : transfer.messages().entrySet()) {
+                String key = keyAndMessages.getKey();
+                List<Message> messages = keyAndMessages.getValue();
+                boolean isFirstUseOfKey = usedKeys.add(key);
+                if (transfer.isSend()) {
+                    Object value = messages.getFirst().value(); // a send has exactly one message
+                    if (!evidence.log(key).pollers.containsKey(value)) {
+                        unseen.computeIfAbsent(key, _ -> new LinkedHashSet<>()).add(value);
+                    }
+                } else if (isLastOperation && isFirstUseOfKey && !messages.isEmpty()) {
+                    unseen.put(key, new LinkedHashSet<>(evidence.log(key).pollers.keySet()));
+                }
+            }
         }
         return unseen;
+    }
+
+    /** An offset at which several messages were seen. */
+    private record SharedOffset(String key, KeyLog.Entry entry) {
+
+        Case toCase() {
+            List<Op> witnesses = valuesInOrderSeen().stream().map(entry::witness).toList();
+            return new Case("inconsistent-offsets", witnesses.size(), key, witnesses, this::details, this::describe);
+        }
+
+        private List<Object> valuesInOrderSeen() {
+            Comparator<Object> byWitness = Comparator.comparingInt(value -> entry.witness(value).index());
+            return entry.values().stream().sorted(byWitness).toList();
+        }
+
+        private Map<Keyword, Object> details() {
+            return Keyword.map("key", key, "offset", entry.offset(), "index", entry.index(), "values", entry.values());
+        }
+
+        private String describe(Clients clients) {
+            Function<Object, String> sighting = value -> message(value) + " in " + name(clients, entry.witness(value));
+            return "offset %d can hold only one message, but it had %s"
+                    .formatted(entry.offset(), listFirstFew(valuesInOrderSeen(), sighting));
+        }
+    }
+
+    /** A message that was seen at several places of a log, which are given in the order of their offsets. */
+    private record Duplicate(String key, Object value, List<KeyLog.Entry> places) {
+
+        Case toCase() {
+            List<Op> witnesses = placesInOrderSeen().stream().map(place -> place.witness(value)).toList();
+            return new Case("duplicate", places.size(), key, witnesses, this::details, this::describe);
+        }
+
+        private List<KeyLog.Entry> placesInOrderSeen() {
+            return places.stream().sorted(Comparator.comparingInt(place -> place.witness(value).index())).toList();
+        }
+
+        private Map<Keyword, Object> details() {
+            List<Long> offsets = places.stream().map(KeyLog.Entry::offset).toList();
+            return Keyword.map("key", key, "value", value, "count", places.size(), "offsets", offsets);
+        }
+
+        private String describe(Clients clients) {
+            Function<KeyLog.Entry, String> sighting =
+                    place -> "offset %d in %s".formatted(place.offset(), name(clients, place.witness(value)));
+            return message(value) + " was sent once, but it had " + listFirstFew(placesInOrderSeen(), sighting);
+        }
+    }
+
+    /** A message that was never polled, although polls got as far as the message {@code lastPolled}. */
+    private record LostWrite(String key, KeyLog log, Object value, Object lastPolled) {
+
+        Case toCase() {
+            return new Case("lost-write", UNRANKED, key, List.of(send(), lastPoll()), this::details, this::describe);
+        }
+
+        private Op send() {
+            return log.senders.get(value);
+        }
+
+        private Op lastPoll() {
+            return log.pollers.get(lastPolled);
+        }
+
+        private Map<Keyword, Object> details() {
+            return Keyword.map(
+                    "key", key,
+                    "value", value,
+                    "index", log.firstIndex(value),
+                    "max-read-index", log.firstIndex(lastPolled),
+                    "writer", send(),
+                    "max-read", lastPoll());
+        }
+
+        private String describe(Clients clients) {
+            String sent = "%s has offset %d since %s".formatted(message(value), offsetOf(value), name(clients, send()));
+            String polled = "%s of offset %d".formatted(message(lastPolled), offsetOf(lastPolled));
+            return "%s, but no poll ever returned it, though %s returned %s"
+                    .formatted(sent, name(clients, lastPoll()), polled);
+        }
+
+        private long offsetOf(Object message) {
+            return log.places(message).getFirst().offset();
+        }
+    }
+
+    /** A poll that returned a message which cannot have been in the log at that time. */
+    private record ImpossiblePoll(String key, Object value, Op send, Op poll) {
+
+        Case ofFailedSend() {
+            return toCase("G1a", "%s came in %s, although %s had failed");
+        }
+
+        Case ofLaterSend() {
+            return toCase("G1c-realtime", "%s came in %s, before %s began");
+        }
+
+        private Case toCase(String anomaly, String format) {
+            Function<Clients, String> claim =
+                    clients -> format.formatted(message(value), name(clients, poll), name(clients, send));
+            return new Case(anomaly, UNRANKED, key, List.of(send, poll), this::details, claim);
+        }
+
+        private Map<Keyword, Object> details() {
+            return Keyword.map("key", key, "value", value, "writer", send, "reader", poll);
+        }
+    }
+
+    /** Returns a phrase such as "a, and b, and c, and 2 more". */
+    private static <T> String listFirstFew(List<T> items, Function<T, String> describe) {
+        String listed = items.stream().limit(MAX_LISTED).map(describe).collect(Collectors.joining(", and "));
+        int omitted = items.size() - MAX_LISTED;
+        return omitted > 0 ? listed + ", and %d more".formatted(omitted) : listed;
     }
 }

@@ -7,73 +7,91 @@ import bench.history.Op;
 import bench.history.format.Keyword;
 
 /**
- * The messages that one operation sent or polled, for each key in the order of the operation; none if it was neither a
- * send nor a poll, or if a poll did not succeed.
+ * The messages that one operation of the Kafka workload sent or polled, parsed from the history.
+ *
+ * @param messages by key, in the order in which the operation has them. Empty if the operation is neither a send nor a
+ *                 successful poll
  */
 public record OpRecords(Op op, Map<String, List<Message>> messages) {
 
-    /** A message as an operation saw it. The offset is null if the node did not return it. */
+    private static final long NO_OFFSET = -1;
+
+    /** Most polls return few keys, and a long run has many polls, so their maps start small. */
+    private static final int INITIAL_KEY_CAPACITY = 2;
+
+    /** A message as an operation saw it. The offset is null if the node did not return one. */
     public record Message(Long offset, Object value) {
 
-        /** Reads a pair of offset and value, or the bare value of a send that was not acknowledged. */
+        /** Parses a pair {@code [offset value]}, or the bare value of a send that was not acknowledged. */
         public static Message of(Object value) {
-            return value instanceof List<?> pair && pair.size() == 2 && pair.getFirst() instanceof Long offset
-                    ? new Message(offset, pair.getLast())
-                    : new Message(null, value);
+            if (value instanceof List<?> pair && pair.size() == 2 && pair.getFirst() instanceof Long offset) {
+                return new Message(offset, pair.getLast());
+            }
+            return new Message(/* offset= */ null, value);
         }
 
         private List<Object> toList() {
             return Arrays.asList(offset, value);
         }
 
-        /** A poll must never show a wrong offset. A send knows its offset only if it has succeeded. */
+        /** Whether this message has an offset of 0 or more. A send learns its offset only if it succeeds. */
         boolean hasPlace() {
             return offset != null && offset >= 0;
         }
     }
 
-    /** Reads the value of an operation: {@code [[:send key message]]} or {@code [[:poll {key [messages]}]]}. */
+    /** Parses the value of an operation: {@code [[:send key message]]} or {@code [[:poll {key [messages]}]]}. */
     public static OpRecords of(Op op) {
         if (op.f().equals("send")) {
             Mop send = Mop.all(op.value()).getFirst();
-            return new OpRecords(op, Collections.singletonMap((String) send.key(), List.of(Message.of(send.value()))));
+            List<Message> sent = List.of(Message.of(send.value()));
+            return new OpRecords(op, Collections.singletonMap((String) send.key(), sent));
         }
-        Map<String, List<Message>> messages = new LinkedHashMap<>(2);
+
+        Map<String, List<Message>> messages = new LinkedHashMap<>(INITIAL_KEY_CAPACITY);
         if (op.f().equals("poll") && op.isOk()) {
-            for (var polled : ((Map<?, ?>) ((List<?>) ((List<?>) op.value()).getFirst()).get(1)).entrySet()) {
-                List<?> pairs = (List<?>) polled.getValue();
-                List<Message> read = new ArrayList<>(pairs.size());
-                for (int i = 0; i < pairs.size(); i++) {
-                    read.add(Message.of(pairs.get(i)));
-                }
-                messages.put((String) polled.getKey(), read);
+            List<?> steps = (List<?>) op.value();
+            List<?> poll = (List<?>) steps.getFirst();
+            Map<?, ?> pairsByKey = (Map<?, ?>) poll.get(1);
+            for (var entry : pairsByKey.entrySet()) {
+                messages.put((String) entry.getKey(), parsePairs((List<?>) entry.getValue()));
             }
         }
         return new OpRecords(op, messages);
     }
 
-    /** A send writes one message, and a poll reads a list of them for each key. */
+    private static List<Message> parsePairs(List<?> pairs) {
+        List<Message> messages = new ArrayList<>(pairs.size());
+        for (int i = 0; i < pairs.size(); i++) {
+            messages.add(Message.of(pairs.get(i)));
+        }
+        return messages;
+    }
+
+    /** Returns the accesses of an operation. A send writes one value, and a poll reads a list of values per key. */
     public static List<KeyAccess> accesses(Op op) {
         OpRecords records = of(op);
+        boolean isSend = records.isSend();
         List<KeyAccess> accesses = new ArrayList<>();
-        records.messages.forEach((key, some) ->
-                accesses.add(
-                        new KeyAccess(
-                                key,
-                                records.isSend() ? some.getFirst().value : some.stream().map(Message::value).toList(),
-                                records.isSend())));
+        records.messages.forEach((key, messages) -> {
+            Object value = isSend ? messages.getFirst().value : messages.stream().map(Message::value).toList();
+            accesses.add(new KeyAccess(key, value, isSend));
+        });
         return accesses;
     }
 
-    /** The value of a poll that returned these messages. */
+    /** Returns the value that the history stores for a poll which returned these messages. */
     public static Object valueOf(Map<String, List<Message>> polled) {
-        Map<String, Object> messages = LinkedHashMap.newLinkedHashMap(polled.size());
-        polled.forEach((key, some) ->
-                messages.put(key, some.isEmpty() ? List.of() : some.stream().map(Message::toList).toList()));
-        return List.of(List.of(Keyword.of("poll"), messages));
+        Map<String, Object> pairsByKey = LinkedHashMap.newLinkedHashMap(polled.size());
+        polled.forEach((key, messages) -> pairsByKey.put(key, toPairs(messages)));
+        return List.of(List.of(Keyword.of("poll"), pairsByKey));
     }
 
-    /** Reads the value of an assignment, the operation that chooses which logs to poll. */
+    private static List<List<Object>> toPairs(List<Message> messages) {
+        return messages.isEmpty() ? List.of() : messages.stream().map(Message::toList).toList();
+    }
+
+    /** Parses the value of an {@code assign}, the operation that chooses which logs a client polls. */
     public static List<String> assignedKeys(Object value) {
         return ((List<?>) value).stream().map(String.class::cast).toList();
     }
@@ -82,19 +100,21 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
         return op.f().equals("send");
     }
 
-    /** For each key, the highest offset that was returned; -1 if none was. */
+    /** Returns the highest offset of each key, or -1 for a key without any offset. */
     public Map<String, Long> maxOffsets() {
         Map<String, Long> offsets = new LinkedHashMap<>();
-        messages.forEach((key, seen) -> offsets.put(key, maxOffset(seen)));
+        messages.forEach((key, ofKey) -> offsets.put(key, maxOffset(ofKey)));
         return offsets;
     }
 
-    /** The highest offset among these messages; -1 if none has one. */
+    /** Returns the highest offset among these messages, or -1 if none has an offset. */
     public static long maxOffset(List<Message> messages) {
-        long highest = -1;
+        long highest = NO_OFFSET;
         for (int i = 0; i < messages.size(); i++) {
             Long offset = messages.get(i).offset;
-            highest = offset == null ? highest : Math.max(highest, offset);
+            if (offset != null) {
+                highest = Math.max(highest, offset);
+            }
         }
         return highest;
     }
