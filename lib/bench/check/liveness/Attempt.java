@@ -10,19 +10,31 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.OpError;
 
-/** A request of a client to its node, from its invocation to its completion. */
+/**
+ * One request of a client and its outcome, classified for the liveness checks. A request is <i>served</i> if the client
+ * got an answer to its question. A <i>refusal</i> is an error that a correct node may send on purpose.
+ *
+ * @param node  the node that the request was sent to
+ * @param begin the invocation in the history
+ * @param end   the completion in the history
+ */
 record Attempt(String node, Op begin, Op end) {
 
-    /** Timeout (which is also an abort with an unknown outcome), temporarily unavailable, abort, and conflict. */
-    private static final Set<Integer> REFUSALS = Set.of(0, OpError.TEMPORARILY_UNAVAILABLE, 14, 30);
+    // Maelstrom's error codes. Nodes also send TIMEOUT for an abort whose outcome is unknown.
+    private static final int TIMEOUT = 0;
+    private static final int ABORT = 14;
+    private static final int KEY_ALREADY_EXISTS = 21;
+    private static final int TXN_CONFLICT = 30;
 
-    /** A key is missing, exists already, or has another value. Nodes pass these on from a service. */
+    private static final Set<Integer> REFUSALS = Set.of(TIMEOUT, OpError.TEMPORARILY_UNAVAILABLE, ABORT, TXN_CONFLICT);
+
+    /** The errors of a key-value service, which nodes pass on to their clients. */
     private static final Set<Integer> KEY_ERRORS =
-            Set.of(RegisterCall.NO_SUCH_KEY, 21, RegisterCall.PRECONDITION_FAILED);
+            Set.of(RegisterCall.NO_SUCH_KEY, KEY_ALREADY_EXISTS, RegisterCall.PRECONDITION_FAILED);
 
     /**
-     * In the order of their completions. A kind of operation that never succeeded is left to {@link Stats}, and a Kafka
-     * client seeks to the beginning without a request.
+     * Returns the attempts of a history, in the order of their completions. Left out are the types of operation that
+     * never succeeded, which {@link Stats} reports, and a Kafka client's seek to the beginning, which sends no request.
      */
     static List<Attempt> in(History history, Function<Op, String> nodeOf) {
         Set<String> succeeded = history.clientOps().filter(Op::isOk).map(Op::f).collect(Collectors.toSet());
@@ -32,43 +44,53 @@ record Attempt(String node, Op begin, Op end) {
                 .toList();
     }
 
-    /** The time from the invocation of the first to the completion of the last. */
+    /** Returns the time from the first attempt's invocation to the last attempt's completion, or 0 if there is none. */
     static long spanNanos(List<Attempt> attempts) {
         return attempts.isEmpty() ? 0 : attempts.getLast().end.time() - attempts.getFirst().begin.time();
     }
 
-    /** Those that came after the last one that was served. */
+    /** Returns the attempts after the last one that was served, or all of them if none was. */
     static List<Attempt> trailingFailures(List<Attempt> attempts) {
-        return attempts.reversed().stream().takeWhile(attempt -> !attempt.isServed()).toList().reversed();
+        int start = attempts.size();
+        while (start > 0 && !attempts.get(start - 1).isServed()) {
+            start--;
+        }
+        return List.copyOf(attempts.subList(start, attempts.size()));
     }
 
-    /** Groups attempts, and keeps their order. */
-    static Collection<List<Attempt>> grouped(Stream<Attempt> attempts, Function<Attempt, Object> key) {
-        return attempts.collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values();
+    /** Groups attempts by a key. The groups, and the attempts within each group, keep their order. */
+    static Collection<List<Attempt>> groupBy(List<Attempt> attempts, Function<Attempt, Object> key) {
+        return attempts.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList())).values();
     }
 
-    /** Whether a correct node may cause this error during a fault, unlike that of a missing or a crashing handler. */
+    /** Whether a correct node may cause this error during a fault, unlike the error of a missing or crashed handler. */
     static boolean isSilenceOrRefusal(OpError error) {
-        return error instanceof OpError.Timeout
-                || error instanceof OpError.Reply(int code, _) && REFUSALS.contains(code);
+        boolean isRefusal = error instanceof OpError.Reply(int code, _) && REFUSALS.contains(code);
+        return isRefusal || error instanceof OpError.Timeout;
     }
 
-    /** The kind of request, as a noun. A node that commits only read-only transactions serves only one of two kinds. */
+    /**
+     * Returns the kind of request as a noun, such as "read request". Transactions are of two kinds, so that a node
+     * which commits only read-only transactions is noticed.
+     */
     String kind() {
-        return switch (begin.f()) {
-            case "txn" ->
-                    Mop.all(begin.value()).stream().allMatch(Mop::isRead)
-                            ? "read-only transaction"
-                            : "writing transaction";
-            default -> Phrases.requestType(begin) + " request";
-        };
+        if (!isTransaction()) {
+            return Phrases.requestType(begin) + " request";
+        }
+        boolean isReadOnly = Mop.all(begin.value()).stream().allMatch(Mop::isRead);
+        return isReadOnly ? "read-only transaction" : "writing transaction";
     }
 
-    /** Whether the client got its answer. */
+    boolean isTransaction() {
+        return begin.f().equals("txn");
+    }
+
+    /** Whether the client got an answer. For a register, "no such key" and "precondition failed" are answers too. */
     boolean isServed() {
         return end.isOk() || RegisterCall.isNegativeAnswer(end);
     }
 
+    /** Whether the client gave up waiting for a reply. */
     boolean isSilent() {
         return end.error() instanceof OpError.Timeout;
     }
@@ -78,7 +100,7 @@ record Attempt(String node, Op begin, Op end) {
         return end.error() != null && end.error().isUnavailable();
     }
 
-    /** Whether the error is one that a conflict with another request can cause. */
+    /** Whether a conflict with another request can have caused the error. */
     boolean mayBeConflict() {
         return end.error() instanceof OpError.Reply(int code, _)
                 && (REFUSALS.contains(code) || KEY_ERRORS.contains(code));
@@ -89,13 +111,12 @@ record Attempt(String node, Op begin, Op end) {
         return !isServed() && end.error() instanceof OpError.Reply(int code, _) && !REFUSALS.contains(code);
     }
 
-    /** A violation of which this failed attempt is the first case. */
+    /** Returns a violation that states the claim, and names this failed attempt as its first case. */
     Violation asFirstOf(String anomaly, String claim) {
-        return new Violation(
-                anomaly,
-                List.of(),
-                List.of(end),
-                clients ->
-                        List.of(claim, "The first came from %s%s.".formatted(clients.at(begin), Phrases.because(end))));
+        return new Violation(anomaly, List.of(), List.of(end), clients -> List.of(claim, describeAsFirst(clients)));
+    }
+
+    private String describeAsFirst(Violation.Clients clients) {
+        return "The first came from %s%s.".formatted(clients.at(begin), Phrases.because(end));
     }
 }

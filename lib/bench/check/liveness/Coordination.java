@@ -1,6 +1,9 @@
 package bench.check.liveness;
 
-/** How much the nodes of a workload must agree before they answer. That decides which refusals are lawful. */
+/**
+ * How much the nodes of a workload must coordinate before they answer a client. This decides in which cases the
+ * liveness checks allow a node to refuse a request.
+ */
 public enum Coordination {
 
     /** Requests never conflict, so a node has no reason to refuse one. */

@@ -8,47 +8,57 @@ import bench.history.Op;
 import bench.history.Partition;
 
 /**
- * The time during which one fault was active.
+ * The time during which one fault, such as a partition, was active.
  *
- * @param start    the operation of the nemesis that began it
- * @param endNanos the time of the last operation, if the fault never ended
+ * @param start    the operation of the nemesis that began the fault
+ * @param endNanos when the nemesis ended or replaced the fault; if it never did, the time of the last operation
  */
 public record FaultPeriod(FaultType fault, Op start, long endNanos) {
 
-    /** All faults of a history in the order of their starts, without partitions that separate no nodes. */
+    /** Returns all faults of a history in the order of their starts, without partitions that separate no nodes. */
     public static List<FaultPeriod> in(History history) {
         List<Op> changes = history.ops().stream().filter(op -> op.fault().isPresent()).toList();
-        Map<String, Long> nextChange = new HashMap<>();
-        List<FaultPeriod> periods = new ArrayList<>();
-        for (Op op : changes.reversed()) {
-            Event.Fault fault = op.fault().orElseThrow();
-            long endNanos = nextChange.getOrDefault(fault.name(), history.ops().getLast().time());
-            if (fault.begins() && !(fault.type() == FaultType.PARTITION && Partition.of(op.value()).isEmpty())) {
-                periods.add(new FaultPeriod(fault.type(), op, endNanos));
+
+        // A fault lasts until the next change with the same name, which is already known when walking backwards.
+        Map<String, Long> nextChangeNanos = new HashMap<>();
+        List<FaultPeriod> latestFirst = new ArrayList<>();
+        for (Op change : changes.reversed()) {
+            Event.Fault fault = change.fault().orElseThrow();
+            if (fault.begins() && !isEmptyPartition(fault, change)) {
+                long endNanos = nextChangeNanos.getOrDefault(fault.name(), history.ops().getLast().time());
+                latestFirst.add(new FaultPeriod(fault.type(), change, endNanos));
             }
-            nextChange.put(fault.name(), op.time());
+            nextChangeNanos.put(fault.name(), change.time());
         }
-        return periods.reversed();
+        return latestFirst.reversed();
     }
 
-    /** The kinds of operations that never succeeded, and were hindered by a fault each time. */
+    private static boolean isEmptyPartition(Event.Fault fault, Op start) {
+        return fault.type() == FaultType.PARTITION && Partition.of(start.value()).isEmpty();
+    }
+
+    /** Returns the types of operation that never succeeded, and that a fault {@link #hinders} each time. */
     public static Set<String> alwaysHindered(History history) {
         List<FaultPeriod> faults = in(history);
-        Set<String> kinds = history.clientOps().map(Op::f).collect(Collectors.toCollection(HashSet::new));
-        for (Op end : history.clientOps().filter(op -> !op.isInvoke()).toList()) {
-            if (end.isOk() || faults.stream().noneMatch(fault -> fault.hinders(history.invocationOf(end), end))) {
-                kinds.remove(end.f());
+        Set<String> types = history.clientOps().map(Op::f).collect(Collectors.toCollection(HashSet::new));
+        List<Op> completions = history.clientOps().filter(op -> !op.isInvoke()).toList();
+        for (Op end : completions) {
+            Op begin = history.invocationOf(end);
+            boolean isExcusedFailure = !end.isOk() && faults.stream().anyMatch(fault -> fault.hinders(begin, end));
+            if (!isExcusedFailure) {
+                types.remove(end.f());
             }
         }
-        return kinds;
+        return types;
     }
 
     /**
-     * Whether an operation fell into the fault, or into the time to recover from it. A node with exponential backoff
-     * needs as long again as the fault has lasted, but final reads do not wait.
+     * Whether an operation overlaps this fault, or the time that nodes get to recover from it. A node with exponential
+     * backoff may need as long again as the fault has lasted. Final reads get only the fixed recovery time.
      */
     boolean hinders(Op begin, Op end) {
-        long recoveryNanos = Math.max(LivenessChecker.RECOVERY_NANOS, end.isFinal() ? 0 : durationNanos());
+        long backoffNanos = end.isFinal() ? 0 : durationNanos();
+        long recoveryNanos = Math.max(LivenessChecker.RECOVERY_NANOS, backoffNanos);
         return overlaps(begin.time() - recoveryNanos, end.time());
     }
 
@@ -57,10 +67,11 @@ public record FaultPeriod(FaultType fault, Op start, long endNanos) {
     }
 
     /**
-     * Whether the fault was active at any moment between these two. Its last moment counts if the span ends there too:
-     * a fault that is never stopped ends with the history's last operation, and was active for that.
+     * Whether this fault was active at any moment of a time span. A span that ends together with the fault always
+     * counts: a fault that is never stopped ends with the history's last operation, and was active for that operation.
      */
     public boolean overlaps(long fromNanos, long toNanos) {
-        return start.time() <= toNanos && fromNanos < endNanos || endNanos == toNanos;
+        boolean intersects = start.time() <= toNanos && fromNanos < endNanos;
+        return intersects || endNanos == toNanos;
     }
 }

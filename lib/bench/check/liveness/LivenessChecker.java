@@ -12,6 +12,10 @@ import bench.history.Op;
 /**
  * Finds nodes that keep failing requests although no fault hinders them. Upstream Maelstrom asks only that each kind of
  * operation succeeds once in the whole cluster.
+ *
+ * <p>The checker first sets aside the requests that a fault or an election excuses. In the rest it looks for three
+ * things: a node that fails one kind of request too often, a node that stops serving until the end of the run (an
+ * <i>outage</i>), and a failed final read. A request is <i>silent</i> if the client timed out without any reply.
  */
 public final class LivenessChecker {
 
@@ -24,15 +28,20 @@ public final class LivenessChecker {
     /** A node that serves nothing for as long as a client waits for a reply is not just busy. */
     static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** Errors are rare below this share plus this number. The number keeps chance from failing a short run. */
-    private static final double RARE_SHARE = 0.1;
+    /** Errors are too frequent once they reach this share of the requests, plus {@link #ERROR_MARGIN}. */
+    private static final double ERROR_SHARE = 0.1;
 
-    private static final int RARE_COUNT = 5;
+    /** This many extra errors keep chance from failing a short run. */
+    private static final int ERROR_MARGIN = 5;
 
-    /** Of six clients that always conflict, one wins. These limits are far beyond what such contention causes. */
+    /** Even under conflicts, a node must serve this share. Of six clients that always conflict, one still wins. */
     private static final double MIN_SERVED_SHARE = 0.05;
 
-    private static final int MIN_REFUSALS = 30;
+    /** This many failures over {@link #OUTAGE_NANOS} are far more than conflicts between clients cause. */
+    private static final int MIN_SUSTAINED_FAILURES = 30;
+
+    /** A single timeout may be a stall of the machine, but two are not. */
+    private static final int MIN_TIMEOUTS = 2;
 
     /** A search has thousands of final reads, so a rare error hits some. It does not hit this many reads in a row. */
     private static final int MIN_FAILED_READS = 3;
@@ -43,12 +52,13 @@ public final class LivenessChecker {
     private final List<FaultPeriod> faults;
     private final List<Attempt> attempts;
 
-    /** The attempts that neither a fault nor an election excuses. */
-    private final List<Attempt> due;
+    /** The attempts, served or not, that neither a fault nor an election excuses. */
+    private final List<Attempt> unexcused;
 
     /**
-     * @param nodeOf           the node that an operation was sent to
-     * @param hasRecoveryPhase whether the run has had one, which shows what is stuck for ever
+     * @param nodeOf           returns the node that an operation was sent to
+     * @param hasRecoveryPhase whether the run ended by repeating its failed requests after all faults. That phase shows
+     *                         reliably what is stuck for ever, so this checker need not guess
      */
     public LivenessChecker(
             History history, Function<Op, String> nodeOf, Coordination coordination, boolean hasRecoveryPhase) {
@@ -57,156 +67,181 @@ public final class LivenessChecker {
         this.coordination = coordination;
         this.faults = FaultPeriod.in(history);
         this.attempts = Attempt.in(history, nodeOf);
-        List<Attempt> recovered =
-                attempts.stream()
-                        .filter(each -> faults.stream().noneMatch(fault -> fault.hinders(each.begin(), each.end())))
-                        .toList();
-        this.due = coordination == Coordination.CONSENSUS ? withoutElections(recovered) : recovered;
+
+        List<Attempt> unhindered = attempts.stream().filter(attempt -> !isHinderedByFault(attempt)).toList();
+        this.unexcused = coordination == Coordination.CONSENSUS ? withoutElectionExcuses(unhindered) : unhindered;
     }
 
-    /** Leaves out the time of the first election, and what nodes refuse while another one still serves it. */
-    private List<Attempt> withoutElections(List<Attempt> recovered) {
-        Map<String, Map<String, Long>> lastServed = new HashMap<>(); // by kind and node
-        attempts.stream()
-                .filter(Attempt::isServed)
-                .forEach(each ->
-                        lastServed
-                                .computeIfAbsent(each.kind(), _ -> new HashMap<>())
-                                .put(each.node(), each.end().time()));
-        Predicate<Attempt> hasLeader =
-                refused ->
-                        lastServed.getOrDefault(refused.kind(), Map.of()).entrySet().stream()
-                                .anyMatch(last ->
-                                        !last.getKey().equals(refused.node())
-                                                && last.getValue() > refused.begin().time() - OUTAGE_NANOS);
-        return recovered.stream()
-                .filter(each -> each.begin().time() >= history.ops().getFirst().time() + RECOVERY_NANOS)
-                .filter(each -> !(each.isUnavailable() && hasLeader.test(each)))
+    private boolean isHinderedByFault(Attempt attempt) {
+        return faults.stream().anyMatch(fault -> fault.hinders(attempt.begin(), attempt.end()));
+    }
+
+    /** Leaves out the attempts during the first election, and those that a follower refuses while there is a leader. */
+    private List<Attempt> withoutElectionExcuses(List<Attempt> unhindered) {
+        Map<String, Map<String, Long>> lastServedNanos = new HashMap<>(); // by kind of request, then by node
+        for (Attempt attempt : attempts) {
+            if (attempt.isServed()) {
+                Map<String, Long> byNode = lastServedNanos.computeIfAbsent(attempt.kind(), _ -> new HashMap<>());
+                byNode.put(attempt.node(), attempt.end().time());
+            }
+        }
+        return unhindered.stream()
+                .filter(attempt -> !isDuringFirstElection(attempt))
+                .filter(attempt -> !isRefusalOfFollower(attempt, lastServedNanos))
                 .toList();
     }
 
+    private boolean isDuringFirstElection(Attempt attempt) {
+        long runStartNanos = history.ops().getFirst().time();
+        return attempt.begin().time() < runStartNanos + RECOVERY_NANOS;
+    }
+
+    /** Whether the node was unavailable, but another node served this kind of request shortly before, or later. */
+    private static boolean isRefusalOfFollower(Attempt attempt, Map<String, Map<String, Long>> lastServedNanos) {
+        if (!attempt.isUnavailable()) {
+            return false;
+        }
+        long shortlyBeforeNanos = attempt.begin().time() - OUTAGE_NANOS;
+        Map<String, Long> byNode = lastServedNanos.getOrDefault(attempt.kind(), Map.of());
+        return byNode.keySet().stream()
+                .filter(node -> !node.equals(attempt.node()))
+                .anyMatch(otherNode -> byNode.get(otherNode) > shortlyBeforeNanos);
+    }
+
     /**
-     * Finds a node that keeps failing one kind of request, or fails its final read.
+     * Returns the earliest case of a node that keeps failing one kind of request, or else a failed final read.
      *
      * @param isStressed whether this is one of the many runs of a search, whose clients send requests in bursts
      */
     public Optional<Violation> violation(boolean isStressed) {
-        return Attempt.grouped(due.stream(), each -> List.of(each.node(), each.kind())).stream()
-                .flatMap(same -> frequentFailures(same, isStressed).or(() -> outage(same)).stream())
-                .min(Comparator.comparingInt(found -> found.operations().getFirst().index()))
-                .or(() -> failedFinalRead(isStressed));
+        List<Violation> violations = new ArrayList<>();
+        for (List<Attempt> group : Attempt.groupBy(unexcused, attempt -> List.of(attempt.node(), attempt.kind()))) {
+            frequentFailures(group, isStressed).or(() -> outage(group)).ifPresent(violations::add);
+        }
+        if (violations.isEmpty()) {
+            return failedFinalRead(isStressed);
+        }
+        return violations.stream().min(Comparator.comparingInt(violation -> violation.operations().getFirst().index()));
     }
 
-    /** Failures that are too rare for a {@link #violation}, but point to a bug. */
+    /** Returns the failures that are too rare for a {@link #violation}, but point to a bug. */
     public List<Violation> warnings(KeyAccess.Reader accesses) {
-        Stream<Attempt> errors =
-                attempts.stream()
-                        .filter(Attempt::isUnintendedError)
-                        .filter(each ->
-                                faults.stream()
-                                        .noneMatch(fault -> fault.overlaps(each.begin().time(), each.end().time())));
-        List<Violation> warnings = new ArrayList<>(RareFailures.errorReplies(errors));
-        List<Attempt> silent = due.stream().filter(Attempt::isSilent).toList();
+        List<Attempt> unintendedErrors =
+                attempts.stream().filter(attempt -> attempt.isUnintendedError() && !overlapsFault(attempt)).toList();
+        List<Violation> warnings = new ArrayList<>(RareFailures.errorReplies(unintendedErrors));
+
+        List<Attempt> silent = unexcused.stream().filter(Attempt::isSilent).toList();
         if (!silent.isEmpty()) {
-            warnings.add(violation(silent.getFirst(), Nouns.count(silent.size(), "request") + " got no answer."));
+            warnings.add(violationFrom(silent.getFirst(), Nouns.count(silent.size(), "request") + " got no answer."));
         }
         if (!hasRecoveryPhase) {
-            RareFailures.stuckKey(accesses, due).ifPresent(warnings::add);
+            RareFailures.stuckKey(accesses, unexcused).ifPresent(warnings::add);
         }
         return warnings;
     }
 
-    /**
-     * Silence counts twice: it blocks a client for seconds, so a run has room for only a few such requests. In bursts,
-     * most requests conflict, and a correct node may run out of retries or of time.
-     */
-    private Optional<Violation> frequentFailures(List<Attempt> same, boolean isStressed) {
-        List<Attempt> failed = same.stream().filter(each -> !each.isServed()).toList();
-        List<Attempt> errors =
-                isStressed && coordination != Coordination.NONE
-                        ? List.of()
-                        : failed.stream().filter(each -> !isLawful(each)).toList();
-        boolean hasManyErrors =
-                errors.size() + errors.stream().filter(Attempt::isSilent).count()
-                        >= RARE_COUNT + RARE_SHARE * same.size();
-        if (!hasManyErrors && !(isLasting(failed) && same.size() - failed.size() < MIN_SERVED_SHARE * same.size())) {
-            return Optional.empty();
-        }
-        List<Attempt> counted = hasManyErrors ? errors : failed;
-        Attempt first = counted.getFirst();
-        return Optional.of(
-                violation(
-                        first,
-                        "%s failed %,d of %s%s."
-                                .formatted(
-                                        first.node(),
-                                        counted.size(),
-                                        Nouns.count(same.size(), first.kind()),
-                                        faults.isEmpty() ? "" : " while no fault was active")));
+    private boolean overlapsFault(Attempt attempt) {
+        return faults.stream().anyMatch(fault -> fault.overlaps(attempt.begin().time(), attempt.end().time()));
     }
 
     /**
-     * Finds that a node stopped serving. A single timeout may be a stall of the machine, but two are not. After a
-     * fault, the recovery phase decides instead, because a node may then need longer than the run lasts.
+     * Finds that a node has too many errors which no conflict explains, or serves almost nothing for any reason.
+     *
+     * @param group all unexcused attempts of one kind on one node
      */
-    private Optional<Violation> outage(List<Attempt> same) {
+    private Optional<Violation> frequentFailures(List<Attempt> group, boolean isStressed) {
+        List<Attempt> failed = group.stream().filter(attempt -> !attempt.isServed()).toList();
+
+        // In bursts most requests conflict, and a correct node may run out of retries or of time.
+        boolean toleratesAnyError = isStressed && coordination != Coordination.NONE;
+        if (!toleratesAnyError) {
+            List<Attempt> errors = failed.stream().filter(attempt -> !isAllowedConflict(attempt)).toList();
+            // Silence counts twice: it blocks a client for seconds, so a run has room for only a few such requests.
+            long weightedErrors = errors.size() + errors.stream().filter(Attempt::isSilent).count();
+            if (weightedErrors >= ERROR_MARGIN + ERROR_SHARE * group.size()) {
+                return Optional.of(frequentFailuresViolation(errors, group.size()));
+            }
+        }
+
+        int served = group.size() - failed.size();
+        if (isSustained(failed) && served < MIN_SERVED_SHARE * group.size()) {
+            return Optional.of(frequentFailuresViolation(failed, group.size()));
+        }
+        return Optional.empty();
+    }
+
+    private Violation frequentFailuresViolation(List<Attempt> failed, int total) {
+        Attempt first = failed.getFirst();
+        String requests = Nouns.count(total, first.kind());
+        String when = faults.isEmpty() ? "" : " while no fault was active";
+        return violationFrom(first, "%s failed %,d of %s%s.".formatted(first.node(), failed.size(), requests, when));
+    }
+
+    /**
+     * Finds that a node stopped serving. After a fault, the recovery phase decides instead, if there is one, because a
+     * correct node may then need longer than the run lasts.
+     *
+     * @param group all unexcused attempts of one kind on one node
+     */
+    private Optional<Violation> outage(List<Attempt> group) {
         if (hasRecoveryPhase && !faults.isEmpty()) {
             return Optional.empty();
         }
-        List<Attempt> failed = Attempt.trailingFailures(same);
+        List<Attempt> failed = Attempt.trailingFailures(group);
         List<Attempt> silent = failed.stream().filter(Attempt::isSilent).toList();
-        if (!isLasting(failed) && (silent.size() < 2 || Attempt.spanNanos(silent) < 2 * OUTAGE_NANOS)) {
+        boolean staysSilent = silent.size() >= MIN_TIMEOUTS && Attempt.spanNanos(silent) >= MIN_TIMEOUTS * OUTAGE_NANOS;
+        if (!isSustained(failed) && !staysSilent) {
             return Optional.empty();
         }
+
         Attempt first = failed.getFirst();
-        return Optional.of(
-                violation(
-                        first,
-                        "%s failed its last %s, from %s on."
-                                .formatted(
-                                        first.node(),
-                                        Nouns.count(failed.size(), first.kind()),
-                                        Times.seconds(first.begin().time()))));
+        String requests = Nouns.count(failed.size(), first.kind());
+        String since = Times.seconds(first.begin().time());
+        String claim = "%s failed its last %s, from %s on.".formatted(first.node(), requests, since);
+        return Optional.of(violationFrom(first, claim));
     }
 
-    private static boolean isLasting(List<Attempt> failed) {
-        return failed.size() >= MIN_REFUSALS && Attempt.spanNanos(failed) >= OUTAGE_NANOS;
+    private static boolean isSustained(List<Attempt> failed) {
+        return failed.size() >= MIN_SUSTAINED_FAILURES && Attempt.spanNanos(failed) >= OUTAGE_NANOS;
     }
 
-    private boolean isLawful(Attempt failed) {
+    /** Whether requests can conflict in this workload, and a conflict can explain this failure. */
+    private boolean isAllowedConflict(Attempt failed) {
         return coordination != Coordination.NONE && failed.mayBeConflict();
     }
 
-    /** Final reads are concurrent, so they may conflict. Then one of them still wins. */
+    /** Finds a node that failed its final read. Final reads may conflict with each other, but then one must win. */
     private Optional<Violation> failedFinalRead(boolean isStressed) {
-        List<Attempt> finals = due.stream().filter(each -> each.end().isFinal()).toList();
-        boolean hasWinner = finals.stream().anyMatch(Attempt::isServed);
-        return Attempt.grouped(attempts.stream().filter(each -> each.end().f().equals("read")), Attempt::node).stream()
-                .map(Attempt::trailingFailures)
-                .filter(failed -> !failed.isEmpty() && finals.contains(failed.getLast()))
-                .filter(failed -> !isStressed || failed.size() >= MIN_FAILED_READS || failed.getLast().isSilent())
-                .map(List::getLast)
-                .filter(read -> !(hasWinner && isLawful(read)))
-                .findFirst()
-                .map(read ->
-                        new Violation(
-                                anomaly(read),
-                                List.of(),
-                                List.of(read.end()),
-                                _ ->
-                                        List.of(
-                                                "%s failed its final read at %s%s."
-                                                        .formatted(
-                                                                read.node(),
-                                                                Times.seconds(read.begin().time()),
-                                                                Phrases.because(read.end())))));
+        List<Attempt> finalAttempts = unexcused.stream().filter(attempt -> attempt.end().isFinal()).toList();
+        boolean hasWinner = finalAttempts.stream().anyMatch(Attempt::isServed);
+
+        List<Attempt> reads = attempts.stream().filter(attempt -> attempt.end().f().equals("read")).toList();
+        for (List<Attempt> readsOfNode : Attempt.groupBy(reads, Attempt::node)) {
+            Attempt lastRead = readsOfNode.getLast();
+            if (lastRead.isServed() || !finalAttempts.contains(lastRead)) {
+                continue;
+            }
+            int failuresInARow = Attempt.trailingFailures(readsOfNode).size();
+            boolean mayBeRareError = isStressed && failuresInARow < MIN_FAILED_READS && !lastRead.isSilent();
+            boolean lostConflict = hasWinner && isAllowedConflict(lastRead);
+            if (!mayBeRareError && !lostConflict) {
+                Violation.Proof proof = _ -> List.of(describeFailedFinalRead(lastRead));
+                return Optional.of(new Violation(anomalyOf(lastRead), List.of(), List.of(lastRead.end()), proof));
+            }
+        }
+        return Optional.empty();
     }
 
-    private static Violation violation(Attempt first, String claim) {
-        return first.asFirstOf(anomaly(first), claim);
+    private static String describeFailedFinalRead(Attempt read) {
+        return "%s failed its final read at %s%s."
+                .formatted(read.node(), Times.seconds(read.begin().time()), Phrases.because(read.end()));
     }
 
-    private static String anomaly(Attempt failed) {
+    private static Violation violationFrom(Attempt firstFailure, String claim) {
+        return firstFailure.asFirstOf(anomalyOf(firstFailure), claim);
+    }
+
+    private static String anomalyOf(Attempt failed) {
         return failed.isSilent() ? NO_ANSWERS : FAILED_REQUESTS;
     }
 }

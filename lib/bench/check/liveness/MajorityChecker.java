@@ -8,57 +8,70 @@ import bench.history.History;
 import bench.history.Op;
 import bench.history.Partition;
 
-/** Finds a partition in which the majority served nothing, although it had the time to elect a leader. */
+/** Finds a network partition whose majority side served no request, although it had time to elect a leader. */
 public final class MajorityChecker {
 
     public static final String STALLED_MAJORITY = "stalled-majority";
 
-    /** For each node. Fewer requests may all lose to each other. */
-    private static final int MIN_REQUESTS = 5;
+    /** Each node must have got this many requests. Fewer may all have failed by conflicting with each other. */
+    private static final int MIN_REQUESTS_PER_NODE = 5;
 
     private MajorityChecker() {}
 
-    /** @param nodeOf the node that an operation was sent to */
+    /**
+     * Returns a violation for the first partition whose majority stalled. Runs with any other kind of fault are not
+     * checked, because those faults may leave no working majority.
+     *
+     * @param nodeOf returns the node that an operation was sent to
+     */
     public static Optional<Violation> in(History history, List<String> nodes, Function<Op, String> nodeOf) {
         List<FaultPeriod> faults = FaultPeriod.in(history);
-        if (!faults.stream().allMatch(each -> each.fault() == FaultType.PARTITION)) {
-            return Optional.empty(); // other faults may leave no majority
-        }
-        List<Attempt> attempts = Attempt.in(history, nodeOf);
-        return faults.stream()
-                .flatMap(partition ->
-                        Partition.of(partition.start().value()).sides(nodes).stream()
-                                .filter(side -> 2 * side.size() > nodes.size())
-                                .flatMap(majority -> stall(partition, majority, attempts).stream()))
-                .findFirst();
-    }
-
-    /** Each node of the majority must have been asked for some time, because any of them may be the leader. */
-    private static Optional<Violation> stall(FaultPeriod partition, List<String> majority, List<Attempt> attempts) {
-        List<Attempt> due =
-                attempts.stream()
-                        .filter(each ->
-                                majority.contains(each.node())
-                                        && each.begin().time()
-                                                >= partition.start().time() + LivenessChecker.RECOVERY_NANOS
-                                        && each.end().time() <= partition.endNanos())
-                        .toList();
-        long askedNodes =
-                Attempt.grouped(due.stream(), Attempt::node).stream()
-                        .filter(ofNode -> ofNode.size() >= MIN_REQUESTS)
-                        .filter(ofNode -> Attempt.spanNanos(ofNode) >= LivenessChecker.OUTAGE_NANOS)
-                        .count();
-        if (askedNodes < majority.size() || due.stream().anyMatch(Attempt::isServed)) {
+        if (faults.stream().anyMatch(period -> period.fault() != FaultType.PARTITION)) {
             return Optional.empty();
         }
-        return Optional.of(
-                due.getFirst()
-                        .asFirstOf(
-                                STALLED_MAJORITY,
-                                "%s were a majority, but served none of %s after %d s of a partition."
-                                        .formatted(
-                                                Nouns.list(majority),
-                                                Nouns.count(due.size(), "request"),
-                                                TimeUnit.NANOSECONDS.toSeconds(LivenessChecker.RECOVERY_NANOS))));
+
+        List<Attempt> attempts = Attempt.in(history, nodeOf);
+        for (FaultPeriod partition : faults) {
+            for (List<String> side : Partition.of(partition.start().value()).sides(nodes)) {
+                boolean isMajority = 2 * side.size() > nodes.size();
+                if (!isMajority) {
+                    continue;
+                }
+                List<Attempt> toMajority = attemptsAfterElection(attempts, partition, side);
+                if (hasStalled(side, toMajority)) {
+                    return Optional.of(violation(side, toMajority));
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the attempts on these nodes that began after the time for an election, and ended in the partition. */
+    private static List<Attempt> attemptsAfterElection(
+            List<Attempt> attempts, FaultPeriod partition, List<String> majority) {
+        long electedNanos = partition.start().time() + LivenessChecker.RECOVERY_NANOS;
+        return attempts.stream()
+                .filter(attempt -> majority.contains(attempt.node()))
+                .filter(attempt -> attempt.begin().time() >= electedNanos)
+                .filter(attempt -> attempt.end().time() <= partition.endNanos())
+                .toList();
+    }
+
+    /** Whether nothing was served, although every node was asked for some time. Any node may be the leader. */
+    private static boolean hasStalled(List<String> majority, List<Attempt> attempts) {
+        long askedNodes =
+                Attempt.groupBy(attempts, Attempt::node).stream()
+                        .filter(ofNode -> ofNode.size() >= MIN_REQUESTS_PER_NODE)
+                        .filter(ofNode -> Attempt.spanNanos(ofNode) >= LivenessChecker.OUTAGE_NANOS)
+                        .count();
+        return askedNodes >= majority.size() && attempts.stream().noneMatch(Attempt::isServed);
+    }
+
+    private static Violation violation(List<String> majority, List<Attempt> failed) {
+        long electionSeconds = TimeUnit.NANOSECONDS.toSeconds(LivenessChecker.RECOVERY_NANOS);
+        String claim =
+                "%s were a majority, but served none of %s after %d s of a partition."
+                        .formatted(Nouns.list(majority), Nouns.count(failed.size(), "request"), electionSeconds);
+        return failed.getFirst().asFirstOf(STALLED_MAJORITY, claim);
     }
 }

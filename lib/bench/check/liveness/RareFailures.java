@@ -11,69 +11,91 @@ import bench.history.format.Json;
 /** Finds patterns in failed requests that deserve a warning, but do not fail a test. */
 final class RareFailures {
 
-    private static final int MAX_KINDS = 3;
+    /** Only the most frequent kinds of error get a warning, to keep the output short. */
+    private static final int MAX_ERROR_KINDS = 3;
 
-    /** A correct node may refuse a busy key several times in a row, so a series must be this long and this unlikely. */
-    private static final int MIN_SERIES = 5;
+    /** A correct node may refuse a busy key several times in a row, so a stuck key needs a streak of this length. */
+    private static final int MIN_STREAK = 5;
 
-    private static final double MAX_CHANCE = 1e-6;
+    /** A stuck key's streak must also be at most this likely, if requests failed independently at the overall rate. */
+    private static final double MAX_STREAK_PROBABILITY = 1e-6;
 
     private RareFailures() {}
 
-    /** The most frequent kinds of these errors. Errors are of one kind if their texts differ only in values. */
-    static List<Violation> errorReplies(Stream<Attempt> errors) {
-        return Attempt.grouped(
-                        errors,
-                        each -> List.of(each.end().f(), reply(each).code(), Phrases.withoutValues(reply(each).text())))
-                .stream()
+    /** What similar errors have in common. For example, "no key 7" and "no key 12" are one kind of error. */
+    private record ErrorKind(String operation, int code, String textWithoutValues) {
+
+        static ErrorKind of(Attempt failed) {
+            OpError.Reply error = errorOf(failed);
+            return new ErrorKind(failed.end().f(), error.code(), Phrases.withoutValues(error.text()));
+        }
+    }
+
+    /**
+     * Returns a warning for each of the most frequent kinds of error.
+     *
+     * @param errors attempts that ended with an error reply
+     */
+    static List<Violation> errorReplies(List<Attempt> errors) {
+        return Attempt.groupBy(errors, ErrorKind::of).stream()
                 .sorted(Comparator.comparing(List<Attempt>::size).reversed())
-                .limit(MAX_KINDS)
-                .map(RareFailures::errorReply)
+                .limit(MAX_ERROR_KINDS)
+                .map(RareFailures::errorWarning)
                 .toList();
     }
 
-    private static Violation errorReply(List<Attempt> same) {
-        Attempt first = same.getFirst();
-        String claim =
-                "%s answered %s with %s"
-                        .formatted(
-                                Nouns.list(same.stream().map(Attempt::node).distinct().toList(), 1),
-                                Nouns.count(same.size(), first.end().f().equals("txn") ? "transaction" : first.kind()),
-                                Phrases.describe(reply(first)));
+    private static Violation errorWarning(List<Attempt> ofOneKind) {
+        Attempt first = ofOneKind.getFirst();
+        List<String> nodes = ofOneKind.stream().map(Attempt::node).distinct().toList();
+        String requests = Nouns.count(ofOneKind.size(), first.isTransaction() ? "transaction" : first.kind());
+        String error = Phrases.describe(errorOf(first));
+        String claim = "%s answered %s with %s".formatted(Nouns.list(nodes, 1), requests, error);
         return new Violation("error-reply", List.of(), List.of(first.end()), _ -> List.of(claim));
     }
 
-    private static OpError.Reply reply(Attempt failed) {
+    private static OpError.Reply errorOf(Attempt failed) {
         return (OpError.Reply) failed.end().error();
     }
 
     /**
-     * Finds a key on which transactions fail for good, as under a lock that nobody releases. This is a guess, for the
-     * runs that have no recovery phase.
+     * Finds a key on which transactions keep failing until the end of the run, as under a lock that nobody releases.
+     * This is a guess, for the runs that have no recovery phase. Of several keys, the longest streak is reported.
      */
     static Optional<Violation> stuckKey(KeyAccess.Reader accesses, List<Attempt> attempts) {
-        double failedShare = (double) attempts.stream().filter(each -> !each.isServed()).count() / attempts.size();
-        Map<Object, List<Attempt>> failures = new LinkedHashMap<>();
-        attempts.stream()
-                .filter(each -> each.end().f().equals("txn"))
-                .forEach(txn ->
-                        accesses.of(txn.begin()).stream()
-                                .map(KeyAccess::key)
-                                .distinct()
-                                .forEach(key -> failures.computeIfAbsent(key, _ -> new ArrayList<>()).add(txn)));
-        failures.replaceAll((_, all) -> Attempt.trailingFailures(all));
-        failures.values()
-                .removeIf(series -> series.size() < MIN_SERIES || Math.pow(failedShare, series.size()) > MAX_CHANCE);
-        return failures.entrySet().stream()
-                .max(Comparator.comparingInt(each -> each.getValue().size()))
-                .map(stuck ->
-                        stuck.getValue()
-                                .getFirst()
-                                .asFirstOf(
-                                        "stuck-key",
-                                        "The last %s on key %s all failed."
-                                                .formatted(
-                                                        Nouns.count(stuck.getValue().size(), "transaction"),
-                                                        Json.write(stuck.getKey()))));
+        long failures = attempts.stream().filter(attempt -> !attempt.isServed()).count();
+        double failureRate = (double) failures / attempts.size();
+
+        Object stuckKey = null;
+        List<Attempt> longestStreak = List.of();
+        for (var keyAndTransactions : transactionsByKey(accesses, attempts).entrySet()) {
+            List<Attempt> streak = Attempt.trailingFailures(keyAndTransactions.getValue());
+            double probability = Math.pow(failureRate, streak.size());
+            boolean seemsStuck = streak.size() >= MIN_STREAK && probability <= MAX_STREAK_PROBABILITY;
+            if (seemsStuck && streak.size() > longestStreak.size()) {
+                stuckKey = keyAndTransactions.getKey();
+                longestStreak = streak;
+            }
+        }
+        if (longestStreak.isEmpty()) {
+            return Optional.empty();
+        }
+
+        String transactions = Nouns.count(longestStreak.size(), "transaction");
+        String claim = "The last %s on key %s all failed.".formatted(transactions, Json.write(stuckKey));
+        return Optional.of(longestStreak.getFirst().asFirstOf("stuck-key", claim));
+    }
+
+    /** Returns, for each key, the transactions that asked to read or write it. */
+    private static Map<Object, List<Attempt>> transactionsByKey(KeyAccess.Reader accesses, List<Attempt> attempts) {
+        Map<Object, List<Attempt>> byKey = new LinkedHashMap<>();
+        for (Attempt attempt : attempts) {
+            if (attempt.isTransaction()) {
+                List<Object> keys = accesses.of(attempt.begin()).stream().map(KeyAccess::key).distinct().toList();
+                for (Object key : keys) {
+                    byKey.computeIfAbsent(key, _ -> new ArrayList<>()).add(attempt);
+                }
+            }
+        }
+        return byKey;
     }
 }

@@ -6,8 +6,10 @@ import bench.history.History;
 import bench.history.Op;
 
 /**
- * Tells whether faults can account for a kind of operation that never succeeded. Only an explanation depends on this.
- * It is stricter than {@link FaultPeriod#alwaysHindered}, whose time to recover may cover a whole run.
+ * Decides whether faults can explain <i>starvation</i>: a kind of operation that never succeeded in a run. The answer
+ * only adds a note to the report, and changes no verdict.
+ *
+ * <p>This test is stricter than {@link FaultPeriod#alwaysHindered}, whose recovery time may cover a whole run.
  */
 public final class Starvation {
 
@@ -15,20 +17,22 @@ public final class Starvation {
     private static final Set<FaultType> OBSTRUCTING =
             Set.of(FaultType.PARTITION, FaultType.KILL, FaultType.PAUSE, FaultType.LOSS, FaultType.SLOW);
 
-    /** A client waits for seconds. A node that had this long without a fault has had its chance to answer. */
+    /** A client waits longer, but a node that had this long without a fault has had its chance to answer. */
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private Starvation() {}
 
-    /** Whether each operation of this kind fell into a fault, and ended as it may with a correct node. */
+    /** Whether every operation of this kind overlapped a fault, and ended in a timeout or a deliberate refusal. */
     public static boolean isCausedByFaults(History history, String kind) {
         List<FaultPeriod> faults =
                 FaultPeriod.in(history).stream().filter(period -> OBSTRUCTING.contains(period.fault())).toList();
-        for (Op end : history.clientOps().filter(op -> !op.isInvoke() && op.f().equals(kind)).toList()) {
+        List<Op> completions = history.clientOps().filter(op -> !op.isInvoke() && op.f().equals(kind)).toList();
+
+        for (Op end : completions) {
             long beginNanos = history.invocationOf(end).time();
-            long dueNanos = Math.min(end.time(), beginNanos + ANSWER_NANOS);
-            boolean fellIntoFault = faults.stream().anyMatch(fault -> fault.overlaps(beginNanos, dueNanos));
-            if (!fellIntoFault || !Attempt.isSilenceOrRefusal(end.error())) {
+            long deadlineNanos = Math.min(end.time(), beginNanos + ANSWER_NANOS);
+            boolean overlapsFault = faults.stream().anyMatch(fault -> fault.overlaps(beginNanos, deadlineNanos));
+            if (!overlapsFault || !Attempt.isSilenceOrRefusal(end.error())) {
                 return false;
             }
         }
