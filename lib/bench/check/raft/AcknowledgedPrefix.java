@@ -8,59 +8,79 @@ import bench.check.raft.RaftMessage.RequestVote;
 import bench.history.Event.Send;
 
 /**
- * The part of its log that a follower must keep, because it has acknowledged it. The real log may be longer.
+ * The prefix of its Raft log that a follower must keep, because it has acknowledged those entries to a leader. The real
+ * log may be longer. Only a later leader can make the prefix shorter.
  *
- * @param position        the last entry of that part
- * @param leaderTerm      the term of the latest leader to which the follower has acknowledged anything
+ * @param position        the last entry of the prefix
+ * @param leaderTerm      the term of the latest leader to which the follower has acknowledged anything, or 0 for none
  * @param acknowledgement that leader's request, and the follower's reply
- * @param lateRequest     a shorter request of that leader which came afterwards: the usual reason to forget entries
+ * @param lateRequest     a request of that leader with fewer entries, which the follower accepted afterwards. A common
+ *                        bug is to truncate the log to the end of such a request
  */
 record AcknowledgedPrefix(Position position, long leaderTerm, List<Send> acknowledgement, Optional<Send> lateRequest) {
 
-    static final AcknowledgedPrefix NONE = new AcknowledgedPrefix(Position.NONE, 0, List.of(), Optional.empty());
+    private static final long NO_LEADER = 0;
 
+    static final AcknowledgedPrefix NONE =
+            new AcknowledgedPrefix(Position.NONE, NO_LEADER, List.of(), Optional.empty());
+
+    /** Returns the messages that a trace shows when the follower has failed to keep this prefix. */
     List<Send> evidence() {
         return Stream.concat(acknowledgement.stream(), lateRequest.stream()).toList();
     }
 
-    AcknowledgedPrefix afterAccepting(Request request, Send requested, Send reply) {
-        boolean isOfNewLeader = request.term() > leaderTerm;
-        boolean isOfSameLeader = request.term() == leaderTerm;
-        if (isOfNewLeader || (isOfSameLeader && request.end().compareTo(position) > 0)) {
-            return new AcknowledgedPrefix(request.end(), request.term(), List.of(requested, reply), Optional.empty());
-        } else if (isOfSameLeader && request.end().index() < position.index()) {
-            return new AcknowledgedPrefix(position, leaderTerm, acknowledgement, Optional.of(requested));
+    /** Returns the prefix after the follower has accepted a leader's entries or snapshot. */
+    AcknowledgedPrefix afterAccepting(Request request, Send requestMessage, Send reply) {
+        boolean isFromNewLeader = request.term() > leaderTerm;
+        boolean isFromSameLeader = request.term() == leaderTerm;
+        boolean extendsPrefix = isFromSameLeader && request.end().compareTo(position) > 0;
+        if (isFromNewLeader || extendsPrefix) {
+            List<Send> messages = List.of(requestMessage, reply);
+            return new AcknowledgedPrefix(request.end(), request.term(), messages, Optional.empty());
+        }
+
+        boolean isLate = isFromSameLeader && request.end().index() < position.index();
+        if (isLate) {
+            return new AcknowledgedPrefix(position, leaderTerm, acknowledgement, Optional.of(requestMessage));
         }
         return this;
     }
 
     /**
-     * What is left if a later leader's request truncates the log. Some followers do that even as they refuse.
+     * Returns what is left of the prefix if a later leader's request makes the follower truncate its log. Some
+     * followers do that even when they refuse the request. For example:
      *
      * <ol>
      * <li>n1 acknowledges entries 1 to 3 of term 1.
      * <li>The leader of term 2 sends it a request that continues after entry 2 of term 1. n1 must keep entries 1 and 2.
-     * <li>Had it continued after entry 2 of term 2, which conflicts, n1 would have to keep only entry 1.
+     * <li>Had the request continued after entry 2 of term 2, which conflicts, n1 would have to keep only entry 1.
      * </ol>
      */
     AcknowledgedPrefix afterTruncation(Request request, Logs logs) {
         if (request.term() <= leaderTerm) {
             return this;
         }
-        Position kept =
+        Position lastKept =
                 switch (request) {
-                    case AppendEntries(_, Position previous, _, _) when previous.index() <= position.index() ->
-                            logs.at(position, previous.index()).equals(previous)
-                                    ? previous
-                                    : logs.at(position, previous.index() - 1);
-                    case InstallSnapshot(_, Position end) -> position.min(end);
-                    case AppendEntries _, RequestVote _ -> position;
+                    case AppendEntries append -> lastKeptBefore(append, logs);
+                    case InstallSnapshot snapshot -> position.min(snapshot.end());
+                    case RequestVote _ -> position;
                 };
-        return new AcknowledgedPrefix(kept, leaderTerm, acknowledgement, lateRequest);
+        return new AcknowledgedPrefix(lastKept, leaderTerm, acknowledgement, lateRequest);
     }
 
-    /** The same entries, which any leader may now replace. */
+    /** Returns the last entry of the prefix that this request gives the follower no reason to delete. */
+    private Position lastKeptBefore(AppendEntries request, Logs logs) {
+        Position previous = request.previous();
+        if (previous.index() > position.index()) {
+            return position;
+        }
+        boolean hasPrevious = logs.at(position, previous.index()).equals(previous);
+        return hasPrevious ? previous : logs.at(position, previous.index() - 1);
+    }
+
+    /** Returns a prefix with the same entries, which a leader of any term may now replace. */
     AcknowledgedPrefix withoutLeader() {
-        return new AcknowledgedPrefix(position, 0, acknowledgement, lateRequest);
+        return new AcknowledgedPrefix(position, NO_LEADER, acknowledgement, lateRequest);
     }
 }

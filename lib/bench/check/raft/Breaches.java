@@ -7,84 +7,100 @@ import bench.history.Event.Send;
 import bench.history.Op;
 
 /**
- * Collects the first breach of each rule in a run, and decides which of them count. A rule is suspended from the moment
- * at which a message that it depends on is not understood, and for the whole run if one of its fields never occurs.
+ * Collects the first breach of each Raft rule in a run, and decides which of them count.
+ *
+ * <p>A correct node must not be blamed because the check misread its messages. So a rule is <i>suspended</i> from the
+ * moment at which a message that it depends on is not understood. And if a field that a rule needs never occurs in the
+ * whole run, no breach of that rule counts.
  */
 final class Breaches {
 
     private final MessageReader reader;
-    private final Supplier<List<Op>> premises;
-    private final SequencedMap<RaftRule, Violation> first = new LinkedHashMap<>();
-    private final Map<RaftRule, String> suspended = new EnumMap<>(RaftRule.class);
-    private final LongSupplier clock;
+    private final LongSupplier clockNanos;
+    private final Supplier<List<Op>> operationsBehindLogs;
 
-    /** The latest request of a client. Shrinking begins with it. */
+    /** The first breach of each rule, in the order in which they happened. */
+    private final SequencedMap<RaftRule, Violation> firstByRule = new LinkedHashMap<>();
+
+    /** The reasons that were given to {@link #suspend}. */
+    private final Map<RaftRule, String> suspensionReasons = new EnumMap<>(RaftRule.class);
+
     private List<Op> lastOperation = List.of();
 
-    /** @param premises gives the operations that have shaped the logs, which shrinking tries to keep */
-    Breaches(MessageReader reader, LongSupplier clock, Supplier<List<Op>> premises) {
+    /** @param operationsBehindLogs supplies the client operations that shaped the logs; shrinking tries to keep them */
+    Breaches(MessageReader reader, LongSupplier clockNanos, Supplier<List<Op>> operationsBehindLogs) {
         this.reader = reader;
-        this.clock = clock;
-        this.premises = premises;
+        this.clockNanos = clockNanos;
+        this.operationsBehindLogs = operationsBehindLogs;
     }
 
     void noteOperation(Op invocation) {
         lastOperation = List.of(invocation);
     }
 
+    /** Returns the latest invocation of any client, or an empty list before the first. Shrinking begins with it. */
     List<Op> lastOperation() {
         return lastOperation;
     }
 
     /**
-     * @param message  the one that breaks the rule
-     * @param evidence earlier ones that show why
-     * @param claim    what its sender does, as a sentence; further lines may follow
+     * Records a breach at the current time, unless the rule is suspended or has been broken before.
+     *
+     * @param message  the message that breaks the rule
+     * @param evidence earlier messages that show why
+     * @param claim    a sentence that says what the message's sender does wrong; further lines may follow
      */
     void add(RaftRule rule, Send message, List<Send> evidence, String claim) {
-        if (first.containsKey(rule) || whySuspended(rule).isPresent()) {
+        if (firstByRule.containsKey(rule) || whySuspended(rule).isPresent()) {
             return;
         }
-        long nanos = clock.getAsLong();
-        List<String> lines = new ArrayList<>(claim.lines().toList());
-        lines.set(
-                0,
-                "Raft's rule \"%s\" (%s) is broken at %s: %s"
-                        .formatted(rule.title, rule.source, Times.seconds(nanos), lines.getFirst()));
-        lines.add(rule.risk);
-        List<Object> sends = Stream.<Object>concat(evidence.stream(), Stream.of(message)).distinct().toList();
-        first.put(
-                rule,
-                new Violation(Violation.BROKEN_INVARIANT, sends, lastOperation, _ -> lines)
-                        .withPremises(rule.readsLogs ? premises.get() : List.of())
-                        .at(new Violation.Sending(message.id(), nanos)));
+        long nanos = clockNanos.getAsLong();
+        List<String> lines = explain(rule, nanos, claim);
+        List<Object> messages = List.copyOf(new LinkedHashSet<>(concat(evidence, message)));
+        List<Op> premises = rule.readsLogs ? operationsBehindLogs.get() : List.of();
+
+        Violation violation = new Violation(Violation.BROKEN_INVARIANT, messages, lastOperation, _ -> lines);
+        firstByRule.put(rule, violation.withPremises(premises).at(new Violation.Sending(message.id(), nanos)));
     }
 
+    private static List<String> explain(RaftRule rule, long nanos, String claim) {
+        String heading =
+                "Raft's rule \"%s\" (%s) is broken at %s: ".formatted(rule.title, rule.source, Times.seconds(nanos));
+        List<String> lines = new ArrayList<>(claim.lines().toList());
+        lines.set(0, heading + lines.getFirst());
+        lines.add(rule.risk);
+        return lines;
+    }
+
+    /** Returns a list of evidence with one more message at its end. */
     static List<Send> concat(List<Send> earlier, Send last) {
         return Stream.concat(earlier.stream(), Stream.of(last)).toList();
     }
 
+    /** Ignores all later breaches of a rule. The reason is shown to the user. */
     void suspend(RaftRule rule, String reason) {
-        suspended.putIfAbsent(rule, reason);
+        suspensionReasons.putIfAbsent(rule, reason);
     }
 
+    /** Returns the earliest breach that counts. Call this at the end of a run, when all fields are known. */
     Optional<Violation> violation() {
-        return first.entrySet().stream()
-                .filter(each -> missingField(each.getKey()).isEmpty())
-                .map(Map.Entry::getValue)
-                .findFirst();
+        return firstByRule.keySet().stream()
+                .filter(rule -> missingField(rule).isEmpty())
+                .findFirst()
+                .map(firstByRule::get);
     }
 
-    /** The first field that a rule needs, and that no message has had. */
+    /** Returns the name of the first field that a rule needs, and that no message has had so far. */
     Optional<String> missingField(RaftRule rule) {
         return rule.needs.stream().filter(field -> !reader.hasRead(field)).findFirst().map(Field::toString);
     }
 
+    /** Returns why a rule is suspended, or empty if it is still being checked. */
     Optional<String> whySuspended(RaftRule rule) {
-        return reader.unreadable()
-                .filter(rule::dependsOn)
-                .findFirst()
-                .map(field -> "a message had no readable " + field)
-                .or(() -> Optional.ofNullable(suspended.get(rule)));
+        Optional<Field> unreadable = reader.unreadable().filter(rule::dependsOn).findFirst();
+        if (unreadable.isPresent()) {
+            return Optional.of("a message had no readable " + unreadable.get());
+        }
+        return Optional.ofNullable(suspensionReasons.get(rule));
     }
 }

@@ -4,98 +4,108 @@ import module java.base;
 import bench.base.text.Nouns;
 import bench.base.text.Times;
 import bench.check.Violation;
-import bench.check.raft.ElectionLog.Campaign;
-import bench.check.raft.ElectionLog.Deposal;
-import bench.check.raft.ElectionLog.Leadership;
-import bench.check.raft.ElectionLog.Sent;
 import bench.history.Event.Send;
 
 /**
- * Says whether the elections of a run without clients and latency do their job. The deadlines leave room for election
- * timeouts of several seconds.
+ * Grades the leader election of a Raft that does not serve clients yet, from a run without clients and latency.
+ *
+ * <p>There are four stages, and each may be asked for only if those before it hold: a candidate gets a
+ * {@link #majority}, it sends {@link #heartbeats}, it stays the leader ({@link #stability}), and another node takes
+ * over when it is isolated ({@link #replacement}). The deadlines leave room for election timeouts of several seconds.
  */
 public record ElectionGrader(ElectionLog log) {
 
     public static final String ANOMALY = "failed-election";
 
+    /** How long the nodes may take to elect a leader, from the start of the run or from the isolation of a leader. */
     public static final Duration TIME_TO_WIN = Duration.ofSeconds(30);
+
+    /** How long after the first win the first heartbeat may come. */
     public static final Duration TIME_TO_LEAD = Duration.ofSeconds(10);
+
+    /** How long after the first heartbeat further elections are counted. */
     public static final Duration TIME_TO_STAY = Duration.ofSeconds(20);
 
+    /** The result of one stage. */
     public sealed interface Grade {}
 
-    /** @param fact what has shown it, in a few words */
+    /** @param fact what shows that the stage holds, in a few words, such as "n1 in term 1, at 2.3 s" */
     public record Holds(String fact) implements Grade {}
 
     public record Fails(Violation violation) implements Grade {}
 
-    /** A leader and the moment at which it is isolated. */
+    /** A leader, and the moment at which a partition separates it from all other nodes. */
     public record Isolation(String leader, long term, long nanos) {}
 
-    /** The first node that has won a term. If its votes cannot be read, its heartbeats show that it has. */
+    private record Win(String node, long term, long nanos) {}
+
+    /** Returns the first node that has won a term in time. */
     public Optional<String> firstWinner() {
         return firstWin().map(Win::node);
     }
 
-    private record Win(String node, long term, long nanos) {}
-
+    /** Returns the first win, if it came in time. Heartbeats count too, because the votes may be unreadable. */
     private Optional<Win> firstWin() {
-        Stream<Win> byVotes =
-                log.campaigns().stream()
-                        .filter(each -> each.wonNanos().isPresent())
-                        .map(each -> new Win(each.candidate(), each.term, each.wonNanos().getAsLong()));
-        Stream<Win> byHeartbeats =
-                log.leaderships().stream().map(each -> new Win(each.leader(), each.term, each.first.nanos()));
-        return Stream.concat(byVotes, byHeartbeats)
-                .min(Comparator.comparingLong(Win::nanos))
-                .filter(win -> win.nanos <= TIME_TO_WIN.toNanos());
-    }
-
-    /** When the first node has asked for votes. */
-    public OptionalLong firstCampaignNanos() {
-        return log.campaigns().stream().mapToLong(each -> each.request.nanos()).findFirst();
-    }
-
-    public Grade majority() {
-        Optional<Win> win = firstWin();
-        if (win.isPresent()) {
-            return new Holds(
-                    "%s in term %d, at %s".formatted(win.get().node, win.get().term, Times.seconds(win.get().nanos)));
-        } else if (log.campaigns().isEmpty()) {
-            return new Fails(
-                    Violation.of(
-                            ANOMALY,
-                            "No node asks for votes within "
-                                    + seconds(TIME_TO_WIN)
-                                    + ". Does each start an election timer, and then send request_vote as in maelstrom help raft?"));
+        List<Win> wins = new ArrayList<>();
+        for (Campaign campaign : log.campaigns()) {
+            if (campaign.isWon()) {
+                wins.add(new Win(campaign.candidate(), campaign.term, campaign.wonNanos()));
+            }
         }
-        return failsInVain(log.campaigns(), "No candidate gets a majority within " + seconds(TIME_TO_WIN) + ".");
+        for (Leadership leadership : log.leaderships()) {
+            wins.add(new Win(leadership.leader(), leadership.term, leadership.startNanos()));
+        }
+        return wins.stream()
+                .filter(win -> win.nanos <= TIME_TO_WIN.toNanos())
+                .min(Comparator.comparingLong(Win::nanos));
     }
 
-    /** Empty if the winner does not lead. That is no failure, because heartbeats belong to the next stage. */
+    /** Returns when any node first asked for votes, or empty if none did. */
+    public OptionalLong firstCampaignNanos() {
+        return log.campaigns().stream().mapToLong(campaign -> campaign.request.nanos()).findFirst();
+    }
+
+    /** Grades whether a candidate gets a majority in time. */
+    public Grade majority() {
+        Optional<Win> firstWin = firstWin();
+        if (firstWin.isPresent()) {
+            Win win = firstWin.get();
+            return new Holds("%s in term %d, at %s".formatted(win.node, win.term, Times.seconds(win.nanos)));
+        }
+        if (log.campaigns().isEmpty()) {
+            String claim = "No node asks for votes within " + seconds(TIME_TO_WIN) + ".";
+            String hint = "Does each start an election timer, and then send request_vote as in maelstrom help raft?";
+            return new Fails(Violation.of(ANOMALY, claim + " " + hint));
+        }
+        return failsWithoutWin(log.campaigns(), "No candidate gets a majority within " + seconds(TIME_TO_WIN) + ".");
+    }
+
+    /**
+     * Grades whether heartbeats follow the first win in time. Returns empty if not. That is no failure, because the
+     * user may not have written heartbeats yet.
+     */
     public Optional<Holds> heartbeats() {
-        return firstLeadership().map(each -> new Holds("from " + Times.seconds(each.first.nanos())));
+        return firstLeadership().map(leadership -> new Holds("from " + Times.seconds(leadership.startNanos())));
     }
 
     private Optional<Leadership> firstLeadership() {
-        long deadline = firstWin().orElseThrow().nanos + TIME_TO_LEAD.toNanos();
-        return log.leaderships().stream().findFirst().filter(each -> each.first.nanos() <= deadline);
+        long deadlineNanos = firstWin().orElseThrow().nanos + TIME_TO_LEAD.toNanos();
+        return log.leaderships().stream().findFirst().filter(first -> first.startNanos() <= deadlineNanos);
     }
 
     private long endOfStayNanos() {
-        return firstLeadership().orElseThrow().first.nanos() + TIME_TO_STAY.toNanos();
+        return firstLeadership().orElseThrow().startNanos() + TIME_TO_STAY.toNanos();
     }
 
-    /** Call this only if there are {@link #heartbeats}. */
+    /** Grades whether leaders stay in office. Call this only if there are {@link #heartbeats}. */
     public Grade stability() {
         List<Deposal> deposals =
-                log.deposals().stream().filter(each -> each.request().nanos() <= endOfStayNanos()).toList();
-        if (deposals.size() < ElectionLog.NEEDLESS_DEPOSALS) {
-            return new Holds(
-                    (deposals.isEmpty() ? "no election" : Nouns.count(deposals.size(), "more election"))
-                            + " in "
-                            + seconds(TIME_TO_STAY));
+                log.deposals().stream().filter(deposal -> deposal.request().nanos() <= endOfStayNanos()).toList();
+        if (deposals.size() < ElectionLog.MIN_NEEDLESS_DEPOSALS) {
+            String elections = deposals.isEmpty() ? "no election" : Nouns.count(deposals.size(), "more election");
+            return new Holds(elections + " in " + seconds(TIME_TO_STAY));
         }
+
         Deposal typical = Deposal.typicalOf(deposals);
         String claim =
                 "No leader stays: %d are deposed within %s, without any fault."
@@ -103,87 +113,84 @@ public record ElectionGrader(ElectionLog log) {
         return fails(List.of(typical.heartbeat()), typical.request(), claim, typical.describe());
     }
 
-    /** Whom to isolate in a second run, which is the same until then. */
+    /**
+     * Returns the node that leads when {@link #TIME_TO_STAY} is over. A second run, which is identical until then,
+     * isolates that node to test its {@link #replacement}.
+     */
     public Isolation isolationAfterStay() {
         long nanos = endOfStayNanos();
-        Leadership current =
-                log.leaderships().reversed().stream()
-                        .filter(each -> each.first.nanos() <= nanos)
-                        .findFirst()
-                        .orElseThrow();
+        List<Leadership> untilThen =
+                log.leaderships().stream().filter(leadership -> leadership.startNanos() <= nanos).toList();
+        Leadership current = untilThen.getLast();
         return new Isolation(current.leader(), current.term, nanos);
     }
 
-    /** The log must end with the isolation: a node that returns may lawfully depose the new leader. */
+    /**
+     * Grades whether another node takes over from an isolated leader. The log must end when the isolation does, because
+     * a node that returns may depose the new leader without breaking any rule.
+     */
     public Grade replacement(Isolation isolation) {
-        Optional<Leadership> successor =
-                log.leaderships().stream()
-                        .filter(each -> each.term > isolation.term && !each.leader().equals(isolation.leader))
-                        .findFirst();
-        if (successor.isPresent()) {
-            return new Holds(
-                    "by %s, after %s"
-                            .formatted(
-                                    successor.get().leader(),
-                                    Times.seconds(successor.get().first.nanos() - isolation.nanos)));
+        for (Leadership leadership : log.leaderships()) {
+            if (leadership.term > isolation.term && !leadership.leader().equals(isolation.leader)) {
+                String delay = Times.seconds(leadership.startNanos() - isolation.nanos);
+                return new Holds("by %s, after %s".formatted(leadership.leader(), delay));
+            }
         }
+        return failsToReplace(isolation);
+    }
+
+    /** Explains how far the other nodes got: they did not campaign, did not win, or won but did not lead. */
+    private Grade failsToReplace(Isolation isolation) {
         String claim =
                 "The leader %s is isolated, but nobody replaces it within %s."
                         .formatted(isolation.leader, seconds(TIME_TO_WIN));
         List<Campaign> campaigns =
                 log.campaigns().stream()
-                        .filter(each -> each.term > isolation.term && !each.candidate().equals(isolation.leader))
+                        .filter(campaign -> campaign.term > isolation.term)
+                        .filter(campaign -> !campaign.candidate().equals(isolation.leader))
                         .toList();
         if (campaigns.isEmpty()) {
             Leadership isolated = log.leaderships().getLast();
-            return fails(
-                    isolated.lastHeard(),
-                    isolated.last(),
-                    claim,
-                    "No other node asks for votes. Does a follower's election timer run again after a heartbeat?");
+            String cause =
+                    "No other node asks for votes. Does a follower's election timer run again after a heartbeat?";
+            return fails(isolated.lastReceived(), isolated.lastSent(), claim, cause);
         }
-        return campaigns.stream()
-                .filter(each -> each.wonNanos().isPresent())
-                .findFirst()
-                .map(won ->
-                        failsIn(
-                                won,
-                                claim,
-                                won.candidate()
-                                        + " gets a majority in term "
-                                        + won.term
-                                        + ", but sends no heartbeat. Does it wait for the vote of every node?"))
-                .orElseGet(() -> failsInVain(campaigns, claim));
+
+        for (Campaign campaign : campaigns) {
+            if (campaign.isWon()) {
+                String win = campaign.candidate() + " gets a majority in term " + campaign.term;
+                String cause = win + ", but sends no heartbeat. Does it wait for the vote of every node?";
+                return failsIn(campaign, claim, cause);
+            }
+        }
+        return failsWithoutWin(campaigns, claim);
     }
 
-    /** Shows the first of these campaigns that got an answer. */
-    private static Grade failsInVain(List<Campaign> campaigns, String claim) {
-        Campaign shown =
-                campaigns.stream().filter(each -> !each.answers().isEmpty()).findFirst().orElse(campaigns.getFirst());
-        long terms = campaigns.stream().mapToLong(each -> each.term).distinct().count();
-        return failsIn(
-                shown,
-                claim,
-                "Nodes ask for votes in %s, and %s."
-                        .formatted(
-                                Nouns.count(terms, "term"), shown.answers().isEmpty() ? "get no answer" : "win none"));
+    /** Returns a failure that shows one of these lost campaigns: the first that got an answer, if any did. */
+    private static Grade failsWithoutWin(List<Campaign> campaigns, String claim) {
+        Optional<Campaign> answered = campaigns.stream().filter(campaign -> !campaign.answers().isEmpty()).findFirst();
+        long terms = campaigns.stream().mapToLong(campaign -> campaign.term).distinct().count();
+        String outcome = answered.isPresent() ? "win none" : "get no answer";
+        String cause = "Nodes ask for votes in %s, and %s.".formatted(Nouns.count(terms, "term"), outcome);
+        return failsIn(answered.orElse(campaigns.getFirst()), claim, cause);
     }
 
+    /** Returns a failure whose trace shows a campaign's request and its answers. */
     private static Grade failsIn(Campaign campaign, String claim, String cause) {
-        List<Sent> messages = Stream.concat(Stream.of(campaign.request), campaign.answers().stream()).toList();
-        return fails(messages.stream().map(Sent::message).toList(), messages.getLast(), claim, cause);
+        List<TimedMessage> messages = Stream.concat(Stream.of(campaign.request), campaign.answers().stream()).toList();
+        return fails(messages.stream().map(TimedMessage::message).toList(), messages.getLast(), claim, cause);
     }
 
     /**
-     * The claim and its cause share the headline, which is all that stays in sight below a long trace.
+     * Returns a failure with the claim and its cause in one line, because only the headline stays in sight below a long
+     * trace.
      *
      * @param last the message with which the trace ends
      */
-    private static Grade fails(List<Send> evidence, Sent last, String claim, String cause) {
+    private static Grade fails(List<Send> evidence, TimedMessage last, String claim, String cause) {
         List<Object> messages = List.copyOf(new LinkedHashSet<>(Breaches.concat(evidence, last.message())));
-        return new Fails(
-                new Violation(ANOMALY, messages, List.of(), _ -> List.of(claim + " " + cause))
-                        .at(new Violation.Sending(last.message().id(), last.nanos())));
+        Violation violation = new Violation(ANOMALY, messages, List.of(), _ -> List.of(claim + " " + cause));
+        return new Fails(violation.at(new Violation.Sending(last.message().id(), last.nanos())));
     }
 
     private static String seconds(Duration time) {

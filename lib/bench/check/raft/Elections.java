@@ -3,20 +3,28 @@ package bench.check.raft;
 import module java.base;
 import bench.base.text.Nouns;
 import bench.check.raft.RaftMessage.RequestVote;
-import bench.check.raft.Server.Delivery;
+import bench.check.raft.Server.Vote;
 import bench.history.Event.Send;
 
-/** Checks the rules of elections: who may vote for whom, and who may lead. */
+/**
+ * Checks three of Raft's rules for elections: a node votes only once per term, it does not vote for a log that is
+ * behind its own, and it leads only with the votes of a majority. Violations are reported to {@link Breaches}.
+ */
 final class Elections {
 
     private final int clusterSize;
     private final IndexBaseDetector indexBase;
     private final Breaches breaches;
 
-    /** By candidate, the votes that have reached it. */
-    private final Map<String, List<Grant>> grants = new HashMap<>();
+    /** By candidate, the votes of all terms that have reached it, in the order of their arrival. */
+    private final Map<String, List<ReceivedVote>> receivedVotes = new HashMap<>();
 
-    private record Grant(long term, Send request, Send vote) {}
+    private record ReceivedVote(long term, Send request, Send reply) {
+
+        String voter() {
+            return reply.src();
+        }
+    }
 
     Elections(int clusterSize, IndexBaseDetector indexBase, Breaches breaches) {
         this.clusterSize = clusterSize;
@@ -24,108 +32,123 @@ final class Elections {
         this.breaches = breaches;
     }
 
-    void ask(Server candidate, Send send, RequestVote request) {
-        choose(candidate, request.term(), candidate.id, List.of(send));
+    // ---- Voters ----
+
+    /** Checks a request for votes, which implies that the candidate has voted for itself. */
+    void checkVoteRequest(Server candidate, Send send, RequestVote request) {
+        checkOneVotePerTerm(candidate, request.term(), new Vote(candidate.id, List.of(send)));
     }
 
-    void grant(Server voter, Send send, Delivery asked) {
-        choose(voter, asked.request().term(), send.dest(), List.of(asked.send(), send));
-        checkRestriction(voter, send, asked);
+    /** Checks a reply that grants a vote for the delivered request. */
+    void checkGrantedVote(Server voter, Send reply, Delivery delivery) {
+        Vote vote = new Vote(reply.dest(), List.of(delivery.send(), reply));
+        checkOneVotePerTerm(voter, delivery.request().term(), vote);
+        checkElectionRestriction(voter, reply, delivery);
+    }
+
+    private void checkOneVotePerTerm(Server voter, long term, Vote vote) {
+        Vote firstVote = voter.noteVote(term, vote);
+        if (firstVote.candidate().equals(vote.candidate())) {
+            return;
+        }
+
+        String claim =
+                "%s votes for %s in term %d, in which it has already voted for %s."
+                        .formatted(voter.id, candidateName(vote, voter), term, candidateName(firstVote, voter));
+        List<Send> evidence = Breaches.concat(firstVote.evidence(), vote.evidence().getFirst());
+        String restart = voter.describeRestartSince(firstVote.evidence());
+        breaches.add(RaftRule.ONE_VOTE, vote.evidence().getLast(), evidence, claim + restart);
+    }
+
+    private static String candidateName(Vote vote, Server voter) {
+        return vote.candidate().equals(voter.id) ? "itself" : vote.candidate();
     }
 
     /**
-     * The voter may have decided at any time between the request and its vote, so the shorter of its two logs counts.
+     * Checks that the candidate's log is not behind what the voter has acknowledged. The voter may have decided at any
+     * time between the request and its reply, so the shorter of its logs at those two moments counts. For example:
      *
      * <ol>
      * <li>n1 has acknowledged entry 1 when n2, whose log also ends there, asks for its vote.
      * <li>Another thread of n1 acknowledges entry 2.
-     * <li>The vote is sent. It is lawful, because n1 may have granted it before step 2.
+     * <li>The vote is sent. It is allowed, because n1 may have granted it before step 2.
      * </ol>
      */
-    private void checkRestriction(Server voter, Send send, Delivery asked) {
-        Position offered = asked.request().end();
-        Position owed = asked.acknowledgedPrefix().position().min(voter.owed().position());
-        boolean isBehind = owed.isEntry() && offered.compareTo(owed) < 0;
-        if (!isBehind) {
-            return;
+    private void checkElectionRestriction(Server voter, Send reply, Delivery delivery) {
+        AcknowledgedPrefix prefixAtArrival = delivery.acknowledgedPrefix();
+        Position candidateEnd = delivery.request().end();
+        Position voterEnd = prefixAtArrival.position().min(voter.guaranteedPrefix().position());
+        boolean isCandidateBehind = voterEnd.isEntry() && candidateEnd.compareTo(voterEnd) < 0;
+        if (isCandidateBehind) {
+            List<Send> evidence = Breaches.concat(prefixAtArrival.evidence(), delivery.send());
+            String claim = describeVoteForStaleLog(reply, candidateEnd, voterEnd);
+            breaches.add(RaftRule.ELECTION_RESTRICTION, reply, evidence, claim);
         }
+    }
+
+    private String describeVoteForStaleLog(Send vote, Position candidateEnd, Position voterEnd) {
+        String candidateLog = candidateEnd.term() > 0 ? "ends with " + candidateEnd : "is empty";
         String claim =
-                "%s votes for %s, whose log %s, but %1$s has acknowledged %s."
-                        .formatted(
-                                voter.id, send.dest(), offered.term() > 0 ? "ends with " + offered : "is empty", owed);
-        if (indexBase.isLastIndexOneLower() && owed.equals(new Position(offered.term(), offered.index() + 1))) {
-            claim +=
-                    "\nlast_log_index and prev_log_index count differently: candidates name an index that is one "
-                            + "below the last entry that they have sent or acknowledged. Both must count alike.";
+                "%s votes for %s, whose log %s, but %s has acknowledged %s."
+                        .formatted(vote.src(), vote.dest(), candidateLog, vote.src(), voterEnd);
+
+        boolean isBehindByOne = voterEnd.equals(new Position(candidateEnd.term(), candidateEnd.index() + 1));
+        if (isBehindByOne && indexBase.isLastIndexOneLower()) {
+            return claim
+                    + "\nlast_log_index and prev_log_index count differently: candidates name an index that is one "
+                    + "below the last entry that they have sent or acknowledged. Both must count alike.";
         }
-        breaches.add(
-                RaftRule.ELECTION_RESTRICTION,
-                send,
-                Breaches.concat(asked.acknowledgedPrefix().evidence(), asked.send()),
-                claim);
+        return claim;
     }
 
-    private void choose(Server voter, long term, String candidate, List<Send> evidence) {
-        Server.Vote first = voter.vote(term, new Server.Vote(candidate, evidence));
-        if (!first.candidate().equals(candidate)) {
-            UnaryOperator<String> name = node -> node.equals(voter.id) ? "itself" : node;
-            breaches.add(
-                    RaftRule.ONE_VOTE,
-                    evidence.getLast(),
-                    Breaches.concat(first.evidence(), evidence.getFirst()),
-                    "%s votes for %s in term %d, in which it has already voted for %s.%s"
-                            .formatted(
-                                    voter.id,
-                                    name.apply(candidate),
-                                    term,
-                                    name.apply(first.candidate()),
-                                    voter.restartSince(first.evidence())));
-        }
+    // ---- Candidates ----
+
+    /** Notes that a granted vote has reached its candidate. The delivery is that of the candidate's request. */
+    void noteVoteArrival(Send vote, Delivery delivery) {
+        ReceivedVote received = new ReceivedVote(delivery.request().term(), delivery.send(), vote);
+        receivedVotes.computeIfAbsent(vote.dest(), _ -> new ArrayList<>()).add(received);
     }
 
-    void receive(Send vote, Delivery asked) {
-        grants.computeIfAbsent(vote.dest(), _ -> new ArrayList<>())
-                .add(new Grant(asked.request().term(), asked.send(), vote));
-    }
-
-    /** With its own vote. */
+    /** Whether the votes that have reached a candidate, together with its own, are a majority for this term. */
     boolean hasMajority(String candidate, long term) {
-        return 1 + voters(candidate, term).size() > clusterSize / 2;
+        int votes = 1 + voters(candidate, term).size();
+        return votes > clusterSize / 2;
+    }
+
+    private List<ReceivedVote> votesOf(String candidate) {
+        return receivedVotes.getOrDefault(candidate, List.of());
+    }
+
+    private List<ReceivedVote> votesOf(String candidate, long term) {
+        return votesOf(candidate).stream().filter(vote -> vote.term == term).toList();
     }
 
     private List<String> voters(String candidate, long term) {
-        return grants.getOrDefault(candidate, List.of()).stream()
-                .filter(grant -> grant.term == term)
-                .map(grant -> grant.vote.src())
-                .distinct()
-                .sorted()
-                .toList();
+        return votesOf(candidate, term).stream().map(ReceivedVote::voter).distinct().sorted().toList();
     }
 
-    /** Checks a node's first {@code append_entries} of a term. */
-    void checkMajority(Send send, long term) {
-        if (hasMajority(send.src(), term)) {
+    /** Checks that a node has won the term in which it sends its first {@code append_entries}. */
+    void checkMajority(Send appendEntries, long term) {
+        String leader = appendEntries.src();
+        if (hasMajority(leader, term)) {
             return;
         }
-        List<Grant> all = grants.getOrDefault(send.src(), List.of());
-        List<String> voters = voters(send.src(), term);
-        String claim =
-                "%s leads term %d, but has received %s for that term."
-                        .formatted(
-                                send.src(),
-                                term,
-                                voters.isEmpty() ? "no vote" : "only the vote of " + Nouns.list(voters));
-        List<Grant> shown = new ArrayList<>(all.stream().filter(grant -> grant.term == term).toList());
-        if (!all.isEmpty() && all.getLast().term != term) {
-            shown.add(all.getLast());
-            claim +=
-                    " The last vote that has reached it, from %s, is for term %d."
-                            .formatted(all.getLast().vote.src(), all.getLast().term);
+
+        List<String> voters = voters(leader, term);
+        String received = voters.isEmpty() ? "no vote" : "only the vote of " + Nouns.list(voters);
+        String claim = "%s leads term %d, but has received %s for that term.".formatted(leader, term, received);
+        List<ReceivedVote> shown = new ArrayList<>(votesOf(leader, term));
+
+        // The node may have counted a vote for another term, so show that vote too.
+        List<ReceivedVote> allVotes = votesOf(leader);
+        if (!allVotes.isEmpty() && allVotes.getLast().term != term) {
+            ReceivedVote last = allVotes.getLast();
+            shown.add(last);
+            claim += " The last vote that has reached it, from %s, is for term %d.".formatted(last.voter(), last.term);
         }
-        breaches.add(
-                RaftRule.MAJORITY_OF_VOTES,
-                send,
-                shown.stream().flatMap(grant -> Stream.of(grant.request, grant.vote)).toList(),
-                claim + "\nA vote that is still on its way does not count.");
+        claim += "\nA vote that is still on its way does not count.";
+
+        List<Send> evidence = shown.stream().flatMap(vote -> Stream.of(vote.request, vote.reply)).toList();
+        breaches.add(RaftRule.MAJORITY_OF_VOTES, appendEntries, evidence, claim);
     }
 }

@@ -2,7 +2,10 @@ package bench.check.raft;
 
 import module java.base;
 
-/** The fields of Raft's messages that the check reads, with the paper's names and their usual synonyms. */
+/**
+ * The JSON fields that the Raft check reads. The first three belong to Maelstrom's protocol. The others have their
+ * names from the Raft paper, and are also recognized by their usual synonyms.
+ */
 enum Field {
     TYPE,
     MSG_ID,
@@ -19,7 +22,8 @@ enum Field {
     SUCCESS,
     LAST_INCLUDED_INDEX,
     LAST_INCLUDED_TERM,
-    /** The field {@code term} of an entry. */
+
+    /** The field {@code term} within a log entry, as opposed to the term of the whole message. */
     ENTRY_TERM;
 
     private final List<String> synonyms;
@@ -28,20 +32,23 @@ enum Field {
         this.synonyms = List.of(synonyms);
     }
 
+    /** Returns the field that a name in a message stands for, in any spelling, or empty if the check ignores it. */
     static Optional<Field> named(String name) {
-        return Stream.of(values())
-                .filter(field ->
-                        Stream.concat(Stream.of(field.name()), field.synonyms.stream())
-                                .map(Field::letters)
-                                .anyMatch(letters(name)::equals))
-                .findFirst();
+        String normalized = normalize(name);
+        return Stream.of(values()).filter(field -> field.isCalled(normalized)).findFirst();
     }
 
-    /** The same for {@code prev_log_index}, {@code prevLogIndex} and {@code prev-log-index}. */
-    static String letters(String name) {
+    private boolean isCalled(String normalized) {
+        return normalize(name()).equals(normalized)
+                || synonyms.stream().map(Field::normalize).anyMatch(normalized::equals);
+    }
+
+    /** Removes case and separators: {@code prev_log_index} and {@code prevLogIndex} become {@code prevlogindex}. */
+    static String normalize(String name) {
         return name.toLowerCase(Locale.ROOT).replace("_", "").replace("-", "");
     }
 
+    /** Returns what messages to the user call this field. */
     @Override
     public String toString() {
         return this == ENTRY_TERM ? "term in an entry" : name().toLowerCase(Locale.ROOT);

@@ -2,161 +2,52 @@ package bench.check.raft;
 
 import module java.base;
 import bench.base.text.Nouns;
-import bench.check.raft.RaftMessage.AppendEntries;
-import bench.check.raft.RaftMessage.InstallSnapshot;
-import bench.check.raft.RaftMessage.Reply;
-import bench.check.raft.RaftMessage.Request;
-import bench.check.raft.RaftMessage.RequestVote;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeType;
 
 /**
- * Finds the fields that the check cannot read because they have other names or types.
+ * Finds the fields of Raft's messages that the check cannot read, because a node gives them other names or JSON types.
+ * The user then gets a warning such as "request_vote has term and last_idx, but needs last_log_index".
  *
- * <p>That no message has had a field proves nothing, because many encoders leave out zeros. So it counts as unread only
- * if such messages have as many unknown fields of the same JSON type as they lack, or if they do write zeros.
+ * <p>That no message has had a field proves nothing, because many encoders leave out zeros. So a missing field counts
+ * as <i>unread</i> only with further evidence in the messages of its kind:
+ *
+ * <ul>
+ * <li>They have a field of that name, but of another JSON type.
+ * <li>Or they have as many unknown fields of the right JSON type as they lack, which suggests other names.
+ * <li>Or the field is a number, and they do write zeros in other fields.
+ * </ul>
  */
 final class FieldCensus {
 
-    /** A message with more names than these has data in them, such as keys. */
-    private static final int MAX_KEPT = 100;
+    /** A sample stops growing at this many names. More than that are data, such as keys, rather than fields. */
+    private static final int MAX_SAMPLED_FIELDS = 100;
 
-    private static final int MAX_NAMES = 8;
+    /** A warning lists at most this many names, to stay readable. */
+    private static final int MAX_LISTED_FIELDS = 8;
 
-    /** Ids and the fields of clients' requests stand in for none of Raft's. */
+    /** Matches the normalized names of fields that cannot be Raft's: ids such as leader_id, and a client's fields. */
     private static final Pattern UNRELATED = Pattern.compile(".*id|key|value|from|to|code");
 
-    private final Map<Kind, Sample> samples = new EnumMap<>(Kind.class);
+    /** The fields that Maelstrom's protocol gives to every message. */
+    private static final Set<Field> PROTOCOL_FIELDS = EnumSet.of(Field.TYPE, Field.MSG_ID, Field.IN_REPLY_TO);
 
-    enum Kind {
-        REQUEST_VOTE(Field.TERM, Field.LAST_LOG_INDEX, Field.LAST_LOG_TERM),
-        VOTE(Field.VOTE_GRANTED),
-        APPEND_ENTRIES(Field.TERM, Field.PREV_LOG_INDEX, Field.PREV_LOG_TERM, Field.ENTRIES, Field.LEADER_COMMIT),
-        ACKNOWLEDGEMENT(Field.SUCCESS),
-        ENTRY(Field.TERM);
+    private final Map<MessageKind, Sample> samples = new EnumMap<>(MessageKind.class);
 
-        private final List<Field> expected;
-
-        Kind(Field... expected) {
-            this.expected = List.of(expected);
-        }
-
-        /** A pre-vote binds nobody, and a snapshot has no zeros to leave out. */
-        static Optional<Kind> of(RaftMessage message) {
-            return switch (message) {
-                case RequestVote request -> request.isPreVote() ? Optional.empty() : Optional.of(REQUEST_VOTE);
-                case AppendEntries _ -> Optional.of(APPEND_ENTRIES);
-                case InstallSnapshot _ -> Optional.empty();
-                case Reply reply -> Optional.of(reply.isVote() ? VOTE : ACKNOWLEDGEMENT);
-            };
-        }
-
-        /**
-         * What a message that was not recognized is meant to be.
-         *
-         * @param answered the request that its {@code in_reply_to} names
-         */
-        static Optional<Kind> ofUnread(String type, Optional<Request> answered) {
-            String name = Field.letters(type);
-            Optional<Kind> request = answered.flatMap(Kind::of);
-            if (name.equals("error")) {
-                return Optional.empty();
-            } else if (name.equals("requestvote")) {
-                return Optional.of(REQUEST_VOTE);
-            } else if (name.equals("appendentries")) {
-                return Optional.of(APPEND_ENTRIES);
-            } else if (name.startsWith("requestvote") || request.equals(Optional.of(REQUEST_VOTE))) {
-                return Optional.of(VOTE);
-            } else if (name.startsWith("appendentries") || request.isPresent()) {
-                return Optional.of(ACKNOWLEDGEMENT);
-            }
-            return Optional.empty();
-        }
-    }
-
-    /** The fields of all messages of one kind. */
-    private static final class Sample {
-        private final String subject;
-
-        /** By name, the first value that is not null. */
-        private final SequencedMap<String, JsonNode> values = new LinkedHashMap<>();
-
-        Sample(String subject) {
-            this.subject = subject;
-        }
-
-        void add(JsonNode object) {
-            object.forEachEntry((name, value) -> {
-                if (!value.isNull() && values.size() < MAX_KEPT) {
-                    values.putIfAbsent(name, value);
-                }
-            });
-        }
-
-        List<Field> unreadAmong(List<Field> expected) {
-            List<Field> lacking = expected.stream().filter(field -> !has(field)).toList();
-            return lacking.stream()
-                    .filter(field ->
-                            hasName(field)
-                                    || hasStandIns(typeOf(field), lacking)
-                                    || (typeOf(field) == JsonNodeType.NUMBER && writesZeros()))
-                    .toList();
-        }
-
-        private boolean has(Field field) {
-            return valuesWhere(name -> Field.named(name).equals(Optional.of(field)))
-                    .anyMatch(value -> value.getNodeType() == typeOf(field));
-        }
-
-        private boolean hasName(Field field) {
-            return valuesWhere(name -> Field.named(name).equals(Optional.of(field))).findAny().isPresent();
-        }
-
-        private boolean hasStandIns(JsonNodeType type, List<Field> lacking) {
-            return valuesWhere(name -> Field.named(name).isEmpty()).filter(value -> value.getNodeType() == type).count()
-                    >= lacking.stream().filter(field -> typeOf(field) == type).count();
-        }
-
-        private boolean writesZeros() {
-            return valuesWhere(name -> !isOfProtocol(name))
-                    .anyMatch(value -> value.isNumber() && value.asDouble() == 0);
-        }
-
-        private Stream<JsonNode> valuesWhere(Predicate<String> test) {
-            return values.keySet().stream()
-                    .filter(name -> !UNRELATED.matcher(Field.letters(name)).matches())
-                    .filter(test)
-                    .map(values::get);
-        }
-
-        String describe(List<Field> unread) {
-            List<String> names = values.keySet().stream().filter(name -> !isOfProtocol(name)).toList();
-            List<String> needed =
-                    unread.stream()
-                            .map(field ->
-                                    field
-                                            + (hasName(field)
-                                                    ? " as a JSON " + typeOf(field).name().toLowerCase(Locale.ROOT)
-                                                    : ""))
-                            .toList();
-            return "%s has %s, but needs %s"
-                    .formatted(
-                            subject,
-                            names.isEmpty() ? "no fields" : Nouns.list(names, MAX_NAMES),
-                            Nouns.list(needed, MAX_NAMES));
-        }
-    }
-
-    /** @param subject what to call this kind, such as the type of the message */
-    void add(Kind kind, String subject, JsonNode object) {
+    /**
+     * Notes the fields of a message, or of a log entry.
+     *
+     * @param subject what a warning calls objects of this kind, such as the type of the message
+     */
+    void add(MessageKind kind, String subject, JsonNode object) {
         samples.computeIfAbsent(kind, _ -> new Sample(subject)).add(object);
     }
 
-    /** For each kind of message that is not read whole, the fields that it has, and those that it needs. */
+    /** Returns a clause for each kind of message with unread fields, which names the fields it has and needs. */
     List<String> describeUnread() {
         List<String> clauses = new ArrayList<>();
         samples.forEach((kind, sample) -> {
-            List<Field> unread = unread(kind);
+            List<Field> unread = unreadFields(kind);
             if (!unread.isEmpty()) {
                 clauses.add(sample.describe(unread));
             }
@@ -164,19 +55,21 @@ final class FieldCensus {
         return clauses;
     }
 
-    boolean isUnread(Kind kind, Field field) {
-        return samples.containsKey(kind) && unread(kind).contains(field);
+    boolean isUnread(MessageKind kind, Field field) {
+        return samples.containsKey(kind) && unreadFields(kind).contains(field);
     }
 
-    /** Of the entries, only a dummy has a zero to leave out. */
-    private List<Field> unread(Kind kind) {
+    private List<Field> unreadFields(MessageKind kind) {
         Sample sample = samples.get(kind);
-        boolean lacksTerm = kind == Kind.ENTRY && !sample.has(Field.TERM);
-        return lacksTerm ? kind.expected : sample.unreadAmong(kind.expected);
+        // Only a dummy entry has term 0, so entries that never have a term need no further evidence.
+        if (kind == MessageKind.ENTRY && !sample.hasReadable(Field.TERM)) {
+            return kind.expected;
+        }
+        return sample.unreadAmong(kind.expected);
     }
 
-    private static boolean isOfProtocol(String name) {
-        return Field.named(name).filter(List.of(Field.TYPE, Field.MSG_ID, Field.IN_REPLY_TO)::contains).isPresent();
+    private static boolean isProtocolField(String name) {
+        return Field.named(name).filter(PROTOCOL_FIELDS::contains).isPresent();
     }
 
     private static JsonNodeType typeOf(Field field) {
@@ -185,5 +78,86 @@ final class FieldCensus {
             case ENTRIES -> JsonNodeType.ARRAY;
             default -> JsonNodeType.NUMBER;
         };
+    }
+
+    /** The fields that have occurred in any message of one kind. */
+    private static final class Sample {
+
+        private final String subject;
+
+        /** By field name, the first value that was not null. */
+        private final SequencedMap<String, JsonNode> firstValues = new LinkedHashMap<>();
+
+        Sample(String subject) {
+            this.subject = subject;
+        }
+
+        void add(JsonNode object) {
+            object.forEachEntry((name, value) -> {
+                if (!value.isNull() && firstValues.size() < MAX_SAMPLED_FIELDS) {
+                    firstValues.putIfAbsent(name, value);
+                }
+            });
+        }
+
+        List<Field> unreadAmong(List<Field> expected) {
+            List<Field> missing = expected.stream().filter(field -> !hasReadable(field)).toList();
+            return missing.stream().filter(field -> isUnread(field, missing)).toList();
+        }
+
+        /** Whether there is evidence that a missing field is more than a zero which was left out. */
+        private boolean isUnread(Field field, List<Field> allMissing) {
+            JsonNodeType type = typeOf(field);
+            long missingOfType = allMissing.stream().filter(other -> typeOf(other) == type).count();
+
+            boolean hasWrongType = hasName(field);
+            boolean seemsRenamed = countUnknownFields(type) >= missingOfType;
+            return hasWrongType || seemsRenamed || (type == JsonNodeType.NUMBER && writesZeros());
+        }
+
+        boolean hasReadable(Field field) {
+            return valuesOf(field).anyMatch(value -> value.getNodeType() == typeOf(field));
+        }
+
+        private boolean hasName(Field field) {
+            return valuesOf(field).findAny().isPresent();
+        }
+
+        private long countUnknownFields(JsonNodeType type) {
+            Stream<JsonNode> unknown = relatedValues(name -> Field.named(name).isEmpty());
+            return unknown.filter(value -> value.getNodeType() == type).count();
+        }
+
+        private boolean writesZeros() {
+            Stream<JsonNode> values = relatedValues(name -> !isProtocolField(name));
+            return values.anyMatch(value -> value.isNumber() && value.asDouble() == 0);
+        }
+
+        /** Returns the values under all spellings and synonyms of a field. */
+        private Stream<JsonNode> valuesOf(Field field) {
+            return relatedValues(name -> Field.named(name).equals(Optional.of(field)));
+        }
+
+        /** Returns the values of the fields whose names pass a test, and are not {@link #UNRELATED}. */
+        private Stream<JsonNode> relatedValues(Predicate<String> nameTest) {
+            return firstValues.keySet().stream()
+                    .filter(name -> !UNRELATED.matcher(Field.normalize(name)).matches())
+                    .filter(nameTest)
+                    .map(firstValues::get);
+        }
+
+        String describe(List<Field> unread) {
+            List<String> present = firstValues.keySet().stream().filter(name -> !isProtocolField(name)).toList();
+            List<String> needed = unread.stream().map(this::describeNeeded).toList();
+            String has = present.isEmpty() ? "no fields" : Nouns.list(present, MAX_LISTED_FIELDS);
+            return "%s has %s, but needs %s".formatted(subject, has, Nouns.list(needed, MAX_LISTED_FIELDS));
+        }
+
+        private String describeNeeded(Field field) {
+            if (hasName(field)) {
+                return field + " as a JSON " + typeOf(field).name().toLowerCase(Locale.ROOT);
+            }
+            return field.toString();
+        }
     }
 }

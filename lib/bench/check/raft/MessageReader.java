@@ -9,137 +9,185 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.MissingNode;
 
 /**
- * Recognizes Raft's messages in one run: requests by their type or their fields, and replies by their fields.
+ * Parses the JSON messages of one run into {@link RaftMessage}s. Users choose their own names for message types, so a
+ * request is recognized by its type or by its fields, and a reply by its fields.
  *
- * <p>A missing field counts as 0, because many encoders leave zeros out. But it may also be there under another name.
- * So the reader notes which fields it has ever seen, and which had a value that it could not read.
+ * <p>A missing field counts as 0, because many encoders leave zeros out. But the field may also be there under another
+ * name. So the reader notes which fields it has ever read, and which had a value that it could not read. A rule is
+ * applied only if the fields that it depends on were readable.
  */
 final class MessageReader {
 
-    /** Leaves room to add to an index. */
+    /** Larger numbers count as unreadable. This is under half of the range of a long, so sums cannot overflow. */
     private static final double MAX_NUMBER = 4e18;
 
-    private final Set<Field> seen = EnumSet.noneOf(Field.class);
-    private final Set<Field> unreadable = EnumSet.noneOf(Field.class);
+    private final Set<Field> everRead = EnumSet.noneOf(Field.class);
+    private final Set<Field> everUnreadable = EnumSet.noneOf(Field.class);
+
+    /** Caches {@link Field#named}, which is too slow to call for each field of each message. */
     private final Map<String, Optional<Field>> fieldsByName = new HashMap<>();
 
-    /** A JSON object, as far as it has Raft's fields. A null counts as missing. */
+    Body read(JsonNode json) {
+        return new Body(json);
+    }
+
+    /** Whether any message has had a readable value in this field. */
+    boolean hasRead(Field field) {
+        return everRead.contains(field);
+    }
+
+    /** Returns the fields in which some message has had an unreadable value, such as a string for a number. */
+    Stream<Field> unreadable() {
+        return everUnreadable.stream();
+    }
+
+    private static boolean isNumber(JsonNode value) {
+        return value.canConvertToLong() && Math.abs(value.doubleValue()) < MAX_NUMBER;
+    }
+
+    /** The fields of one JSON object that Raft uses. A null value counts as missing. */
     final class Body {
 
         private final Map<Field, JsonNode> values = new EnumMap<>(Field.class);
 
         private Body(JsonNode object) {
-            object.forEachEntry((name, value) ->
-                    fieldsByName
-                            .computeIfAbsent(name, Field::named)
-                            .filter(_ -> !value.isNull())
-                            .ifPresent(field -> values.putIfAbsent(field, value)));
+            object.forEachEntry((name, value) -> {
+                Optional<Field> field = fieldsByName.computeIfAbsent(name, Field::named);
+                if (field.isPresent() && !value.isNull()) {
+                    values.putIfAbsent(field.get(), value);
+                }
+            });
         }
 
+        /** Returns the value of a field, or a missing node. */
         JsonNode get(Field field) {
             return values.getOrDefault(field, MissingNode.getInstance());
         }
 
-        /** Empty if it is none of Raft's messages. The order matters if every message has the fields of all. */
+        /**
+         * Parses this object, or returns empty if it is none of Raft's messages. The order of the three attempts
+         * matters for a node that uses one struct, with all fields, for all its messages.
+         */
         Optional<RaftMessage> message() {
-            String type = Field.letters(get(Field.TYPE).asString(""));
+            String type = Field.normalize(get(Field.TYPE).asString(""));
             boolean isPreVote = type.contains("prevote") || get(Field.PRE_VOTE).booleanValue(false);
-            boolean mayAsk = isNumber(get(Field.TERM));
-            if (mayAsk && type.equals("appendentries")) {
-                return Optional.of(appendEntries());
-            } else if (mayAsk && type.equals("requestvote")) {
-                return Optional.of(requestVote(isPreVote));
-            } else if (mayAsk && type.equals("installsnapshot")) {
-                return Optional.of(installSnapshot());
-            } else if (has(Field.VOTE_GRANTED) && (type.contains("vote") || !has(Field.SUCCESS))) {
-                return Optional.of(new Reply(term(), true, flag(Field.VOTE_GRANTED) && !isPreVote));
-            } else if (has(Field.SUCCESS)) {
-                return Optional.of(new Reply(term(), false, flag(Field.SUCCESS)));
-            } else if (!mayAsk || has(Field.IN_REPLY_TO)) {
+            return requestByType(type, isPreVote).or(() -> reply(type, isPreVote)).or(() -> requestByFields(isPreVote));
+        }
+
+        private Optional<RaftMessage> requestByType(String type, boolean isPreVote) {
+            if (!hasNumericTerm()) {
                 return Optional.empty();
-            } else if (has(Field.LAST_INCLUDED_INDEX)) {
+            }
+            return switch (type) {
+                case "appendentries" -> Optional.of(appendEntries());
+                case "requestvote" -> Optional.of(requestVote(isPreVote));
+                case "installsnapshot" -> Optional.of(installSnapshot());
+                default -> Optional.empty();
+            };
+        }
+
+        private Optional<RaftMessage> reply(String type, boolean isPreVote) {
+            // If a reply has both flags, its type decides which one counts.
+            boolean isVote = has(Field.VOTE_GRANTED) && (type.contains("vote") || !has(Field.SUCCESS));
+            if (isVote) {
+                boolean isGranted = readBoolean(Field.VOTE_GRANTED);
+                return Optional.of(Reply.toVoteRequest(readTerm(), isGranted && !isPreVote));
+            }
+            if (has(Field.SUCCESS)) {
+                return Optional.of(Reply.toLeader(readTerm(), readBoolean(Field.SUCCESS)));
+            }
+            return Optional.empty();
+        }
+
+        private Optional<RaftMessage> requestByFields(boolean isPreVote) {
+            if (!hasNumericTerm() || has(Field.IN_REPLY_TO)) {
+                return Optional.empty();
+            }
+            if (has(Field.LAST_INCLUDED_INDEX)) {
                 return Optional.of(installSnapshot());
-            } else if (has(Field.PREV_LOG_INDEX) && has(Field.LEADER_COMMIT)) {
+            }
+            if (has(Field.PREV_LOG_INDEX) && has(Field.LEADER_COMMIT)) {
                 return Optional.of(appendEntries());
             }
-            return isPreVote || (has(Field.LAST_LOG_INDEX) && has(Field.LAST_LOG_TERM))
-                    ? Optional.of(requestVote(isPreVote))
-                    : Optional.empty();
+            if (isPreVote || (has(Field.LAST_LOG_INDEX) && has(Field.LAST_LOG_TERM))) {
+                return Optional.of(requestVote(isPreVote));
+            }
+            return Optional.empty();
         }
 
         private RequestVote requestVote(boolean isPreVote) {
-            return new RequestVote(term(), position(Field.LAST_LOG_TERM, Field.LAST_LOG_INDEX), isPreVote);
+            return new RequestVote(readTerm(), readPosition(Field.LAST_LOG_TERM, Field.LAST_LOG_INDEX), isPreVote);
         }
 
         private InstallSnapshot installSnapshot() {
-            Stream.of(Field.LAST_INCLUDED_TERM, Field.LAST_INCLUDED_INDEX)
-                    .filter(field -> !isNumber(get(field)))
-                    .forEach(field -> note(field, false)); // a snapshot has no zeros to leave out
-            return new InstallSnapshot(term(), position(Field.LAST_INCLUDED_TERM, Field.LAST_INCLUDED_INDEX));
+            // A snapshot never ends at term 0 or index 0, so a missing field cannot be a zero that was left out.
+            for (Field field : List.of(Field.LAST_INCLUDED_TERM, Field.LAST_INCLUDED_INDEX)) {
+                if (!isNumber(get(field))) {
+                    everUnreadable.add(field);
+                }
+            }
+            return new InstallSnapshot(readTerm(), readPosition(Field.LAST_INCLUDED_TERM, Field.LAST_INCLUDED_INDEX));
         }
 
         private AppendEntries appendEntries() {
-            Position previous = position(Field.PREV_LOG_TERM, Field.PREV_LOG_INDEX);
-            List<Position> positions = new ArrayList<>();
+            Position previous = readPosition(Field.PREV_LOG_TERM, Field.PREV_LOG_INDEX);
+            List<Position> entries = new ArrayList<>();
             for (JsonNode entry : read(Field.ENTRIES, JsonNode::isArray)) {
-                JsonNode term = new Body(entry).get(Field.TERM);
-                if (isNumber(term)) {
-                    note(Field.ENTRY_TERM, true);
-                } else if (!entry.isObject() || !term.isMissingNode()) {
-                    note(Field.ENTRY_TERM, false);
-                }
-                long index = previous.index() + positions.size() + 1;
-                positions.add(new Position(isNumber(term) ? term.asLong() : 0, index));
+                long index = previous.index() + entries.size() + 1;
+                entries.add(new Position(readEntryTerm(entry), index));
             }
-            return new AppendEntries(term(), previous, positions, number(Field.LEADER_COMMIT));
+            return new AppendEntries(readTerm(), previous, entries, readNumber(Field.LEADER_COMMIT));
+        }
+
+        /** Returns the term of a log entry, or 0 if it has no readable one. */
+        private long readEntryTerm(JsonNode entry) {
+            JsonNode term = new Body(entry).get(Field.TERM);
+            if (isNumber(term)) {
+                everRead.add(Field.ENTRY_TERM);
+                return term.asLong();
+            }
+            boolean mayBeOmittedZero = entry.isObject() && term.isMissingNode();
+            if (!mayBeOmittedZero) {
+                everUnreadable.add(Field.ENTRY_TERM);
+            }
+            return 0;
         }
 
         private boolean has(Field field) {
             return values.containsKey(field);
         }
 
-        private long term() {
-            return number(Field.TERM);
+        private boolean hasNumericTerm() {
+            return isNumber(get(Field.TERM));
         }
 
-        private Position position(Field term, Field index) {
-            return new Position(number(term), number(index));
+        private long readTerm() {
+            return readNumber(Field.TERM);
         }
 
-        private long number(Field field) {
+        private Position readPosition(Field term, Field index) {
+            return new Position(readNumber(term), readNumber(index));
+        }
+
+        private long readNumber(Field field) {
             return read(field, MessageReader::isNumber).asLong(0);
         }
 
-        private boolean flag(Field field) {
+        private boolean readBoolean(Field field) {
             return read(field, JsonNode::isBoolean).booleanValue(false);
         }
 
-        private JsonNode read(Field field, Predicate<JsonNode> isReadable) {
-            boolean fits = isReadable.test(get(field));
-            if (has(field)) {
-                note(field, fits);
+        /** Returns a field's value if it has the right type, or else a missing node, and notes which was the case. */
+        private JsonNode read(Field field, Predicate<JsonNode> hasRightType) {
+            JsonNode value = get(field);
+            if (hasRightType.test(value)) {
+                everRead.add(field);
+                return value;
             }
-            return fits ? get(field) : MissingNode.getInstance();
+            if (has(field)) {
+                everUnreadable.add(field);
+            }
+            return MissingNode.getInstance();
         }
-    }
-
-    Body read(JsonNode body) {
-        return new Body(body);
-    }
-
-    boolean hasRead(Field field) {
-        return seen.contains(field);
-    }
-
-    Stream<Field> unreadable() {
-        return unreadable.stream();
-    }
-
-    private void note(Field field, boolean isReadable) {
-        (isReadable ? seen : unreadable).add(field);
-    }
-
-    private static boolean isNumber(JsonNode value) {
-        return value.canConvertToLong() && Math.abs(value.doubleValue()) < MAX_NUMBER;
     }
 }

@@ -1,12 +1,18 @@
 package bench.check.raft;
 
-/** An entry of a log, by its term and its index. A greater position is more up to date (section 5.4.1). */
+/**
+ * Identifies an entry of a Raft log by its term and its index. Positions are ordered by term and then by index, so a
+ * log with a greater last position is more up to date (section 5.4.1 of the Raft paper).
+ */
 record Position(long term, long index) implements Comparable<Position> {
 
-    /** Below every entry, also in a log whose first index is 0. */
+    /** No entry, or an unknown one. It is below every entry, even in a log whose first index is 0. */
     static final Position NONE = new Position(-1, -1);
 
-    /** False for the dummy or the zeros with which a log begins. Index 0 may be either, so no verdict rests on it. */
+    /**
+     * Whether this is certainly a real entry, rather than a dummy entry or the zeros that stand for an empty log. Index
+     * 0 is real in some implementations and not in others, so no verdict rests on it.
+     */
     boolean isEntry() {
         return term > 0 && index > 0;
     }

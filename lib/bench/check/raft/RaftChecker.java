@@ -2,14 +2,11 @@ package bench.check.raft;
 
 import module java.base;
 import bench.check.Violation;
-import bench.check.raft.ElectionLog.Sent;
-import bench.check.raft.FieldCensus.Kind;
 import bench.check.raft.RaftMessage.AppendEntries;
 import bench.check.raft.RaftMessage.InstallSnapshot;
 import bench.check.raft.RaftMessage.Reply;
 import bench.check.raft.RaftMessage.Request;
 import bench.check.raft.RaftMessage.RequestVote;
-import bench.check.raft.Server.Delivery;
 import bench.history.Event;
 import bench.history.Event.Send;
 import bench.history.FaultType.Property;
@@ -19,34 +16,37 @@ import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Checks Raft's rules on the messages between the nodes of one run.
+ * Checks Raft's safety rules on the messages between the nodes of one run. Pass it all events of the run, and then ask
+ * for the {@link #violation}.
  *
- * <p>A message binds its sender from the moment at which it is sent, and counts for its receiver once it is delivered.
- * A yes means what its request has asked, whatever it says itself. Where the messages leave a doubt, the node is taken
- * to be correct. This class follows the messages, and {@link Elections} and {@link Replication} have the rules.
- * {@link ElectionLog}, {@link FieldCensus} and {@link IndexBaseDetector} only gather facts for warnings and advice.
+ * <p>Three principles decide what a message proves. It obliges its sender from the moment at which it is sent, but
+ * counts for its receiver only once it is delivered. A reply that accepts a request means what that request has asked,
+ * whatever else the reply says. And where the messages leave any doubt, the node is taken to be correct.
+ *
+ * <p>This class follows the messages, and keeps a {@link Server} for each node. Most rules are in {@link Elections} and
+ * {@link Replication}. {@link ElectionLog}, {@link FieldCensus} and {@link IndexBaseDetector} only gather facts for
+ * warnings and advice.
  */
 public final class RaftChecker implements Journal {
 
     private final Map<String, Server> servers = new LinkedHashMap<>();
     private final MessageReader reader = new MessageReader();
-    private final Breaches breaches = new Breaches(reader, () -> this.nanos, this::operationsBehindLogs);
+    private final Breaches breaches = new Breaches(reader, () -> this.nowNanos, this::operationsBehindLogs);
     private final Logs logs = new Logs();
     private final IndexBaseDetector indexBase = new IndexBaseDetector();
     private final ElectionLog electionLog = new ElectionLog();
     private final FieldCensus census = new FieldCensus();
-
-    /** By type, what the first message was meant to be that the reader did not recognize. */
-    private final Map<String, Optional<Kind>> kindsOfUnread = new HashMap<>();
-
     private final Elections elections;
     private final Replication replication;
 
-    /** By message, what its delivery does. */
-    private final Map<Long, Runnable> deliveries = new HashMap<>();
+    /** For each type of message that the reader did not recognize, what the first such message seemed to be. */
+    private final Map<String, Optional<MessageKind>> guessedKindByType = new HashMap<>();
 
-    private long nanos;
-    private long lastId;
+    /** By message id, what to do when the message arrives. Actions stay, because a message can be duplicated. */
+    private final Map<Long, Runnable> onArrival = new HashMap<>();
+
+    private long nowNanos;
+    private long lastMessageId;
     private long requests;
     private long unlinkedReplies;
 
@@ -56,105 +56,121 @@ public final class RaftChecker implements Journal {
         this.replication = new Replication(nodes.size(), logs, indexBase, breaches);
     }
 
-    /** The first message that has broken a rule. Ask at the end of a run, when it is known which rules count. */
+    // ---- Results ----
+
+    /** Returns the first breach of a rule. Ask at the end of a run, when it is known which rules can be checked. */
     public Optional<Violation> violation() {
         return breaches.violation();
     }
 
-    /** Whether it has recognized an {@code append_entries}. Without one, hardly any rule applies. */
+    /** Whether any {@code append_entries} was recognized. Without one, hardly any rule applies. */
     public boolean hasSeenLeader() {
         return replication.hasSeenLeader();
     }
 
-    /** How many messages it has recognized as requests of Raft. */
+    /** Returns how many messages were recognized as Raft's requests. */
     public long requests() {
         return requests;
     }
 
-    /** How many votes and acknowledgements it could not match with a request. */
+    /** Returns how many granted votes and acknowledgements could not be matched with a request. */
     public long unlinkedReplies() {
         return unlinkedReplies;
     }
 
-    /** By reason, the titles of the rules that it has stopped checking. */
+    /** Returns the titles of the rules that are no longer checked, grouped by the reason. */
     public Map<String, List<String>> suspensions() {
-        return rulesBy(breaches::whySuspended);
+        return ruleTitlesBy(breaches::whySuspended);
     }
 
-    /** By a field that no message has had, the titles of the other rules that it could not check. */
+    /** Returns the titles of the other rules that could not be checked, grouped by the field that no message had. */
     public Map<String, List<String>> missingFields() {
-        return rulesBy(rule -> breaches.missingField(rule).filter(_ -> breaches.whySuspended(rule).isEmpty()));
+        return ruleTitlesBy(this::missingFieldUnlessSuspended);
     }
 
-    private static Map<String, List<String>> rulesBy(Function<RaftRule, Optional<String>> reason) {
+    private Optional<String> missingFieldUnlessSuspended(RaftRule rule) {
+        return breaches.whySuspended(rule).isPresent() ? Optional.empty() : breaches.missingField(rule);
+    }
+
+    /** Groups the titles of the rules by a reason, and leaves out the rules that have none. */
+    private static Map<String, List<String>> ruleTitlesBy(Function<RaftRule, Optional<String>> reasonOf) {
         Map<String, List<String>> titles = new LinkedHashMap<>();
         for (RaftRule rule : RaftRule.values()) {
-            reason.apply(rule).ifPresent(key -> titles.computeIfAbsent(key, _ -> new ArrayList<>()).add(rule.title));
+            Optional<String> reason = reasonOf.apply(rule);
+            if (reason.isPresent()) {
+                titles.computeIfAbsent(reason.get(), _ -> new ArrayList<>()).add(rule.title);
+            }
         }
         return titles;
     }
 
-    /** For each kind of message that it can read only in part, the fields that are there and those that it needs. */
+    /** Returns a clause for each partly readable kind of message, with the fields that it has and that it needs. */
     public List<String> unreadFields() {
         return census.describeUnread();
     }
 
+    /** Whether the terms in the nodes' requests are readable. */
     public boolean readsTerms() {
-        return !census.isUnread(FieldCensus.Kind.REQUEST_VOTE, Field.TERM)
-                && !census.isUnread(FieldCensus.Kind.APPEND_ENTRIES, Field.TERM);
+        return !census.isUnread(MessageKind.REQUEST_VOTE, Field.TERM)
+                && !census.isUnread(MessageKind.APPEND_ENTRIES, Field.TERM);
     }
 
-    /** Whether it can tell that a candidate has a majority, even if no heartbeat follows. */
+    /** Whether votes are readable, so that a candidate's majority is noticed even if no heartbeat follows. */
     public boolean readsVotes() {
-        return readsTerms() && !census.isUnread(FieldCensus.Kind.VOTE, Field.VOTE_GRANTED);
+        return readsTerms() && !census.isUnread(MessageKind.VOTE, Field.VOTE_GRANTED);
     }
 
     public ElectionLog electionLog() {
         return electionLog;
     }
 
+    /** Returns the current state of all nodes, with their logs side by side. */
     public RaftTable table() {
         return RaftTable.of(states(), logs);
     }
 
+    /** Returns the current state of each node. */
     public SequencedMap<String, ServerState> states() {
         SequencedMap<String, ServerState> states = new LinkedHashMap<>();
         servers.forEach((node, server) -> states.put(node, server.state()));
         return states;
     }
 
-    /** The index before the first entry of a log. */
+    /** Returns the index before the first entry of a log. */
     public long baseIndex() {
         return logs.baseIndex();
     }
 
-    /** By term, the term and the index of the entry after which it begins. These and its last entry give a log. */
+    /**
+     * Returns, by term, the entry after which the term begins, as {@code [term, index]}. Together with the last entry
+     * of a log, this determines the terms of all its entries.
+     */
     public Map<Long, List<Long>> beginningsOfTerms() {
         return logs.beginnings();
     }
 
+    /** Returns the client operations that have shaped the nodes' logs, in the order of the history. */
     private List<Op> operationsBehindLogs() {
         return servers.values().stream()
-                .flatMap(server -> replication.operationsBehind(server.last()))
+                .flatMap(server -> replication.operationsBehind(server.logEnd()))
                 .distinct()
                 .sorted(Comparator.comparingInt(Op::index))
                 .toList();
     }
 
+    // ---- Events ----
+
     @Override
-    public void record(long eventNanos, Event event) {
-        nanos = eventNanos;
+    public void record(long nanos, Event event) {
+        nowNanos = nanos;
         switch (event) {
-            case Send send when isBetweenServers(send) -> send(servers.get(send.src()), send);
-            case Event.Recv recv -> deliveries.getOrDefault(recv.id(), () -> {}).run();
-            case Event.NodeChange(String node, Event.State state, _) when state == Event.State.KILLED ->
-                    servers.get(node).kill(lastId);
-            case Event.NodeChange(String node, Event.State state, _) when state == Event.State.STARTED ->
-                    servers.get(node).start();
+            case Send send when isBetweenServers(send) -> onSend(servers.get(send.src()), send);
+            case Event.Recv recv when onArrival.containsKey(recv.id()) -> onArrival.get(recv.id()).run();
+            case Event.NodeChange change -> onNodeChange(change);
             case Event.Operation operation when operation.op().isInvoke() -> breaches.noteOperation(operation.op());
-            // The kills at the end of a run are no fault, and leave the roles as they are.
+            // Only a fault shows a node as down. The kills at the end of a run leave the roles as they are.
             case Event.Fault fault when fault.begins() && fault.type().has(Property.LOSES_MEMORY) ->
-                    fault.target().nodes().forEach(node -> servers.get(node).goDown());
+                    fault.target().nodes().forEach(node -> servers.get(node).showAsDown());
             default -> {}
         }
     }
@@ -163,128 +179,168 @@ public final class RaftChecker implements Journal {
         return servers.containsKey(send.src()) && servers.containsKey(send.dest()) && !send.src().equals(send.dest());
     }
 
-    private void send(Server sender, Send send) {
-        lastId = send.id();
+    private void onNodeChange(Event.NodeChange change) {
+        if (change.state() == Event.State.KILLED) {
+            servers.get(change.node()).kill(lastMessageId);
+        } else if (change.state() == Event.State.STARTED) {
+            servers.get(change.node()).start();
+        }
+    }
+
+    private void onSend(Server sender, Send send) {
+        lastMessageId = send.id();
         JsonNode json = Json.tree(send.body());
         MessageReader.Body body = reader.read(json);
         Optional<RaftMessage> message = body.message();
-        takeCensus(sender, send, json, body, message);
-        if (message.filter(Request.class::isInstance).isEmpty()) {
-            electionLog.answer(new Sent(send, nanos));
-        }
-        message.ifPresent(known -> send(sender, send, known, body));
-    }
 
-    private void takeCensus(
-            Server sender, Send send, JsonNode json, MessageReader.Body body, Optional<RaftMessage> message) {
-        String type = body.get(Field.TYPE).asString("");
-        Optional<Kind> kind =
-                message.isPresent()
-                        ? Kind.of(message.get())
-                        : kindsOfUnread.computeIfAbsent(
-                                type,
-                                _ -> Kind.ofUnread(type, sender.unanswered(send.dest(), body.get(Field.IN_REPLY_TO))));
-        kind.ifPresent(known -> census.add(known, type, json));
-        JsonNode entries = body.get(Field.ENTRIES);
-        if (kind.equals(Optional.of(Kind.APPEND_ENTRIES)) && entries.isArray() && !entries.isEmpty()) {
-            census.add(Kind.ENTRY, "an entry", entries.get(entries.size() - 1));
+        Optional<MessageKind> kind =
+                message.isPresent() ? MessageKind.of(message.get()) : guessKind(sender, send, body);
+        if (kind.isPresent()) {
+            addToCensus(kind.get(), json, body);
         }
-    }
 
-    private void send(Server sender, Send send, RaftMessage message, MessageReader.Body body) {
-        switch (message) {
-            case Reply reply -> reply(sender, send, reply, body.get(Field.IN_REPLY_TO));
-            case RequestVote request when !request.isPreVote() -> campaign(sender, send, request);
-            case AppendEntries request -> lead(sender, send, request, body.get(Field.ENTRIES));
-            case RequestVote _, InstallSnapshot _ -> {}
-        }
-        if (message instanceof Request request) {
-            requests++;
-            JsonNode msgId = body.get(Field.MSG_ID);
-            deliveries.put(send.id(), () -> deliver(servers.get(send.dest()), send, request, msgId));
-        }
-    }
-
-    private void campaign(Server candidate, Send send, RequestVote request) {
-        candidate.lastShownEntry().ifPresent(implied -> indexBase.noteLastIndex(request.end(), implied));
-        candidate.campaign(request, send);
-        elections.ask(candidate, send, request);
-        electionLog.ask(request.term(), new Sent(send, nanos));
-    }
-
-    private void lead(Server leader, Send send, AppendEntries request, JsonNode entries) {
-        Optional<Term> term = replication.term(request.term());
-        if (term.isEmpty()) {
-            logs.noteBeginning(request.term(), leader.last());
-            elections.checkMajority(send, request.term());
-        } else if (!term.get().leader().equals(leader.id)) {
-            elections.checkMajority(send, request.term()); // which tells the cause, if it is broken
-            breaches.add(
-                    RaftRule.ELECTION_SAFETY,
-                    send,
-                    List.of(term.get().first),
-                    "%s leads term %d, which %s already leads."
-                            .formatted(leader.id, request.term(), term.get().leader()));
-        }
-        replication.append(send, request, entries);
-        leader.lead(request, send);
-        electionLog.lead(request.term(), new Sent(send, nanos));
-    }
-
-    private void deliver(Server receiver, Send send, Request request, JsonNode msgId) {
-        receiver.receive(send, request, msgId);
-        if (request instanceof AppendEntries) {
-            electionLog.hear(request.term(), new Sent(send, nanos));
-        } else if (request instanceof InstallSnapshot snapshot) {
-            replication.install(receiver.id, send, snapshot);
-        }
-    }
-
-    private void reply(Server sender, Send send, Reply reply, JsonNode inReplyTo) {
-        Optional<Delivery> asked = sender.answer(send, reply, inReplyTo);
-        if (asked.isEmpty() && reply.isYes()) {
-            unlinkedReplies++;
-            breaches.suspend(
-                    reply.isVote() ? RaftRule.MAJORITY_OF_VOTES : RaftRule.COMMITMENT,
-                    "not every reply could be matched with its request");
-        } else if (asked.isPresent() && !asked.get().request().isPreVote()) {
-            sender.noteTerm(reply.isYes() ? asked.get().request().term() : reply.term());
-            if (reply.isYes()) {
-                agree(sender, send, asked.get());
-            } else {
-                replication.refuse(sender, send, reply, asked.get());
-            }
-        }
-    }
-
-    private void agree(Server sender, Send send, Delivery asked) {
-        Request request = asked.request();
-        boolean isStale = request.term() < asked.promise().term();
-        if (isStale) {
-            breaches.add(
-                    RaftRule.STALE_TERMS,
-                    send,
-                    Breaches.concat(asked.promise().evidence(), asked.send()),
-                    "%s accepts %s's request of term %d, although it has already taken part in term %d."
-                            .formatted(sender.id, send.dest(), request.term(), asked.promise().term()));
-        }
-        List<Send> evidence = List.of(asked.send(), send);
-        sender.promise(request, evidence);
-        if (request instanceof RequestVote) {
-            elections.grant(sender, send, asked);
-            deliveries.put(send.id(), () -> receiveVote(send, asked));
+        if (message.isPresent() && message.get() instanceof Request request) {
+            onRequest(sender, send, request, body);
             return;
         }
-        replication.accept(sender, send, asked);
-        deliveries.put(
-                send.id(),
-                () -> replication.count(request.term(), sender.id, new Term.Ack(request.end().index(), evidence)));
+        electionLog.notePossibleAnswer(new TimedMessage(send, nowNanos));
+        if (message.isPresent() && message.get() instanceof Reply reply) {
+            onReply(sender, send, reply, body.get(Field.IN_REPLY_TO));
+        }
     }
 
-    private void receiveVote(Send vote, Delivery asked) {
-        elections.receive(vote, asked);
-        if (elections.hasMajority(vote.dest(), asked.request().term())) {
-            electionLog.win(vote.dest(), asked.request().term(), nanos);
+    private Optional<MessageKind> guessKind(Server sender, Send send, MessageReader.Body body) {
+        String type = body.get(Field.TYPE).asString("");
+        if (!guessedKindByType.containsKey(type)) {
+            Optional<Request> answered = sender.inbox.find(send.dest(), body.get(Field.IN_REPLY_TO));
+            guessedKindByType.put(type, MessageKind.guess(type, answered));
+        }
+        return guessedKindByType.get(type);
+    }
+
+    private void addToCensus(MessageKind kind, JsonNode json, MessageReader.Body body) {
+        census.add(kind, body.get(Field.TYPE).asString(""), json);
+        JsonNode entries = body.get(Field.ENTRIES);
+        if (kind == MessageKind.APPEND_ENTRIES && entries.isArray() && !entries.isEmpty()) {
+            JsonNode lastEntry = entries.get(entries.size() - 1);
+            census.add(MessageKind.ENTRY, "an entry", lastEntry);
+        }
+    }
+
+    // ---- Requests ----
+
+    private void onRequest(Server sender, Send send, Request request, MessageReader.Body body) {
+        switch (request) {
+            case RequestVote vote when !vote.isPreVote() -> onVoteRequest(sender, send, vote);
+            case AppendEntries append -> onAppendEntries(sender, send, append, body.get(Field.ENTRIES));
+            case RequestVote _, InstallSnapshot _ -> {} // no rule restricts sending a pre-vote or a snapshot
+        }
+        requests++;
+        JsonNode msgId = body.get(Field.MSG_ID);
+        onArrival.put(send.id(), () -> onRequestArrival(servers.get(send.dest()), send, request, msgId));
+    }
+
+    private void onVoteRequest(Server candidate, Send send, RequestVote request) {
+        candidate.lastReplicatedEntry().ifPresent(implied -> indexBase.noteLastIndex(request.end(), implied));
+        candidate.noteVoteRequest(request, send);
+        elections.checkVoteRequest(candidate, send, request);
+        electionLog.noteVoteRequest(request.term(), new TimedMessage(send, nowNanos));
+    }
+
+    private void onAppendEntries(Server leader, Send send, AppendEntries request, JsonNode entries) {
+        Optional<Term> term = replication.term(request.term());
+        if (term.isEmpty()) {
+            logs.noteBeginning(request.term(), leader.logEnd());
+            elections.checkMajority(send, request.term());
+        } else if (!term.get().leader().equals(leader.id)) {
+            // A missing majority is the cause of the second leader, so that breach must come first.
+            elections.checkMajority(send, request.term());
+            reportSecondLeader(term.get(), send);
+        }
+        replication.checkAppendEntries(send, request, entries);
+        leader.noteAppendEntries(request, send);
+        electionLog.noteHeartbeatSent(request.term(), new TimedMessage(send, nowNanos));
+    }
+
+    private void reportSecondLeader(Term term, Send send) {
+        String claim = "%s leads term %d, which %s already leads.".formatted(send.src(), term.number, term.leader());
+        breaches.add(RaftRule.ELECTION_SAFETY, send, List.of(term.firstAppendEntries), claim);
+    }
+
+    private void onRequestArrival(Server receiver, Send send, Request request, JsonNode msgId) {
+        receiver.receive(send, request, msgId);
+        if (request instanceof AppendEntries) {
+            electionLog.noteHeartbeatReceived(request.term(), new TimedMessage(send, nowNanos));
+        } else if (request instanceof InstallSnapshot snapshot) {
+            replication.noteSnapshotArrival(receiver.id, send, snapshot);
+        }
+    }
+
+    // ---- Replies ----
+
+    private void onReply(Server sender, Send send, Reply reply, JsonNode inReplyTo) {
+        Optional<Delivery> answered = sender.inbox.takeAnswered(send, reply, inReplyTo);
+        if (answered.isEmpty()) {
+            onUnlinkedReply(reply);
+            return;
+        }
+        Delivery delivery = answered.get();
+        if (delivery.request().isPreVote()) {
+            return;
+        }
+
+        if (reply.isAccepted()) {
+            sender.noteTerm(delivery.request().term());
+            onAcceptance(sender, send, delivery);
+        } else {
+            sender.noteTerm(reply.term());
+            replication.checkRefusal(sender, send, reply, delivery);
+        }
+    }
+
+    /** If a vote or an acknowledgement cannot be counted, a real majority would look like none, so its rule stops. */
+    private void onUnlinkedReply(Reply reply) {
+        if (reply.isAccepted()) {
+            unlinkedReplies++;
+            RaftRule rule = reply.isVote() ? RaftRule.MAJORITY_OF_VOTES : RaftRule.COMMITMENT;
+            breaches.suspend(rule, "not every reply could be matched with its request");
+        }
+    }
+
+    private void onAcceptance(Server sender, Send reply, Delivery delivery) {
+        checkStaleTerm(reply, delivery);
+        Request request = delivery.request();
+        List<Send> evidence = List.of(delivery.send(), reply);
+        sender.notePromise(request, evidence);
+
+        if (request instanceof RequestVote) {
+            elections.checkGrantedVote(sender, reply, delivery);
+            onArrival.put(reply.id(), () -> onVoteArrival(reply, delivery));
+        } else {
+            replication.checkAcceptance(sender, reply, delivery);
+            Term.Ack ack = new Term.Ack(request.end().index(), evidence);
+            onArrival.put(reply.id(), () -> replication.noteAckArrival(request.term(), sender.id, ack));
+        }
+    }
+
+    /** Checks that a node does not accept a request of an earlier term than one in which it has taken part. */
+    private void checkStaleTerm(Send reply, Delivery delivery) {
+        long requestTerm = delivery.request().term();
+        Server.Promise promise = delivery.promise();
+        if (requestTerm < promise.term()) {
+            String claim =
+                    "%s accepts %s's request of term %d, although it has already taken part in term %d."
+                            .formatted(reply.src(), reply.dest(), requestTerm, promise.term());
+            breaches.add(RaftRule.STALE_TERMS, reply, Breaches.concat(promise.evidence(), delivery.send()), claim);
+        }
+    }
+
+    private void onVoteArrival(Send vote, Delivery delivery) {
+        String candidate = vote.dest();
+        long term = delivery.request().term();
+        elections.noteVoteArrival(vote, delivery);
+        if (elections.hasMajority(candidate, term)) {
+            electionLog.noteMajority(candidate, term, nowNanos);
         }
     }
 }

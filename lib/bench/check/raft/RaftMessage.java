@@ -2,13 +2,19 @@ package bench.check.raft;
 
 import module java.base;
 
-/** What a message says in Raft's terms, without the commands of its entries. */
+/**
+ * One of Raft's RPCs or replies, as in figure 2 of the paper, reduced to what the rules need. In particular, log
+ * entries have no commands here.
+ */
 sealed interface RaftMessage {
 
+    /** Returns the sender's current term. */
     long term();
 
-    /** A yes to a request is a promise about its end, the last position that it names. */
+    /** A message that its receiver accepts or refuses. */
     sealed interface Request extends RaftMessage {
+
+        /** Returns the last log position that this request names. To accept the request is a promise about it. */
         Position end();
 
         default boolean isPreVote() {
@@ -16,9 +22,20 @@ sealed interface RaftMessage {
         }
     }
 
-    /** @param isPreVote whether it only asks how nodes would vote, which binds nobody */
+    /**
+     * A candidate's request for a vote.
+     *
+     * @param end       the last entry of the candidate's log
+     * @param isPreVote whether the candidate only asks how nodes would vote, which commits nobody to anything
+     */
     record RequestVote(long term, Position end, boolean isPreVote) implements Request {}
 
+    /**
+     * A leader's request to append entries, or a heartbeat if there are none.
+     *
+     * @param previous     the entry that the new entries follow
+     * @param leaderCommit the leader's commit index
+     */
     record AppendEntries(long term, Position previous, List<Position> entries, long leaderCommit) implements Request {
 
         @Override
@@ -27,8 +44,24 @@ sealed interface RaftMessage {
         }
     }
 
+    /** A leader's snapshot, which replaces all entries up to and including {@code end}. */
     record InstallSnapshot(long term, Position end) implements Request {}
 
-    /** A vote, or else the answer to entries or a snapshot. Its term is 0 if it names none. */
-    record Reply(long term, boolean isVote, boolean isYes) implements RaftMessage {}
+    /**
+     * The reply to any request.
+     *
+     * @param term       0 if the reply names no term
+     * @param isVote     whether this answers a {@link RequestVote}, rather than entries or a snapshot
+     * @param isAccepted the value of {@code vote_granted} or {@code success}
+     */
+    record Reply(long term, boolean isVote, boolean isAccepted) implements RaftMessage {
+
+        static Reply toVoteRequest(long term, boolean isGranted) {
+            return new Reply(term, /* isVote= */ true, isGranted);
+        }
+
+        static Reply toLeader(long term, boolean isSuccess) {
+            return new Reply(term, /* isVote= */ false, isSuccess);
+        }
+    }
 }

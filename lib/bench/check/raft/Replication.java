@@ -4,31 +4,46 @@ import module java.base;
 import bench.check.raft.RaftMessage.AppendEntries;
 import bench.check.raft.RaftMessage.InstallSnapshot;
 import bench.check.raft.RaftMessage.Reply;
-import bench.check.raft.Server.Delivery;
 import bench.history.Event.Send;
 import bench.history.Op;
 import tools.jackson.databind.JsonNode;
 
-/** Checks the rules of logs: what a leader may send and commit, and what a follower may accept and refuse. */
+/**
+ * Checks Raft's rules for log replication: what a leader may send and commit, and what a follower may accept and
+ * refuse. Violations are reported to {@link Breaches}.
+ */
 final class Replication {
+
+    /** How many of a log's latest terms contribute a client operation that shrinking tries to keep. */
+    private static final int TERMS_FOR_SHRINKING = 2;
 
     private final int clusterSize;
     private final Logs logs;
+    private final IndexBaseDetector indexBase;
     private final Breaches breaches;
-    private final Map<Long, Term> terms = new HashMap<>();
-    private final Map<Position, Entry> entries = new HashMap<>();
 
-    /** By index, as a leader has announced it. */
+    /** By number, the terms in which some node has sent an {@code append_entries}. */
+    private final Map<Long, Term> terms = new HashMap<>();
+
+    /** Each entry as a leader first sent it. */
+    private final Map<Position, SentEntry> firstSentEntries = new HashMap<>();
+
+    /** By index, the first commit that a leader has announced. */
     private final Map<Long, Commit> commits = new HashMap<>();
 
-    private final IndexBaseDetector indexBase;
+    /** The highest index that any leader so far could commit. A later leader may commit up to there too. */
+    private long highestCommittable;
 
-    /** The highest index that any leader so far could commit. A later one may inherit it without hearing of it. */
-    private long committable;
+    /**
+     * A log entry within an {@code append_entries}.
+     *
+     * @param previousTerm  the term of the entry before it
+     * @param lastOperation the latest client invocation at that time, which has probably caused the entry
+     */
+    private record SentEntry(JsonNode json, long previousTerm, Send send, List<Op> lastOperation) {}
 
-    private record Entry(JsonNode json, long termBefore, Send send, List<Op> lastOperation) {}
-
-    private record Commit(long entryTerm, long leaderTerm, Send send) {}
+    /** A committed entry, the term of the leader that committed it, and the message that announced the commit. */
+    private record Commit(Position entry, long leaderTerm, Send send) {}
 
     Replication(int clusterSize, Logs logs, IndexBaseDetector indexBase, Breaches breaches) {
         this.clusterSize = clusterSize;
@@ -41,137 +56,144 @@ final class Replication {
         return !terms.isEmpty();
     }
 
-    /** Empty until a node has sent an {@code append_entries} in it. */
+    /** Returns the term with this number, or empty if no node has sent an {@code append_entries} in it yet. */
     Optional<Term> term(long number) {
         return Optional.ofNullable(terms.get(number));
     }
 
-    /** The requests of clients that the last entries of a log's last two terms have followed. */
-    Stream<Op> operationsBehind(Position last) {
-        return logs.endsOfTerms(last).stream()
-                .limit(2)
-                .map(entries::get)
+    /** Returns the client operations that probably caused the last entry of each of a log's latest terms. */
+    Stream<Op> operationsBehind(Position logEnd) {
+        return logs.endsOfTerms(logEnd).stream()
+                .limit(TERMS_FOR_SHRINKING)
+                .map(firstSentEntries::get)
                 .filter(Objects::nonNull)
                 .flatMap(entry -> entry.lastOperation.stream());
     }
 
     // ---- Leaders ----
 
-    /** @param json the entries of the request */
-    void append(Send send, AppendEntries request, JsonNode json) {
+    /** Checks the entries and the commit index that a leader sends. {@code entriesJson} is the request's array. */
+    void checkAppendEntries(Send send, AppendEntries request, JsonNode entriesJson) {
         Term term = terms.computeIfAbsent(request.term(), number -> new Term(number, send));
-        Position before = request.previous();
-        checkCompleteness(term, send, before);
+
+        Position previous = request.previous();
+        noteNamedEntry(term, previous);
+        checkLeaderCompleteness(term, send, previous);
         for (int i = 0; i < request.entries().size(); i++) {
             Position position = request.entries().get(i);
-            checkMatching(position, before, new Entry(json.path(i), before.term(), send, breaches.lastOperation()));
-            checkCompleteness(term, send, position);
-            before = position;
+            SentEntry entry = new SentEntry(entriesJson.path(i), previous.term(), send, breaches.lastOperation());
+            checkLogMatching(position, previous, entry);
+            noteNamedEntry(term, position);
+            checkLeaderCompleteness(term, send, position);
+            previous = position;
         }
+
         if (request.leaderCommit() > term.leaderCommit()) {
-            checkCommit(term, send, request.leaderCommit());
+            noteCommit(term, send, request.leaderCommit());
+            checkCommitment(term, send, request.leaderCommit());
         }
-        indexBase.noteLeaderCommit(request.leaderCommit(), logs.baseIndex(), committable);
+        indexBase.noteLeaderCommit(request.leaderCommit(), logs.baseIndex(), highestCommittable);
     }
 
-    private void checkMatching(Position position, Position before, Entry entry) {
-        Entry first = entries.putIfAbsent(position, entry);
-        if (first == null) {
-            logs.noteBeginning(position.term(), before);
-            return;
-        }
-        boolean hasSamePast = first.termBefore == entry.termBefore;
-        boolean hasSameContents = first.json.equals((a, b) -> isSameValue(a, b) ? 0 : 1, entry.json);
-        if (!hasSamePast || !hasSameContents) {
-            String leader = entry.send.src();
-            breaches.add(
-                    RaftRule.LOG_MATCHING,
-                    entry.send,
-                    List.of(first.send),
-                    "%s sends %s %s than %s has sent before."
-                            .formatted(
-                                    leader,
-                                    position,
-                                    hasSamePast ? "with other contents" : "after another entry",
-                                    first.send.src().equals(leader) ? "it" : first.send.src()));
-        }
-    }
-
-    /** One language writes 1.0 where another has read 1. */
-    private static boolean isSameValue(JsonNode a, JsonNode b) {
-        boolean differInForm = a.isNumber() && b.isNumber() && a.isIntegralNumber() != b.isIntegralNumber();
-        return differInForm ? a.doubleValue() == b.doubleValue() : a.equals(b);
-    }
-
-    /** A deposed leader may still name entries that a later one has replaced. */
-    private void checkCompleteness(Term term, Send send, Position position) {
+    private void noteNamedEntry(Term term, Position position) {
         term.noteEntry(position);
         logs.notePosition(position);
+    }
+
+    /** Checks that an index and a term always name the same entry, after the same predecessor. */
+    private void checkLogMatching(Position position, Position previous, SentEntry entry) {
+        SentEntry first = firstSentEntries.putIfAbsent(position, entry);
+        if (first == null) {
+            logs.noteBeginning(position.term(), previous);
+            return;
+        }
+        boolean hasSamePredecessor = first.previousTerm == entry.previousTerm;
+        if (hasSamePredecessor && isSameJson(first.json, entry.json)) {
+            return;
+        }
+
+        String leader = entry.send.src();
+        String difference = hasSamePredecessor ? "with other contents" : "after another entry";
+        String firstSender = first.send.src().equals(leader) ? "it" : first.send.src();
+        String claim = "%s sends %s %s than %s has sent before.".formatted(leader, position, difference, firstSender);
+        breaches.add(RaftRule.LOG_MATCHING, entry.send, List.of(first.send), claim);
+    }
+
+    /** Whether two JSON trees are equal. 1 equals 1.0 here, because some languages write 1.0 after reading 1. */
+    private static boolean isSameJson(JsonNode first, JsonNode second) {
+        return first.equals((a, b) -> isSameScalar(a, b) ? 0 : 1, second);
+    }
+
+    private static boolean isSameScalar(JsonNode a, JsonNode b) {
+        boolean isIntegerAndFloat = a.isNumber() && b.isNumber() && a.isIntegralNumber() != b.isIntegralNumber();
+        return isIntegerAndFloat ? a.doubleValue() == b.doubleValue() : a.equals(b);
+    }
+
+    /**
+     * Checks that a leader has no other entry in the place of a committed one. Leaders of terms before the commit are
+     * exempt: a deposed leader may still name entries that its successor has replaced.
+     */
+    private void checkLeaderCompleteness(Term term, Send send, Position position) {
         Commit commit = commits.get(position.index());
         if (commit == null) {
             return;
         }
-        boolean hasOtherEntry = commit.entryTerm != position.term();
-        boolean leadsSinceCommit = term.number >= commit.leaderTerm;
-        if (hasOtherEntry && leadsSinceCommit) {
-            breaches.add(
-                    RaftRule.LEADER_COMPLETENESS,
-                    send,
-                    List.of(commit.send),
+        boolean hasOtherEntry = commit.entry.term() != position.term();
+        boolean isDeposed = term.number < commit.leaderTerm;
+        if (hasOtherEntry && !isDeposed) {
+            String claim =
                     "%s leads term %d with %s, but %s has committed %s."
-                            .formatted(
-                                    send.src(),
-                                    term.number,
-                                    position,
-                                    commit.send.src(),
-                                    new Position(commit.entryTerm, position.index())));
+                            .formatted(send.src(), term.number, position, commit.send.src(), commit.entry);
+            breaches.add(RaftRule.LEADER_COMPLETENESS, send, List.of(commit.send), claim);
+        }
+    }
+
+    private void noteCommit(Term term, Send send, long index) {
+        List<Position> newlyCommitted = term.commit(index);
+        for (Position entry : newlyCommitted) {
+            commits.putIfAbsent(entry.index(), new Commit(entry, term.number, send));
         }
     }
 
     /**
-     * A leader may commit whatever any leader so far could have committed.
+     * Checks that a leader commits no more than it, or any earlier leader, was allowed to commit. For example:
      *
      * <ol>
      * <li>n1 acknowledges entry 2 to n0, the leader of term 1. n0 could now commit it.
-     * <li>n1 wins term 2, and announces commit index 2 before any reply. That is lawful: it may have heard it from n0.
+     * <li>n1 wins term 2, and announces commit index 2 before any reply. That is allowed: n0 may have told it.
      * <li>Commit index 3 would need an entry of term 2 on a majority.
      * </ol>
      */
-    private void checkCommit(Term term, Send send, long index) {
-        term.commit(index)
-                .forEach(entry -> commits.putIfAbsent(entry.index(), new Commit(entry.term(), term.number, send)));
-        long allowed = Math.max(committable, logs.baseIndex());
-        if (index <= allowed) {
-            return;
+    private void checkCommitment(Term term, Send send, long index) {
+        long allowedIndex = Math.max(highestCommittable, logs.baseIndex());
+        if (index > allowedIndex) {
+            List<Send> evidence = term.acks().values().stream().flatMap(ack -> ack.evidence().stream()).toList();
+            String claim = describeEarlyCommit(term, send.src(), index, allowedIndex);
+            breaches.add(RaftRule.COMMITMENT, send, evidence, claim);
         }
-        boolean isOnMajority = term.indexOn(clusterSize / 2 + 1) >= index;
+    }
+
+    private String describeEarlyCommit(Term term, String leader, long index, long allowedIndex) {
+        Optional<Position> entry = term.entryAt(index);
+        boolean isOnMajority = term.highestIndexOnMajority(clusterSize) >= index;
+        String committed = entry.map(Position::toString).orElse("index " + index);
+        String reason = isOnMajority ? "no entry of its own term is on a majority" : "no majority has acknowledged it";
+
         List<String> lines = new ArrayList<>();
-        lines.add(
-                "%s commits %s in term %d, although %s."
-                        .formatted(
-                                send.src(),
-                                term.entryAt(index).map(Position::toString).orElse("index " + index),
-                                term.number,
-                                isOnMajority
-                                        ? "no entry of its own term is on a majority"
-                                        : "no majority has acknowledged it"));
+        lines.add("%s commits %s in term %d, although %s.".formatted(leader, committed, term.number, reason));
         lines.add(describeAcks(term));
-        if (index == allowed + 1 && indexBase.mayCommitByLength(term.entryAt(index).isPresent())) {
+        if (index == allowedIndex + 1 && indexBase.mayCommitByLength(entry.isPresent())) {
             lines.add("Is leader_commit a length? It must count like prev_log_index.");
         }
         if (!isOnMajority) {
             lines.add(adviceOnEarlyCommit(term, index));
         }
-        breaches.add(
-                RaftRule.COMMITMENT,
-                send,
-                term.acks().values().stream().flatMap(ack -> ack.evidence().stream()).toList(),
-                String.join("\n", lines));
+        return String.join("\n", lines);
     }
 
     /**
-     * A leader that commits after a reply may have taken that reply for more than it confirms. One that commits an
-     * entry before it sends it, or right afterwards, has not waited at all.
+     * Returns advice for a commit without a majority. A leader that commits after a reply may have taken that reply for
+     * more than it confirms. A leader that commits an entry before it sends it, or right afterwards, has not waited.
      */
     private static String adviceOnEarlyCommit(Term term, long index) {
         if (term.hasAckSinceSending(index)) {
@@ -181,87 +203,85 @@ final class Replication {
     }
 
     private static String describeAcks(Term term) {
-        StringJoiner acks =
-                new StringJoiner(", ", "Acknowledgements of this term that have reached it: ", ".")
-                        .setEmptyValue("No acknowledgement of this term has reached it.");
+        if (term.acks().isEmpty()) {
+            return "No acknowledgement of this term has reached it.";
+        }
+        StringJoiner acks = new StringJoiner(", ");
         term.acks().forEach((follower, ack) -> acks.add(follower + " up to index " + ack.index()));
-        return acks.toString();
+        return "Acknowledgements of this term that have reached it: " + acks + ".";
     }
 
-    /** The answer to a snapshot has no fixed form, so its delivery counts as its acknowledgement. */
-    void install(String follower, Send send, InstallSnapshot snapshot) {
+    /** Counts the delivery of a snapshot as its acknowledgement, because the reply to a snapshot has no fixed form. */
+    void noteSnapshotArrival(String follower, Send send, InstallSnapshot snapshot) {
         term(snapshot.term()).ifPresent(term -> term.noteEntry(snapshot.end()));
-        count(snapshot.term(), follower, new Term.Ack(snapshot.end().index(), List.of(send)));
+        noteAckArrival(snapshot.term(), follower, new Term.Ack(snapshot.end().index(), List.of(send)));
     }
 
-    /** An acknowledgement has reached the leader of this term. */
-    void count(long number, String follower, Term.Ack ack) {
-        term(number)
-                .ifPresent(term -> {
-                    term.acknowledge(follower, ack);
-                    committable = Math.max(committable, term.committable(clusterSize));
-                });
+    /** Notes that an acknowledgement has reached the leader of a term, who may now be allowed to commit more. */
+    void noteAckArrival(long termNumber, String follower, Term.Ack ack) {
+        Term term = terms.get(termNumber);
+        if (term != null) {
+            term.noteAck(follower, ack);
+            highestCommittable = Math.max(highestCommittable, term.highestCommittableIndex(clusterSize));
+        }
     }
 
     // ---- Followers ----
 
-    void accept(Server follower, Send send, Delivery asked) {
-        follower.acknowledge(asked, send);
-        if (asked.request() instanceof AppendEntries(_, Position previous, _, _) && !follower.mayHave(previous)) {
-            breaches.add(
-                    RaftRule.CONSISTENCY_CHECK,
-                    send,
-                    List.of(asked.send()),
+    /** Checks that a follower accepts entries only if it can have the entry before them. */
+    void checkAcceptance(Server follower, Send reply, Delivery delivery) {
+        follower.noteAcknowledgement(delivery, reply);
+        if (delivery.request() instanceof AppendEntries request && !follower.mayHave(request.previous())) {
+            String claim =
                     "%s accepts a request that continues after %s, which it has never received."
-                            .formatted(follower.id, previous));
+                            .formatted(follower.id, request.previous());
+            breaches.add(RaftRule.CONSISTENCY_CHECK, reply, List.of(delivery.send()), claim);
         } else {
-            follower.follow(asked.request());
+            follower.follow(delivery.request());
         }
     }
 
-    void refuse(Server follower, Send send, Reply reply, Delivery asked) {
-        AcknowledgedPrefix acknowledgedPrefix = asked.acknowledgedPrefix();
-        if (asked.request() instanceof AppendEntries request
-                && showsLostEntry(follower, acknowledgedPrefix, request, reply)) {
-            String lateRequest =
-                    acknowledgedPrefix.lateRequest().isEmpty()
-                            ? ""
-                            : " A late request with fewer entries has come since, but only a conflict may truncate a log.";
-            breaches.add(
-                    RaftRule.PERSISTENT_LOG,
-                    send,
-                    Breaches.concat(acknowledgedPrefix.evidence(), asked.send()),
-                    "%s no longer has %s, which it has acknowledged to %s.%s%s"
-                            .formatted(
-                                    follower.id,
-                                    request.previous(),
-                                    send.dest(),
-                                    follower.restartSince(acknowledgedPrefix.evidence()),
-                                    lateRequest));
-            follower.forgetAfter(logs.at(acknowledgedPrefix.position(), request.previous().index() - 1));
+    /** Checks that a follower's refusal does not reveal that it has lost an entry which it had acknowledged. */
+    void checkRefusal(Server follower, Send send, Reply refusal, Delivery delivery) {
+        AcknowledgedPrefix prefix = delivery.acknowledgedPrefix();
+        if (delivery.request() instanceof AppendEntries request && showsLostEntry(follower, prefix, request, refusal)) {
+            Position lost = request.previous();
+            List<Send> evidence = Breaches.concat(prefix.evidence(), delivery.send());
+            String claim = describeLostEntry(follower, lost, send.dest(), prefix);
+            breaches.add(RaftRule.PERSISTENT_LOG, send, evidence, claim);
+            follower.forgetAfter(logs.at(prefix.position(), lost.index() - 1));
         }
-        follower.refuse(asked.request());
+        follower.noteRefusal(delivery.request());
     }
 
     /**
-     * Whether a refusal has no other explanation than that the follower has lost an entry.
+     * Whether a refusal has no other explanation than that the follower has lost an entry. For example:
      *
      * <ol>
      * <li>n1 acknowledges entries 1 and 2 to n0, the leader of term 1.
      * <li>n0 sends a heartbeat of term 1 that continues after entry 2.
-     * <li>n1 refuses it, and names term 1. So it has not refused the leader, but lacks entry 2.
+     * <li>n1 refuses it, and names term 1. So n1 has not rejected the leader, but lacks entry 2.
      * </ol>
      *
-     * @param acknowledgedPrefix the follower's when the request arrived
+     * @param prefix what the follower had acknowledged when the request arrived
      */
     private static boolean showsLostEntry(
-            Server follower, AcknowledgedPrefix acknowledgedPrefix, AppendEntries request, Reply refusal) {
+            Server follower, AcknowledgedPrefix prefix, AppendEntries request, Reply refusal) {
         Position previous = request.previous();
         boolean acceptsTerm = refusal.term() == request.term();
-        boolean isFromSameLeader = request.term() == acknowledgedPrefix.leaderTerm();
-        boolean wasAcknowledged = previous.isEntry() && previous.index() <= acknowledgedPrefix.position().index();
+        boolean isFromSameLeader = request.term() == prefix.leaderTerm();
+        boolean wasAcknowledged = previous.isEntry() && previous.index() <= prefix.position().index();
         boolean mayBeCompacted = follower.mayHaveCompacted(previous.index());
-        boolean mayBeReplaced = follower.owed().position().compareTo(acknowledgedPrefix.position()) < 0;
+        boolean mayBeReplaced = follower.guaranteedPrefix().position().compareTo(prefix.position()) < 0;
         return acceptsTerm && isFromSameLeader && wasAcknowledged && !mayBeCompacted && !mayBeReplaced;
+    }
+
+    private static String describeLostEntry(Server follower, Position lost, String leader, AcknowledgedPrefix prefix) {
+        String claim = "%s no longer has %s, which it has acknowledged to %s.".formatted(follower.id, lost, leader);
+        claim += follower.describeRestartSince(prefix.evidence());
+        if (prefix.lateRequest().isPresent()) {
+            claim += " A late request with fewer entries has come since, but only a conflict may truncate a log.";
+        }
+        return claim;
     }
 }

@@ -3,58 +3,69 @@ package bench.check.raft;
 import module java.base;
 import bench.check.raft.RaftMessage.AppendEntries;
 import bench.check.raft.RaftMessage.InstallSnapshot;
-import bench.check.raft.RaftMessage.Reply;
 import bench.check.raft.RaftMessage.Request;
 import bench.check.raft.RaftMessage.RequestVote;
-import bench.history.Cause;
 import bench.history.Event.Send;
 import tools.jackson.databind.JsonNode;
 
-/** What the messages imply about one node: what it has promised, and which requests it has yet to answer. */
+/**
+ * The checker's model of one Raft node, inferred from the messages that the node sends and receives. It holds the
+ * node's obligations (its votes, its term, and the entries that it has acknowledged), what its log may contain, and a
+ * few more facts that are only shown to the user.
+ */
 final class Server {
 
+    private static final long NEVER_KILLED = -1;
+
     final String id;
+    final Inbox inbox = new Inbox();
 
     private final Logs logs;
 
-    /** By term. To ask for votes is to vote for oneself. */
+    // The node's obligations.
+
+    /** The node's first vote in each term. To ask for votes is to vote for oneself. */
     private final Map<Long, Vote> votes = new HashMap<>();
 
-    /** The entries that it has received, or has named as a leader. */
-    private final Set<Position> known = new HashSet<>();
-
-    private final List<Delivery> unanswered = new ArrayList<>();
-
-    /** The latest term in which it has asked for votes, led, or said yes. */
+    /** The latest term in which the node has asked for votes, led, or accepted a request. */
     private Promise promise = new Promise(0, List.of());
 
-    /** The latest promise that must survive a kill. */
-    private Promise saved = promise;
+    /** The latest promise that the node must still keep after a restart; see {@link #notePromise}. */
+    private Promise durablePromise = promise;
 
     private AcknowledgedPrefix acknowledgedPrefix = AcknowledgedPrefix.NONE;
 
-    /** The end of the latest snapshot that it has got. */
+    // What the node may have.
+
+    /** The entries that the node has received, or has named as a leader. */
+    private final Set<Position> seenEntries = new HashSet<>();
+
+    /** The highest index that a snapshot which the node received includes. */
     private long snapshotIndex;
 
-    /** The highest commit index that it has heard of. It may have compacted its log up to there. */
-    private long knownCommit;
+    /** The highest commit index that the node has received. It may have compacted its log up to there. */
+    private long highestReceivedCommit;
 
-    private long lastIdBeforeKill = -1;
+    /** The id of the last message that any node sent before this node was last killed. */
+    private long lastMessageIdBeforeKill = NEVER_KILLED;
 
-    /** The highest term that it has sent. Messages of older terms do not move {@link #last}. */
+    /** The highest term that the node has sent. Its messages of older terms do not move {@link #logEnd}. */
     private long term;
 
     /**
-     * Where its log ends, as far as the messages tell. Verdicts rest on it in one way: when the node becomes a leader,
-     * {@link Logs} takes it for the position after which the new term begins, until an entry of that term says so.
+     * The last entry of the node's log, as far as the messages tell. Verdicts depend on this in only one way: when the
+     * node becomes a leader, its term is assumed to begin after this entry, until an entry of that term is sent.
      */
-    private Position last = new Position(0, 0);
+    private Position logEnd = new Position(0, 0);
 
-    /** Whether {@link #last} is what it has said as a candidate. */
-    private boolean isLastClaimed;
+    /** Whether {@link #logEnd} comes from the node's own {@code request_vote}, rather than from replicated entries. */
+    private boolean isLogEndClaimed;
 
-    // No verdict rests on these three. They are only shown.
+    // Only shown to the user. No verdict depends on these.
+
+    /** By term, another candidate for which the node has also voted. */
     private final Map<Long, String> secondVotes = new HashMap<>();
+
     private Role role = Role.FOLLOWER;
     private long commitIndex = Position.NONE.index();
 
@@ -65,152 +76,178 @@ final class Server {
         DOWN
     }
 
+    /** A vote, with the messages that show it. */
     record Vote(String candidate, List<Send> evidence) {}
 
+    /** The obligation to refuse all requests of terms before this one, with the messages that created it. */
     record Promise(long term, List<Send> evidence) {}
-
-    /** A request, and what bound its receiver when it arrived. Threads may send out of order, so nothing later does. */
-    record Delivery(
-            Send send, Request request, JsonNode msgId, Promise promise, AcknowledgedPrefix acknowledgedPrefix) {}
 
     Server(String id, Logs logs) {
         this.id = id;
         this.logs = logs;
     }
 
-    Position last() {
-        return last;
+    Position logEnd() {
+        return logEnd;
     }
 
+    /** Returns what the user is shown about this node now. */
     ServerState state() {
+        long baseIndex = logs.baseIndex();
+        String roleName = role.name().toLowerCase(Locale.ROOT);
+        long commit = Math.max(commitIndex, Math.min(baseIndex, 0));
+        long lastIndex = logEnd.term() > 0 ? logEnd.index() : baseIndex;
+        return new ServerState(roleName, term, describeCurrentVote(), commit, logEnd.term(), lastIndex);
+    }
+
+    private String describeCurrentVote() {
         Vote first = votes.get(term);
-        String second = secondVotes.containsKey(term) ? "," + secondVotes.get(term) : "";
-        long base = logs.baseIndex();
-        return new ServerState(
-                role.name().toLowerCase(Locale.ROOT),
-                term,
-                first == null ? "" : first.candidate + second,
-                Math.max(commitIndex, Math.min(base, 0)),
-                last.term(),
-                last.term() > 0 ? last.index() : base);
-    }
-
-    // ---- What it sends ----
-
-    void campaign(RequestVote request, Send send) {
-        noteTerm(request.term());
-        if (request.term() == term && !votes.containsKey(term)) {
-            role = Role.CANDIDATE;
-            last = request.end();
-            isLastClaimed = true;
+        if (first == null) {
+            return "";
         }
-        promise(request, List.of(send));
+        String second = secondVotes.get(term);
+        return second == null ? first.candidate : first.candidate + "," + second;
     }
 
-    /** Returns its first vote in that term, which may be this one. */
-    Vote vote(long inTerm, Vote vote) {
-        Vote first = votes.computeIfAbsent(inTerm, _ -> vote);
+    // ---- What the node sends ----
+
+    /** Notes that the node asks for a vote. Call this before noting its vote for itself. */
+    void noteVoteRequest(RequestVote request, Send send) {
+        noteTerm(request.term());
+        boolean beginsCampaign = request.term() == term && !votes.containsKey(term);
+        if (beginsCampaign) {
+            role = Role.CANDIDATE;
+            logEnd = request.end();
+            isLogEndClaimed = true;
+        }
+        notePromise(request, List.of(send));
+    }
+
+    /** Notes a vote, and returns the node's first vote in that term, which may be this one. */
+    Vote noteVote(long voteTerm, Vote vote) {
+        Vote first = votes.computeIfAbsent(voteTerm, _ -> vote);
         if (!first.candidate.equals(vote.candidate)) {
-            secondVotes.put(inTerm, vote.candidate);
+            secondVotes.put(voteTerm, vote.candidate);
         }
         return first;
     }
 
-    void lead(AppendEntries request, Send send) {
-        promise(request, List.of(send));
-        known.add(request.previous());
-        known.addAll(request.entries());
+    /** Notes that the node, as a leader, sends entries or a heartbeat. */
+    void noteAppendEntries(AppendEntries request, Send send) {
+        notePromise(request, List.of(send));
+        seenEntries.add(request.previous());
+        seenEntries.addAll(request.entries());
         noteTerm(request.term());
-        if (request.term() == term) {
-            role = Role.LEADER;
-            last = request.end().index() >= last.index() ? request.end() : last;
-            isLastClaimed = false;
-            commitIndex = Math.max(commitIndex, request.leaderCommit());
+        if (request.term() != term) {
+            return;
         }
+
+        role = Role.LEADER;
+        if (request.end().index() >= logEnd.index()) {
+            logEnd = request.end();
+        }
+        isLogEndClaimed = false;
+        commitIndex = Math.max(commitIndex, request.leaderCommit());
     }
 
-    void noteTerm(long sent) {
-        if (sent > term) {
-            term = sent;
+    /** Notes a term that the node has sent. As in Raft, a higher term makes the node a follower. */
+    void noteTerm(long sentTerm) {
+        if (sentTerm > term) {
+            term = sentTerm;
             role = Role.FOLLOWER;
         }
     }
 
     /**
-     * A node need save its term only with a vote or with an entry of that term, since nothing else relies on it.
+     * Notes that the node takes part in a request's term, by sending or accepting the request.
+     *
+     * <p>The promise must survive a restart only if it comes with a vote or with an entry of that term, because nothing
+     * else relies on it. For example:
      *
      * <ol>
      * <li>n1, in term 1, accepts a heartbeat of term 2 that names only entries of term 1.
      * <li>n1 is killed, and restarts in term 1.
-     * <li>It accepts a request of term 1. That breaks no promise.
+     * <li>n1 accepts a request of term 1. That breaks no promise.
      * </ol>
      */
-    void promise(Request request, List<Send> evidence) {
+    void notePromise(Request request, List<Send> evidence) {
         Promise given = new Promise(request.term(), evidence);
-        promise = given.term > promise.term ? given : promise;
-        boolean mustBeSaved = request instanceof RequestVote || request.end().term() == given.term;
-        if (mustBeSaved && given.term > saved.term) {
-            saved = given;
+        if (given.term > promise.term) {
+            promise = given;
+        }
+        boolean mustBeDurable = request instanceof RequestVote || request.end().term() == given.term;
+        if (mustBeDurable && given.term > durablePromise.term) {
+            durablePromise = given;
         }
     }
 
-    void acknowledge(Delivery asked, Send reply) {
-        acknowledgedPrefix = acknowledgedPrefix.afterAccepting(asked.request, asked.send, reply);
+    /** Notes that the node has accepted a leader's entries or snapshot, and so must keep them. */
+    void noteAcknowledgement(Delivery delivery, Send reply) {
+        acknowledgedPrefix = acknowledgedPrefix.afterAccepting(delivery.request(), delivery.send(), reply);
     }
 
-    /** Takes the entries and the commit index of a request that has passed the consistency check. */
+    /** Adopts the entries and the commit index of a request that has passed the consistency check. */
     void follow(Request accepted) {
-        Position end = accepted.end();
-        role = accepted.term() == term ? Role.FOLLOWER : role;
-        if (logs.hasEntryAt(end) && !logs.at(last, end.index()).equals(end)) {
-            last = end;
-            isLastClaimed = false;
+        if (accepted.term() == term) {
+            role = Role.FOLLOWER;
         }
-        commitIndex =
-                Math.max(
-                        commitIndex,
-                        accepted instanceof AppendEntries append
-                                ? Math.min(append.leaderCommit(), end.index())
-                                : end.index());
+
+        Position end = accepted.end();
+        boolean bringsNewEntry = logs.hasEntryAt(end) && !logs.at(logEnd, end.index()).equals(end);
+        if (bringsNewEntry) {
+            logEnd = end;
+            isLogEndClaimed = false;
+        }
+
+        long committed = end.index(); // a snapshot has only committed entries
+        if (accepted instanceof AppendEntries append) {
+            committed = Math.min(append.leaderCommit(), end.index());
+        }
+        commitIndex = Math.max(commitIndex, committed);
     }
 
-    void refuse(Request request) {
+    /** Notes that the node has refused a request. It may have truncated its log nevertheless. */
+    void noteRefusal(Request request) {
         acknowledgedPrefix = acknowledgedPrefix.afterTruncation(request, logs);
     }
 
-    /** It has shown that its log ends here, at the latest. */
+    /** Notes that the node has shown that it has no entries after this one. */
     void forgetAfter(Position end) {
-        last = end;
+        logEnd = end;
     }
 
-    // ---- What happens to it ----
+    // ---- What happens to the node ----
 
     void receive(Send send, Request request, JsonNode msgId) {
-        unanswered.add(
-                new Delivery(
-                        send, request, msgId, promise, request instanceof RequestVote ? owed() : acknowledgedPrefix));
+        AcknowledgedPrefix prefix = request instanceof RequestVote ? guaranteedPrefix() : acknowledgedPrefix;
+        inbox.add(new Delivery(send, request, msgId, promise, prefix));
+
         if (request instanceof AppendEntries append) {
-            known.addAll(append.entries());
-            knownCommit = Math.max(knownCommit, append.leaderCommit());
+            seenEntries.addAll(append.entries());
+            highestReceivedCommit = Math.max(highestReceivedCommit, append.leaderCommit());
         } else if (request instanceof InstallSnapshot snapshot) {
             snapshotIndex = Math.max(snapshotIndex, snapshot.end().index());
         }
     }
 
-    void goDown() {
+    void showAsDown() {
         role = Role.DOWN;
     }
 
-    /** @param lastId that of the last message of any node so far */
-    void kill(long lastId) {
-        lastIdBeforeKill = lastId;
-        promise = saved;
-        acknowledgedPrefix = owed();
-        if (acknowledgedPrefix.leaderTerm()
-                > saved.term) { // it forgets that leader's term, so an earlier leader may come back
+    /**
+     * Releases the node from the obligations that it need not have saved to disk.
+     *
+     * @param lastMessageId the id of the last message that any node has sent so far
+     */
+    void kill(long lastMessageId) {
+        lastMessageIdBeforeKill = lastMessageId;
+        promise = durablePromise;
+        acknowledgedPrefix = guaranteedPrefix();
+        // A node that may forget its leader's term may also follow an earlier leader again.
+        if (acknowledgedPrefix.leaderTerm() > durablePromise.term) {
             acknowledgedPrefix = acknowledgedPrefix.withoutLeader();
         }
-        unanswered.clear();
+        inbox.clear();
     }
 
     void start() {
@@ -220,82 +257,47 @@ final class Server {
 
     // ---- What the rules ask ----
 
+    /** Whether the node's log or snapshot can possibly contain this position. */
     boolean mayHave(Position position) {
-        return !position.isEntry() || position.index() <= snapshotIndex || known.contains(position);
+        return !position.isEntry() || position.index() <= snapshotIndex || seenEntries.contains(position);
     }
 
+    /** Whether the node may have replaced the entry at this index with a snapshot. */
     boolean mayHaveCompacted(long index) {
-        return index <= snapshotIndex || index < knownCommit;
+        return index <= snapshotIndex || index < highestReceivedCommit;
     }
 
     /**
-     * Its floor, without what a request that it has not answered yet may have truncated.
+     * Returns the entries that the node must still have: those that it has acknowledged, less any that an unanswered
+     * request may have made it truncate. For example:
      *
      * <ol>
      * <li>n1 acknowledges entry 2 of term 1.
-     * <li>It receives a request of term 2 that replaces all entries, and is killed before it replies.
-     * <li>It votes for a log that ends with entry 1. That is lawful, because it may have lost entry 2 in step 2.
+     * <li>n1 receives a request of term 2 that replaces all entries, and is killed before it replies.
+     * <li>n1 votes for a log that ends with entry 1. That is allowed, because n1 may have deleted entry 2 in step 2.
      * </ol>
      */
-    AcknowledgedPrefix owed() {
-        AcknowledgedPrefix owed = acknowledgedPrefix;
-        for (Delivery delivery : unanswered) {
-            owed = owed.afterTruncation(delivery.request, logs);
+    AcknowledgedPrefix guaranteedPrefix() {
+        AcknowledgedPrefix prefix = acknowledgedPrefix;
+        for (Delivery delivery : inbox.unanswered()) {
+            prefix = prefix.afterTruncation(delivery.request(), logs);
         }
-        return owed;
-    }
-
-    /** The last entry that it has sent or acknowledged. Empty after a restart, which may have lost entries. */
-    Optional<Position> lastShownEntry() {
-        return isLastClaimed || lastIdBeforeKill >= 0 ? Optional.empty() : Optional.of(last).filter(Position::isEntry);
-    }
-
-    /** A sentence to append if it was killed after it had sent one of these messages; otherwise nothing. */
-    String restartSince(List<Send> evidence) {
-        return evidence.stream().anyMatch(send -> send.src().equals(id) && send.id() <= lastIdBeforeKill)
-                ? " It has restarted in between."
-                : "";
-    }
-
-    // ---- Replies ----
-
-    /** The request of this sender that has this {@code msg_id}, if it has no answer yet. */
-    Optional<Request> unanswered(String sender, JsonNode msgId) {
-        return unanswered.stream()
-                .filter(each -> each.send.src().equals(sender))
-                .filter(each -> !msgId.isMissingNode() && each.msgId.equals(msgId))
-                .map(Delivery::request)
-                .findFirst();
+        return prefix;
     }
 
     /**
-     * Finds the request that a reply answers: by {@code in_reply_to}, or else by what has woken the node, or else by
-     * the term of a yes. Empty if that leaves none, or several that differ.
+     * Returns the last entry that the node has sent or acknowledged. Returns empty if there is none, if the node has
+     * since claimed its own end of the log, or if it was ever killed and so may have lost entries.
      */
-    Optional<Delivery> answer(Send send, Reply reply, JsonNode inReplyTo) {
-        List<Delivery> open =
-                unanswered.stream()
-                        .filter(each -> each.send.src().equals(send.dest()))
-                        .filter(each -> (each.request instanceof RequestVote) == reply.isVote())
-                        .toList();
-        List<Delivery> named =
-                open.stream()
-                        .filter(each ->
-                                inReplyTo.isMissingNode() ? hasCaused(each.send, send) : each.msgId.equals(inReplyTo))
-                        .toList();
-        List<Delivery> fitting = named.isEmpty() && inReplyTo.isMissingNode() ? open : named;
-        if (named.size() != 1 && reply.isYes() && reply.term() > 0) { // a restarted node uses its msg_ids again
-            fitting = fitting.stream().filter(each -> each.request.term() == reply.term()).toList();
-        }
-        if (fitting.stream().map(Delivery::request).distinct().limit(2).count() != 1) {
-            return Optional.empty();
-        }
-        Delivery newest = fitting.getLast(); // of equal requests, the oldest binds least, so it is answered last
-        unanswered.removeIf(each -> each == newest);
-        return Optional.of(fitting.getFirst());
+    Optional<Position> lastReplicatedEntry() {
+        boolean isKnown = logEnd.isEntry() && !isLogEndClaimed && lastMessageIdBeforeKill == NEVER_KILLED;
+        return isKnown ? Optional.of(logEnd) : Optional.empty();
     }
 
-    private static boolean hasCaused(Send request, Send reply) {
-        return reply.attribution().owner() instanceof Cause.Arrival(long cause) && request.id() == cause;
+    /** Returns a sentence to append if the node was killed after it had sent one of these messages, or else "". */
+    String describeRestartSince(List<Send> evidence) {
+        boolean hasRestarted =
+                evidence.stream().anyMatch(send -> send.src().equals(id) && send.id() <= lastMessageIdBeforeKill);
+        return hasRestarted ? " It has restarted in between." : "";
     }
 }

@@ -1,15 +1,17 @@
 package bench.check.raft;
 
 /**
- * What the messages imply about a node at one moment, as far as people get to see it.
+ * The state of one Raft node at one moment, as its messages imply it. Traces and reports show it to the user.
  *
- * @param vote      for whom it has voted in its term. Empty if it has not, and two names if it has voted twice
- * @param lastTerm  the term of its last entry
- * @param lastIndex the index of that entry, or the one before the first entry if its log is empty
+ * @param role      "follower", "candidate", "leader" or "down"
+ * @param vote      the node that it has voted for in its term; empty if none, and "n1,n2" if it has voted twice
+ * @param commit    its commit index
+ * @param lastTerm  the term of its last log entry
+ * @param lastIndex the index of that entry, or the index before the first entry if the log is empty
  */
 public record ServerState(String role, long term, String vote, long commit, long lastTerm, long lastIndex) {
 
-    Position last() {
+    Position logEnd() {
         return new Position(lastTerm, lastIndex);
     }
 }

@@ -3,63 +3,72 @@ package bench.check.raft;
 import module java.base;
 import bench.history.Event.Send;
 
-/** What the messages imply about the leader of one term. */
+/**
+ * The checker's model of the leader of one Raft term: the entries that it has sent, the acknowledgements that have
+ * reached it, and so how far it may commit.
+ */
 final class Term {
 
     final long number;
 
-    /** Its first {@code append_entries}. */
-    final Send first;
+    /** The first {@code append_entries} of this term. Its sender is the leader. */
+    final Send firstAppendEntries;
 
-    /** By index, the terms of the entries that it has named. */
-    private final NavigableMap<Long, Long> log = new TreeMap<>();
+    /** By index, the terms of the entries that the leader has named in its requests. */
+    private final NavigableMap<Long, Long> termByIndex = new TreeMap<>();
 
-    /** By follower, the highest index whose acknowledgement has reached the leader. */
+    /** By follower, the highest acknowledgement that has reached the leader. This is Raft's {@code matchIndex}. */
     private final Map<String, Ack> acks = new TreeMap<>();
 
-    /** The highest index that it had named when the latest acknowledgement reached it. */
+    /** The highest index that the leader had named when the latest acknowledgement reached it. */
     private long lastIndexAtLatestAck = Long.MIN_VALUE;
 
+    /** The highest commit index that the leader has announced. */
     private long leaderCommit;
 
+    /** A follower's acknowledgement of all entries up to an index, with the messages that show it. */
     record Ack(long index, List<Send> evidence) {}
 
-    Term(long number, Send first) {
+    Term(long number, Send firstAppendEntries) {
         this.number = number;
-        this.first = first;
+        this.firstAppendEntries = firstAppendEntries;
     }
 
     String leader() {
-        return first.src();
+        return firstAppendEntries.src();
     }
 
     void noteEntry(Position position) {
-        log.put(position.index(), position.term());
+        termByIndex.put(position.index(), position.term());
     }
 
+    /** Returns the leader's entry at this index, or empty if it has not named one. */
     Optional<Position> entryAt(long index) {
-        return Optional.ofNullable(log.get(index)).map(term -> new Position(term, index));
+        return Optional.ofNullable(termByIndex.get(index)).map(term -> new Position(term, index));
     }
 
     long leaderCommit() {
         return leaderCommit;
     }
 
-    /** Raises its commit index. Returns the entries that this commits, as far as it has named them. */
+    /** Raises the commit index. Returns the newly committed entries, as far as the leader has named them. */
     List<Position> commit(long index) {
-        List<Position> committed =
-                log.subMap(leaderCommit, false, index, true).entrySet().stream()
-                        .map(entry -> new Position(entry.getValue(), entry.getKey()))
-                        .toList();
+        Map<Long, Long> newlyCommitted = termByIndex.subMap(leaderCommit, false, index, true); // (old, new]
         leaderCommit = index;
-        return committed;
+        return newlyCommitted.entrySet().stream().map(entry -> new Position(entry.getValue(), entry.getKey())).toList();
     }
 
-    /** Of two that reach equally far, the later one is kept, because it comes just before a commit. */
-    void acknowledge(String follower, Ack ack) {
-        acks.merge(follower, ack, (earlier, later) -> later.index >= earlier.index ? later : earlier);
-        if (!log.isEmpty()) {
-            lastIndexAtLatestAck = log.lastKey();
+    /**
+     * Notes that an acknowledgement has reached the leader. It also replaces an earlier one of the same index, so that
+     * a trace shows the messages just before a commit.
+     */
+    void noteAck(String follower, Ack ack) {
+        Ack earlier = acks.get(follower);
+        if (earlier == null || ack.index >= earlier.index) {
+            acks.put(follower, ack);
+        }
+        if (!termByIndex.isEmpty()) {
+            lastIndexAtLatestAck = termByIndex.lastKey();
         }
     }
 
@@ -72,19 +81,25 @@ final class Term {
         return Collections.unmodifiableMap(acks);
     }
 
-    /** The highest index that this many nodes are known to have, the leader included. */
-    long indexOn(int nodes) {
-        return acks.values().stream()
-                .map(Ack::index)
-                .sorted(Comparator.reverseOrder())
-                .skip(nodes - 2)
-                .findFirst()
-                .orElse(0L);
+    /** Returns the highest index that the leader knows to be on a majority, or 0 if there is none. */
+    long highestIndexOnMajority(int clusterSize) {
+        return highestIndexOn(clusterSize / 2 + 1);
     }
 
-    /** An entry of the leader's own term on a majority, or as section 5.4.2 allows, any entry on all nodes. */
-    long committable(int clusterSize) {
-        long onMajority = indexOn(clusterSize / 2 + 1);
-        return log.getOrDefault(onMajority, 0L) == number ? onMajority : indexOn(clusterSize);
+    /** Returns the highest index that this many nodes, the leader included, are known to have, or else 0. */
+    private long highestIndexOn(int nodes) {
+        int followers = nodes - 1;
+        List<Long> highestFirst = acks.values().stream().map(Ack::index).sorted(Comparator.reverseOrder()).toList();
+        return followers <= highestFirst.size() ? highestFirst.get(followers - 1) : 0;
+    }
+
+    /**
+     * Returns the highest index that the leader may commit: an entry of its own term that is on a majority, or, as
+     * section 5.4.2 allows, any entry that is on all nodes.
+     */
+    long highestCommittableIndex(int clusterSize) {
+        long onMajority = highestIndexOnMajority(clusterSize);
+        boolean isOfThisTerm = termByIndex.getOrDefault(onMajority, 0L) == number;
+        return isOfThisTerm ? onMajority : highestIndexOn(clusterSize);
     }
 }

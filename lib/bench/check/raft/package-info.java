@@ -1,5 +1,8 @@
 /**
- * Checks Raft's rules on the messages of a run, for {@code --invariants raft}. Begin with {@link RaftChecker}.
- * {@code maelstrom help raft} states what it expects of a node.
+ * Checks Raft's safety rules on the messages of a run, for {@code --invariants raft}. The check sees only messages, and
+ * never a node's state, so it works for nodes in any language. Section numbers refer to the Raft paper, "In Search of
+ * an Understandable Consensus Algorithm".
+ *
+ * <p>Begin with {@link RaftChecker}. {@code maelstrom help raft} states what the check expects of a node.
  */
 package bench.check.raft;

@@ -1,0 +1,94 @@
+package bench.check.raft;
+
+import module java.base;
+import bench.check.raft.RaftMessage.Reply;
+import bench.check.raft.RaftMessage.Request;
+import bench.check.raft.RaftMessage.RequestVote;
+import bench.history.Cause;
+import bench.history.Event.Send;
+import tools.jackson.databind.JsonNode;
+
+/**
+ * The Raft requests that one node has received but not answered yet. Matches each reply of the node with its request,
+ * which is needed because a reply such as {@code success: true} does not say what it accepts.
+ */
+final class Inbox {
+
+    /** In the order of arrival. */
+    private final List<Delivery> unanswered = new ArrayList<>();
+
+    void add(Delivery delivery) {
+        unanswered.add(delivery);
+    }
+
+    void clear() {
+        unanswered.clear();
+    }
+
+    List<Delivery> unanswered() {
+        return Collections.unmodifiableList(unanswered);
+    }
+
+    /** Returns the unanswered request that has this sender and {@code msg_id}, and leaves it in the inbox. */
+    Optional<Request> find(String sender, JsonNode msgId) {
+        if (msgId.isMissingNode()) {
+            return Optional.empty();
+        }
+        return unanswered.stream()
+                .filter(delivery -> delivery.isFrom(sender) && delivery.msgId().equals(msgId))
+                .map(Delivery::request)
+                .findFirst();
+    }
+
+    /**
+     * Returns the request that a reply answers, and counts it as answered. Returns empty if no request fits, or if
+     * several different ones do.
+     *
+     * @param inReplyTo the reply's {@code in_reply_to}, or a missing node
+     */
+    Optional<Delivery> takeAnswered(Send send, Reply reply, JsonNode inReplyTo) {
+        List<Delivery> matches = matches(send, reply, inReplyTo);
+        boolean isUnambiguous = matches.stream().map(Delivery::request).distinct().limit(2).count() == 1;
+        if (!isUnambiguous) {
+            return Optional.empty();
+        }
+
+        // Of several equal requests, the oldest came with the fewest obligations. To give the node the benefit of the
+        // doubt, this reply is checked against the oldest, and the oldest stays for the next reply.
+        Delivery newest = matches.getLast();
+        unanswered.removeIf(delivery -> delivery == newest);
+        return Optional.of(matches.getFirst());
+    }
+
+    /**
+     * Returns the requests that a reply may answer. They are identified by {@code in_reply_to}, or else by the arrival
+     * that woke the node. If that does not single out one request, the term of an accepting reply narrows the choice.
+     */
+    private List<Delivery> matches(Send send, Reply reply, JsonNode inReplyTo) {
+        List<Delivery> possible =
+                unanswered.stream()
+                        .filter(delivery -> delivery.isFrom(send.dest()))
+                        .filter(delivery -> (delivery.request() instanceof RequestVote) == reply.isVote())
+                        .toList();
+        List<Delivery> identified = possible.stream().filter(delivery -> isLinked(delivery, send, inReplyTo)).toList();
+        if (identified.size() == 1) {
+            return identified;
+        }
+
+        // Even in_reply_to can fit several requests, because a restarted node uses its msg_ids again.
+        boolean hasNoLink = identified.isEmpty() && inReplyTo.isMissingNode();
+        List<Delivery> candidates = hasNoLink ? possible : identified;
+        if (reply.isAccepted() && reply.term() > 0) {
+            return candidates.stream().filter(delivery -> delivery.request().term() == reply.term()).toList();
+        }
+        return candidates;
+    }
+
+    private static boolean isLinked(Delivery delivery, Send reply, JsonNode inReplyTo) {
+        if (!inReplyTo.isMissingNode()) {
+            return delivery.msgId().equals(inReplyTo);
+        }
+        return reply.attribution().owner() instanceof Cause.Arrival(long messageId)
+                && delivery.send().id() == messageId;
+    }
+}
