@@ -9,9 +9,15 @@ import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Converts between records and message bodies by the rules of the helper, which no package can import. */
+/**
+ * Converts between a test's records and the JSON bodies of messages.
+ *
+ * <p>The rules are those of the helper library {@code Maelstrom.java}, so that a test can use its node's records. They
+ * are repeated here because the helper is in the unnamed package, which Java does not let other packages import.
+ */
 final class Bodies {
 
+    /** Uses snake_case for fields. It rejects a missing field, and a 1.5 or a "1" where an integer belongs. */
     private static final JsonMapper JSON =
             JsonMapper.builder()
                     .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
@@ -20,17 +26,22 @@ final class Bodies {
                     .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
                     .build();
 
+    /** Matches the end of one word and the start of the next in CamelCase, such as "dO" in "ReadOk". */
+    private static final Pattern WORD_BOUNDARY = Pattern.compile("(?<end>[a-z0-9])(?<start>[A-Z])");
+
     private Bodies() {}
 
-    /** {@code ReadOk} is {@code read_ok}. */
+    /** Returns the message type for a record class: its name in snake_case, as {@code read_ok} for {@code ReadOk}. */
     static String typeOf(Class<? extends Record> message) {
-        return message.getSimpleName().replaceAll("([a-z0-9])([A-Z])", "$1_$2").toLowerCase(Locale.ROOT);
+        return WORD_BOUNDARY.matcher(message.getSimpleName()).replaceAll("${end}_${start}").toLowerCase(Locale.ROOT);
     }
 
+    /** Returns a body with the record's components and its {@code type}. */
     static ObjectNode encode(Record message) {
         return JSON.<ObjectNode>valueToTree(message).put("type", typeOf(message.getClass()));
     }
 
+    /** Converts a body to a record. Throws an {@link AssertionError}, which fails the test, if they do not fit. */
     static <R> R decode(JsonNode body, Class<R> type) {
         try {
             return JSON.readValue(body.toString(), type);

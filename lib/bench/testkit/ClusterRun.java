@@ -10,6 +10,7 @@ import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Event;
 import bench.history.Journal;
+import bench.history.Op;
 import bench.history.Recording;
 import bench.history.format.EdnMap;
 import bench.net.Message;
@@ -31,33 +32,42 @@ import bench.run.storage.RunLogs;
 import bench.run.storage.Store;
 import bench.verify.TestSpec;
 
-/** A cluster's simulation with its events. They stay in memory, and are stored only if a test fails. */
+/**
+ * The simulation behind one {@link Cluster}, with a record of all its events. The events stay in memory. Only if the
+ * JUnit test fails are they written to {@code store/}, together with a trace and an HTML report.
+ *
+ * <p>This class also reports <i>node errors</i>: what a node did wrong apart from its answers, such as a failed
+ * {@code assert} or a malformed message.
+ */
 final class ClusterRun {
 
+    /** The folder within {@code store/} for the runs of failed tests. */
     private static final String STORE_FOLDER = "junit";
 
     private final Context context;
     private final TestSpec spec;
-    private final Optional<Function<RunExplainer, SourceLocator>> locator;
-    private final Queue<Entry> events = new ConcurrentLinkedQueue<>();
+    private final Optional<Function<RunExplainer, SourceLocator>> newLocator;
+    private final Queue<TimedEvent> events = new ConcurrentLinkedQueue<>();
     private final SteppedRun steps;
-    private final Set<List<Object>> reported = new HashSet<>();
 
-    private record Entry(long nanos, Event event) {}
+    /** The code and the time of each node error that {@link #checkNodes} has already reported. */
+    private final Set<List<Object>> reportedErrors = new HashSet<>();
 
+    private record TimedEvent(long nanos, Event event) {}
+
+    /** @param newLocator makes the object that finds the source lines for a trace; empty if traces go without them */
     ClusterRun(
             Context context,
             TestSpec spec,
             NodeFactory nodes,
-            Optional<Function<RunExplainer, SourceLocator>> locator,
+            Optional<Function<RunExplainer, SourceLocator>> newLocator,
             List<Invariant> invariants) {
         this.context = context;
         this.spec = spec;
-        this.locator = locator;
-        Journal journal =
-                new RunLogs.LogLimit(
-                        new ReplyLinker((nanos, event) -> events.add(new Entry(nanos, event))),
-                        context.limits().logMegabytes());
+        this.newLocator = newLocator;
+
+        Journal inMemory = (nanos, event) -> events.add(new TimedEvent(nanos, event));
+        Journal journal = new RunLogs.LogLimit(new ReplyLinker(inMemory), context.limits().logMegabytes());
         this.steps =
                 new SteppedRun(spec.options(), nodes, journal, context.patience(), Invariant.conditions(invariants));
     }
@@ -70,98 +80,124 @@ final class ClusterRun {
         return spec.options().settings().nodes();
     }
 
+    /** Returns what nodes and services have sent to each other so far. */
     List<SentMessage> serverMessages() {
         List<SentMessage> sent = new ArrayList<>();
-        replay((nanos, event) -> {
-            if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
-                sent.add(SentMessage.of(nanos, send));
+        for (TimedEvent timed : events) {
+            if (timed.event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
+                sent.add(SentMessage.of(timed.nanos, send));
             }
-        });
+        }
         return sent;
     }
 
     private void replay(Journal journal) {
-        events.forEach(entry -> journal.record(entry.nanos, entry.event));
+        events.forEach(timed -> journal.record(timed.nanos, timed.event));
     }
 
-    /** Stores the run as a failure. Returns a text that names the nodes' mistakes and the report. */
+    /**
+     * Throws if an {@code assert} in a node has failed. Other node errors are printed as warnings, because a test may
+     * provoke them on purpose. Each error is reported only once, however often this method is called.
+     */
+    void checkNodes() {
+        for (Explanation error : nodeErrors().findings().problems()) {
+            Finding finding = error.finding();
+            boolean isNew = reportedErrors.add(List.of(finding.code(), finding.nanos()));
+            if (!isNew) {
+                continue;
+            }
+            if (finding.is(Code.FAILED_ASSERTION)) {
+                throw new AssertionError(textOf(error));
+            }
+            context.out().println("Warning: " + textOf(error));
+        }
+    }
+
+    private RunReport nodeErrors() {
+        RunResult run = steps.result();
+        RunExplainer explainer = new RunExplainer(new Run(run.history(), this::replay));
+        return RunReport.ofIncidents(run, explainer, () -> BinParser.parse(spec.bin(), context), context);
+    }
+
+    /**
+     * Stores the run of a failed test. Returns the text to show with the failure: the node errors, a trace, and the
+     * path of the HTML report.
+     *
+     * @param failure the name of the test, and the message with which it failed
+     */
     String report(String failure) throws IOException {
-        RunReport mistakes = mistakes();
-        Explanation traced = mistakes.explainer().trace(cause(failure, mistakes));
-        SourceLocator.Annotated annotated =
-                locator.isEmpty()
-                        ? new SourceLocator.Annotated(traced, Explanations.NONE)
-                        : locator.get().apply(mistakes.explainer()).annotate(traced, this::replay);
-        Explanation failed = annotated.traced();
-        Explanations findings = mistakes.findings().and(annotated.notes());
-        EdnMap results = EdnMap.NONE.with("valid?", false);
+        RunReport nodeErrors = nodeErrors();
+        RunExplainer explainer = nodeErrors.explainer();
+        SourceLocator.Annotated annotated = addSourceLines(explainer.trace(cause(failure, nodeErrors)), explainer);
+        Explanation traced = annotated.traced();
+        Explanations otherFindings = nodeErrors.findings().and(annotated.notes());
+
+        Path folder = store(nodeErrors, new Explanations(List.of(traced)).and(otherFindings));
+
+        String text = textNotIn(failure, otherFindings);
+        if (!traced.trace().steps().isEmpty()) {
+            String heading = steps.brokenInvariant().isPresent() ? "Up to that step:" : "Up to the last request:";
+            text = TraceMessage.of(failure, text + heading, traced, folder, context) + "\n";
+        }
+        return text + "Report: " + context.shown(folder.resolve("report.html"));
+    }
+
+    /** Returns what the trace leads up to: the step that broke an invariant, or else the test's last request. */
+    private Explanation cause(String failure, RunReport nodeErrors) {
+        Optional<Violation> brokenInvariant = steps.brokenInvariant();
+        if (brokenInvariant.isPresent()) {
+            Violation violation = brokenInvariant.get();
+            Verdict verdict = Verdict.of(Map.of(), List.of(violation));
+            RunExplainer explainer = nodeErrors.explainer();
+            Finding finding = explainer.findings(Map.of(violation.anomaly(), verdict)).getFirst();
+            return explainer.explain(finding, /* getsTrace= */ true);
+        }
+
+        List<Op> requests = nodeErrors.run().history().invocations().toList();
+        List<Op> lastRequest = requests.isEmpty() ? List.of() : List.of(requests.getLast());
+        return FindingText.of(Finding.of(Code.FAILED_TEST).with("reason", failure)).withOperations(lastRequest);
+    }
+
+    private SourceLocator.Annotated addSourceLines(Explanation traced, RunExplainer explainer) {
+        if (newLocator.isEmpty()) {
+            return new SourceLocator.Annotated(traced, Explanations.NONE);
+        }
+        SourceLocator locator = newLocator.get().apply(explainer);
+        return locator.annotate(traced, this::replay);
+    }
+
+    /** Writes the run's journal, logs, history, results and HTML report to a new folder, and returns that folder. */
+    private Path store(RunReport nodeErrors, Explanations findings) throws IOException {
         Store store = Store.create(context.absoluteFolder(), STORE_FOLDER);
         try (Recording recording = store.recording();
                 RunLogs.NodeLogs logs = new RunLogs.NodeLogs(store)) {
             replay(Journal.all(List.of(recording, logs)));
         }
-        store.writeHistory(mistakes.run().history());
+
+        EdnMap results = EdnMap.NONE.with("valid?", false);
+        store.writeHistory(nodeErrors.run().history());
         store.writeResults(results, RunReport.closingLine(Status.INVALID));
-        new StoredRun(store.folder())
-                .report(
-                        context.installation(),
-                        results,
-                        new Explanations(List.of(failed)).and(findings),
-                        store.recording(),
-                        mistakes.explainer());
-        String head =
-                findings.ranked().stream()
-                        .map(ClusterRun::text)
-                        .filter(text -> !failure.contains(text))
-                        .map(text -> text + "\n")
-                        .collect(Collectors.joining());
-        String heading = steps.brokenInvariant().isPresent() ? "Up to that step:" : "Up to the last request:";
-        return (failed.trace().steps().isEmpty()
-                        ? head
-                        : TraceMessage.of(failure, head + heading, failed, store.folder(), context) + "\n")
-                + "Report: "
-                + context.shown(store.folder().resolve("report.html"));
+
+        StoredRun stored = new StoredRun(store.folder());
+        stored.report(context.installation(), results, findings, store.recording(), nodeErrors.explainer());
+        return store.folder();
     }
 
-    /** A broken invariant knows its step. Any other failure is taken to be about the last request. */
-    private Explanation cause(String failure, RunReport mistakes) {
-        RunExplainer explainer = mistakes.explainer();
-        if (steps.brokenInvariant().orElse(null) instanceof Violation broken) {
-            Map<String, Verdict> verdicts = Map.of(broken.anomaly(), Verdict.of(Map.of(), List.of(broken)));
-            return explainer.explain(explainer.findings(verdicts).getFirst(), true);
+    /** Returns the text of the findings that the failure's message does not already contain, each with a newline. */
+    private static String textNotIn(String failure, Explanations findings) {
+        return findings.ranked().stream()
+                .map(ClusterRun::textOf)
+                .filter(text -> !failure.contains(text))
+                .map(text -> text + "\n")
+                .collect(Collectors.joining());
+    }
+
+    /** Returns the sentences of an explanation, followed by its source excerpts. */
+    private static String textOf(Explanation explanation) {
+        List<String> lines = new ArrayList<>(explanation.text());
+        for (SourceExcerpt excerpt : explanation.source()) {
+            lines.add(excerpt.text());
         }
-        return FindingText.of(Finding.of(Code.FAILED_TEST).with("reason", failure))
-                .withOperations(mistakes.run().history().invocations().toList().reversed().stream().limit(1).toList());
-    }
-
-    /**
-     * Throws if an assertion of a node has failed. Its other mistakes are warnings, because a test may provoke them on
-     * purpose. Each is reported once.
-     */
-    void checkNodes() {
-        for (Explanation mistake : mistakes().findings().problems()) {
-            if (!reported.add(List.of(mistake.finding().code(), mistake.finding().nanos()))) {
-                continue;
-            }
-            if (mistake.finding().is(Code.FAILED_ASSERTION)) {
-                throw new AssertionError(text(mistake));
-            }
-            context.out().println("Warning: " + text(mistake));
-        }
-    }
-
-    private RunReport mistakes() {
-        RunResult run = steps.result();
-        return RunReport.ofIncidents(
-                run,
-                new RunExplainer(new Run(run.history(), this::replay)),
-                () -> BinParser.parse(spec.bin(), context),
-                context);
-    }
-
-    private static String text(Explanation mistake) {
-        return Printable.lines(
-                Stream.concat(mistake.text().stream(), mistake.source().stream().map(SourceExcerpt::text))
-                        .collect(Collectors.joining("\n")));
+        return Printable.lines(String.join("\n", lines));
     }
 }

@@ -5,61 +5,74 @@ import bench.base.text.Times;
 import bench.run.monitor.InvariantChecker.Condition;
 
 /**
- * A property that must hold after every {@link Step} of every run. It often breaks long before a client sees a wrong
- * value. See lib/docs/junit.md.
+ * A property of the nodes that must hold after every {@link Step} of every run. An invariant often breaks long before a
+ * client sees a wrong value, and so points closer to the bug. See lib/docs/junit.md.
  *
- * @param newCheck makes the check for one run, which may remember earlier steps. Several runs go on at the same time.
- *                 A check fails by returning false, or by an assertion
+ * @param name     what a failure calls the invariant
+ * @param newCheck makes the check for one run. A check may remember earlier steps, but must share no state with other
+ *                 checks, because several runs go on at the same time. It fails by returning false, or by throwing an
+ *                 {@link AssertionError}
  */
 public record Invariant(String name, Supplier<Predicate<Step>> newCheck) {
 
-    /** Values that must stay the same for their keys throughout a run, on all nodes and across restarts. */
+    /** Collects values that must stay the same for their keys throughout a run, on all nodes and across restarts. */
     public interface Facts {
+
+        /** Records a key's value. Throws an {@link AssertionError} if the key has had another value before. */
         void put(Object key, Object value);
     }
 
-    /** An invariant that needs no memory. */
+    /** Returns an invariant that looks at each step on its own, and remembers nothing. */
     public static Invariant always(String name, Predicate<Step> check) {
         return new Invariant(name, () -> check);
     }
 
-    /** The invariant that no key ever has two values, such as a term and its leader. */
+    /**
+     * Returns the invariant that no key ever has two values; for example, that no term has two leaders.
+     *
+     * @param observer is called after each step, and puts the keys and values that it finds there into the facts
+     */
     public static Invariant unique(String name, BiConsumer<Step, Facts> observer) {
-        record Seen(Object value, String node, Duration time) {}
-        return new Invariant(
-                name,
-                () -> {
-                    Map<Object, Seen> seen = new HashMap<>();
-                    return step -> {
-                        observer.accept(
-                                step,
-                                (key, value) -> {
-                                    Seen first =
-                                            seen.computeIfAbsent(
-                                                    key, _ -> new Seen(value, step.node().id(), step.time()));
-                                    if (!Objects.equals(first.value, value)) {
-                                        throw new AssertionError(
-                                                "For %s it has %s, but %s had %s at %s."
-                                                        .formatted(
-                                                                key,
-                                                                value,
-                                                                first.node,
-                                                                first.value,
-                                                                Times.seconds(first.time.toNanos())));
-                                    }
-                                });
-                        return true;
-                    };
-                });
+        return new Invariant(name, () -> new UniquenessCheck(observer));
     }
 
+    /** Converts invariants to the simulator's form: for each, a factory of the condition to check in one run. */
     static List<Supplier<Condition>> conditions(List<Invariant> invariants) {
-        return invariants.stream()
-                .<Supplier<Condition>>map(each ->
-                        () -> {
-                            Predicate<Step> check = each.newCheck.get();
-                            return new Condition(each.name, turn -> check.test(new Step(turn)));
-                        })
-                .toList();
+        return invariants.stream().<Supplier<Condition>>map(invariant -> invariant::newCondition).toList();
+    }
+
+    private Condition newCondition() {
+        Predicate<Step> check = newCheck.get();
+        return new Condition(name, turn -> check.test(new Step(turn)));
+    }
+
+    /** The check of {@link #unique} for one run. It fails by throwing, so that it can name both values. */
+    private static final class UniquenessCheck implements Predicate<Step> {
+
+        private record Sighting(Object value, String node, Duration time) {}
+
+        private final BiConsumer<Step, Facts> observer;
+        private final Map<Object, Sighting> firstSightings = new HashMap<>();
+
+        UniquenessCheck(BiConsumer<Step, Facts> observer) {
+            this.observer = observer;
+        }
+
+        @Override
+        public boolean test(Step step) {
+            observer.accept(step, (key, value) -> checkFact(step, key, value));
+            return true;
+        }
+
+        private void checkFact(Step step, Object key, Object value) {
+            Sighting first = firstSightings.get(key);
+            if (first == null) {
+                firstSightings.put(key, new Sighting(value, step.node().id(), step.time()));
+            } else if (!Objects.equals(first.value, value)) {
+                String time = Times.seconds(first.time.toNanos());
+                throw new AssertionError(
+                        "For %s it has %s, but %s had %s at %s.".formatted(key, value, first.node, first.value, time));
+            }
+        }
     }
 }

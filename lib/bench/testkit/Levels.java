@@ -6,6 +6,7 @@ import bench.course.Catalogue;
 import bench.engine.EngineKind;
 import bench.engine.Engines;
 import bench.node.jvm.NodeConsole;
+import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
 import bench.verify.TestListener;
 import bench.verify.TestResult;
@@ -13,7 +14,10 @@ import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 
-/** The tests of {@code maelstrom challenge} as assertions. */
+/**
+ * JUnit assertions that run the same test as {@code maelstrom challenge}, in the simulator. For example,
+ * {@code Levels.assertPasses("3c", "broadcast.java")}.
+ */
 public final class Levels {
 
     private Levels() {}
@@ -34,26 +38,28 @@ public final class Levels {
         Context context = Context.ofProcess();
         TestResult result = run(context, Catalogue.require(level), program, seed, List.of(invariants));
         if (!result.isValid()) {
-            List<String> ofSteps =
-                    result.findings().trace().steps().stream()
-                            .flatMap(step -> step.execution().source().stream())
-                            .map(SourceExcerpt::text)
-                            .toList(); // the trace names these lines at their steps
-            String story =
-                    result.story().stream().filter(line -> !ofSteps.contains(line)).collect(Collectors.joining("\n"));
-            String text =
-                    result.findings()
-                            .traced()
-                            .map(traced -> TraceMessage.of(story, story, traced, result.store().orElseThrow(), context))
-                            .orElse(story);
-            throw new AssertionError(
-                    "%s does not pass level %s.\n%s%s"
-                            .formatted(
-                                    program,
-                                    level,
-                                    text,
-                                    result.report().map(report -> "\nReport: " + context.shown(report)).orElse("")));
+            String explanation = explain(result, context);
+            String report = result.report().map(path -> "\nReport: " + context.shown(path)).orElse("");
+            throw new AssertionError("%s does not pass level %s.\n%s%s".formatted(program, level, explanation, report));
         }
+    }
+
+    /** Returns what went wrong in a failed test, with the trace if there is one. */
+    private static String explain(TestResult result, Context context) {
+        // The trace shows these source lines at their steps, so the text above the trace leaves them out.
+        List<String> excerptsInTrace =
+                result.findings().trace().steps().stream()
+                        .flatMap(step -> step.execution().source().stream())
+                        .map(SourceExcerpt::text)
+                        .toList();
+        List<String> lines = result.story().stream().filter(line -> !excerptsInTrace.contains(line)).toList();
+        String text = String.join("\n", lines);
+
+        Optional<Explanation> traced = result.findings().traced();
+        if (traced.isEmpty()) {
+            return text;
+        }
+        return TraceMessage.of(text, text, traced.get(), result.store().orElseThrow(), context);
     }
 
     private static TestResult run(

@@ -1,6 +1,6 @@
 package bench.testkit;
 
-/** A node has answered a request with an error, or not in time. */
+/** Thrown when a node answers a test's request with an error, or does not answer in time. */
 public final class RequestFailedException extends RuntimeException {
 
     /** Maelstrom's error code for a timeout. */
@@ -13,7 +13,7 @@ public final class RequestFailedException extends RuntimeException {
         this.code = code;
     }
 
-    /** The code of the node's error, or {@link #TIMEOUT} if there was no answer. */
+    /** Returns the code of the node's error, or {@link #TIMEOUT} if there was no answer. */
     public int code() {
         return code;
     }

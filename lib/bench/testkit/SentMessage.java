@@ -16,11 +16,12 @@ public record SentMessage(Duration time, String src, String dest, JsonNode body)
         return new SentMessage(Duration.ofNanos(nanos), send.src(), send.dest(), Json.tree(send.body()));
     }
 
+    /** Returns the body's {@code type}, or an empty string if it has none. */
     public String type() {
         return body.path("type").asString("");
     }
 
-    /** The body as a record, which may leave fields out. */
+    /** Returns the body as a record. The record need not have all fields of the body. */
     public <R extends Record> R as(Class<R> type) {
         return Bodies.decode(body, type);
     }

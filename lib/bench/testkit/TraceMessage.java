@@ -7,22 +7,31 @@ import bench.report.explain.trace.print.ExplanationLayout;
 import bench.report.explain.trace.print.LastScreen;
 import bench.report.explain.trace.print.TraceFile;
 
-/** Puts a trace into the message of a failed assertion. */
+/** Formats a trace, the steps that led to a failure, for the message of a failed JUnit assertion. */
 final class TraceMessage {
 
     private TraceMessage() {}
 
     /**
-     * @param headline says in its first line what is wrong
-     * @param head     the text above the steps
-     * @param folder   that of the stored run, which gets what the message leaves out
+     * Returns the introduction, the source excerpts and the steps, ordered so that the cause is on the last screen of a
+     * terminal. If the trace had to be abridged, this also writes the whole trace to a file, and names that file.
+     *
+     * @param summary      a text whose first line says what is wrong. That line may be repeated below a long trace
+     * @param introduction the text above the steps
+     * @param traced       the explanation that has the trace
+     * @param folder       the folder of the stored run, which gets the file
      */
-    static String of(String headline, String head, Explanation traced, Path folder, Context context) {
+    static String of(String summary, String introduction, Explanation traced, Path folder, Context context) {
         ExplanationLayout layout = ExplanationLayout.ofFailure(traced);
-        List<String> above = Stream.concat(head.lines(), layout.excerpts().stream()).toList();
-        LastScreen screen =
-                new LastScreen(headline.lines().limit(1).toList(), above, layout.table(TraceFile.COLUMNS), List.of());
-        String rows = String.join("\n", screen.rows());
-        return layout.isAbridged() ? rows + "\nTrace: " + TraceFile.in(folder).keep(traced, context) : rows;
+        List<String> headline = summary.lines().limit(1).toList();
+        List<String> above = Stream.concat(introduction.lines(), layout.excerpts().stream()).toList();
+        List<String> below = List.of();
+        LastScreen screen = new LastScreen(headline, above, layout.table(TraceFile.COLUMNS), below);
+
+        String message = String.join("\n", screen.rows());
+        if (layout.isAbridged()) {
+            message += "\nTrace: " + TraceFile.in(folder).keep(traced, context);
+        }
+        return message;
     }
 }
