@@ -8,16 +8,28 @@ import bench.run.simulation.SteppedRun;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Simulated nodes {@code n0}, {@code n1}, … that a test controls step by step. Time is virtual, and passes only in
- * {@link #request}, {@link PendingRequest#await} and {@link #advance}. Only one thread at a time may use a cluster.
- * See lib/docs/junit.md.
+ * A simulated cluster of nodes {@code n0}, {@code n1}, … that a JUnit test controls step by step. For example:
+ *
+ * <pre>{@code
+ * try (Cluster cluster = Cluster.of("my_broadcast.java").nodes(3).start()) {
+ *     cluster.nodes().forEach(node -> cluster.request(node, topology));
+ *     cluster.isolate("n2");
+ *     cluster.request("n0", new Broadcast(7));
+ *     cluster.heal();
+ *     cluster.advance(Duration.ofSeconds(5));
+ *     assertEquals(Set.of(7L), cluster.request("n2", new Read(), ReadOk.class).messages());
+ * }
+ * }</pre>
+ *
+ * <p>Time is virtual, and passes only in {@link #request}, {@link PendingRequest#await} and {@link #advance}. Only one
+ * thread at a time may use a cluster. See lib/docs/junit.md.
  */
 public final class Cluster implements AutoCloseable {
 
     private final ClusterRun run;
 
     /** For each node, the nodes whose messages do not reach it. */
-    private final Map<String, Set<String>> drops = new TreeMap<>();
+    private final Map<String, Set<String>> blockedSenders = new TreeMap<>();
 
     private boolean isClosed;
 
@@ -31,16 +43,21 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
-    /** @param program a script such as {@code my_broadcast.java}, relative to the working directory */
+    /**
+     * Returns a builder for a cluster whose nodes run this program.
+     *
+     * @param program a script such as {@code my_broadcast.java}, relative to the working directory
+     */
     public static ClusterBuilder of(String program) {
         return new ClusterBuilder(program, Optional.empty());
     }
 
-    /** For tools that load a script's classes themselves, such as a mutation tester. */
+    /** Returns a builder for a script whose classes the caller has loaded itself, as a mutation tester does. */
     public static ClusterBuilder of(Path source, NodeFactory loaded) {
         return new ClusterBuilder(source.toString(), Optional.of(loaded));
     }
 
+    /** Returns the ids of all nodes, including those that are killed. */
     public List<String> nodes() {
         return run.nodes();
     }
@@ -61,11 +78,9 @@ public final class Cluster implements AutoCloseable {
 
     /** Starts a request, and returns before any time passes. Requests that overlap come from different clients. */
     public PendingRequest send(String node, Record request) {
-        return new PendingRequest(
-                this,
-                node,
-                Bodies.typeOf(request.getClass()),
-                steps().send(known(node), Bodies.encode(request), PendingRequest.TIMEOUT));
+        String type = Bodies.typeOf(request.getClass());
+        var answer = steps().send(requireNode(node), Bodies.encode(request), PendingRequest.TIMEOUT);
+        return new PendingRequest(this, node, type, answer);
     }
 
     /** Lets virtual time pass: timers fire, and messages arrive. */
@@ -78,32 +93,33 @@ public final class Cluster implements AutoCloseable {
 
     /** Separates these nodes from all others until {@link #heal}. They still reach each other, clients and services. */
     public void isolate(String... nodes) {
-        List<String> side = Stream.of(nodes).map(this::known).toList();
-        separate(side, nodes().stream().filter(node -> !side.contains(node)).toList());
+        List<String> isolated = Stream.of(nodes).map(this::requireNode).toList();
+        List<String> others = nodes().stream().filter(node -> !isolated.contains(node)).toList();
+        separate(isolated, others);
     }
 
     /** Drops the messages between two nodes, in both directions, until {@link #heal}. */
     public void partition(String one, String other) {
-        separate(List.of(known(one)), List.of(known(other)));
+        separate(List.of(requireNode(one)), List.of(requireNode(other)));
     }
 
     /** Drops the messages from one node to another until {@link #heal}. Those in the other direction still arrive. */
     public void partitionOneWay(String from, String to) {
-        block(known(to), List.of(known(from)));
-        applyDrops();
+        block(requireNode(to), List.of(requireNode(from)));
+        applyPartition();
     }
 
     private void separate(List<String> left, List<String> right) {
         left.forEach(node -> block(node, right));
         right.forEach(node -> block(node, left));
-        applyDrops();
+        applyPartition();
     }
 
-    /** Makes a new set, because the journal keeps the old one. */
     private void block(String receiver, List<String> senders) {
-        Set<String> all = new TreeSet<>(drops.getOrDefault(receiver, Set.of()));
-        all.addAll(senders);
-        drops.put(receiver, all);
+        // Copy the set, because the journal's record of the previous partition still refers to it.
+        Set<String> blocked = new TreeSet<>(blockedSenders.getOrDefault(receiver, Set.of()));
+        blocked.addAll(senders);
+        blockedSenders.put(receiver, blocked);
     }
 
     /** Drops the messages of this record's type that nodes and services send to each other, until {@link #heal}. */
@@ -118,47 +134,47 @@ public final class Cluster implements AutoCloseable {
 
     /** Holds back what one node or service sends to another from now on, until {@link #release}. */
     public void hold(String from, String to) {
-        steps().hold(knownServer(from), knownServer(to));
+        steps().hold(requireNodeOrService(from), requireNodeOrService(to));
     }
 
     /** Ends a {@link #hold}. The messages go on in their order, as if they were sent now. */
     public void release(String from, String to) {
-        steps().release(knownServer(from), knownServer(to));
+        steps().release(requireNodeOrService(from), requireNodeOrService(to));
     }
 
     /** Ends all partitions and drops. Dropped messages stay lost, and held ones stay held. */
     public void heal() {
         steps().stopDropping();
-        drops.clear();
-        applyDrops();
+        blockedSenders.clear();
+        applyPartition();
     }
 
-    private void applyDrops() {
-        steps().partition(new Partition("cut", new TreeMap<>(drops)));
+    private void applyPartition() {
+        steps().partition(new Partition("cut", new TreeMap<>(blockedSenders)));
     }
 
     /** Stops a node without warning. It loses its memory, and keeps its disk. */
     public void kill(String node) {
-        steps().kill(known(node));
+        steps().kill(requireNode(node));
     }
 
     /** Starts a node again, and sends it {@code init}. If it is running, it is killed first. */
     public void restart(String node) {
-        steps().restart(known(node));
+        steps().restart(requireNode(node));
     }
 
-    /** What nodes and services have sent to each other so far, in order, including messages that were lost. */
+    /** Returns what nodes and services have sent to each other so far, in order, including lost messages. */
     public List<SentMessage> messages() {
         return run.serverMessages();
     }
 
-    /** The bodies of those {@link #messages} that have this record's type. */
+    /** Returns the bodies of those {@link #messages} that have this record's type. */
     public <R extends Record> List<R> messages(Class<R> type) {
         String name = Bodies.typeOf(type);
         return messages().stream().filter(sent -> sent.type().equals(name)).map(sent -> sent.as(type)).toList();
     }
 
-    /** Stops the nodes, and warns of their mistakes. A failed {@code assert} in a node fails the test. */
+    /** Stops the nodes, and prints a warning for each node error. A failed {@code assert} in a node fails the test. */
     @Override
     public void close() {
         if (!isClosed) {
@@ -168,6 +184,7 @@ public final class Cluster implements AutoCloseable {
         }
     }
 
+    /** Returns the simulation, and marks this cluster as the one to report if the current test fails. */
     SteppedRun steps() {
         if (isClosed) {
             throw new IllegalStateException("the cluster is closed");
@@ -176,7 +193,7 @@ public final class Cluster implements AutoCloseable {
         return run.steps();
     }
 
-    private String knownServer(String name) {
+    private String requireNodeOrService(String name) {
         if (!nodes().contains(name) && !Service.NAMES.contains(name)) {
             throw new IllegalArgumentException(
                     "there is no node or service %s; the nodes are %s, and the services %s"
@@ -185,7 +202,7 @@ public final class Cluster implements AutoCloseable {
         return name;
     }
 
-    private String known(String node) {
+    private String requireNode(String node) {
         if (!nodes().contains(node)) {
             throw new IllegalArgumentException("there is no node " + node + "; the nodes are " + nodes());
         }
