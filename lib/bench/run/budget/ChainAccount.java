@@ -5,61 +5,75 @@ import bench.history.Event;
 import bench.net.Message;
 
 /**
- * Accounts for chain reactions: the messages that nodes send at once when they receive one from another node. A chain
- * may be long enough to flood the cluster. Longer ones, as when each acknowledgement releases the next entry of a
- * queue, must be paid for by requests, lost messages, or time.
+ * Detects message storms: messages between nodes that keep causing further messages.
  *
- * <p>Some storms have no long chain that counts: each timeout starts a new one, or a client waits all the time. They
- * show in messages that go in circles, which means that a question leads to the next one before it gets an answer.
+ * <p>A <i>chain</i> is a first message and all messages that follow from it, because a node sends them at once when it
+ * receives one of the chain. A chain may be long enough to flood the cluster once. Each further message adds to a
+ * <i>debt</i>, which client requests, lost messages and time pay off. So a queue in which each acknowledgement releases
+ * the next entry is fine, but two nodes that send a value back and forth for ever exhaust the account.
+ *
+ * <p>Some storms have no long chain that counts: each timeout starts a new chain, or a client waits all the time, which
+ * makes messages free. Such storms show in messages that <i>go in circles</i>: a request leads to the next request
+ * before it gets a reply, many times in a row. An example is two nodes that each forward a request to the other.
  */
 final class ChainAccount {
 
-    /** Room for protocols with many rounds, in messages. */
+    /** A chain may have this many messages beyond one flood, which leaves room for protocols with many rounds. */
     private static final int FREE_LENGTH = 100;
 
-    /** About one second of ping-pong without latency, in messages. */
+    /** In messages: about one second of ping-pong without latency. */
     private static final int MAX_DEBT = 3_000;
 
-    /** Ten times what counts as congestion, beyond the messages that requests have paid for. */
+    /** In messages, beyond those that requests have paid for: ten times what counts as congestion. */
     private static final int MAX_BACKLOG = 1_000;
 
-    /** A request and its reply every 10 ms. */
+    /** How fast time pays off debt: each node may have a request and its reply every 10 ms. */
     private static final int MESSAGES_PER_NODE_SECOND = 200;
 
-    /** Beyond a way through all nodes and back. It leaves room for a few rounds of messages that get no reply. */
+    /** The depth allowed beyond a path through all nodes and back, for a few rounds of messages that get no reply. */
     private static final int FREE_DEPTH = 10;
+
+    /** A lost message may be sent again, and answered. */
+    private static final int MESSAGES_PER_LOSS = 2;
 
     private final int nodes;
     private final Predicate<String> isReplyBody;
 
-    /** A message and its reply between all pairs of nodes. */
+    /** The size of one flood: a message and its reply between all pairs of nodes. */
     private final long floodMessages;
 
+    /** In messages. It is negative if requests and losses have paid for more messages than were charged. */
     private long debt;
-    private long longest;
 
-    /** The messages that have gone in circles while a client waited, since the last operation ended. */
+    /**
+     * The messages that have gone in circles while a client waited, since the last operation ended. They become debt
+     * only if an operation times out.
+     */
     private long deferredDebt;
 
     /** The messages that have piled up in the network while others went in circles. */
     private long backlog;
 
-    /** The messages that follow from one first message. */
+    private long longestChain;
+
     private static final class Chain {
+        /** The hashes of the messages that were charged as debt, to recognize a repeated one. */
         private final Set<Integer> contentHashes = new HashSet<>();
+
         private long length;
 
-        /** Without the messages that were sent for a waiting client. */
+        /** The length without the messages that were sent for a waiting client. */
         private long chargedLength;
     }
 
     /**
      * The place of a message in its chain.
      *
-     * @param depth how many of the messages that led to it are still without a reply
+     * @param depth how many of the messages that led to this message are still without a reply
      */
     record Link(Chain chain, int depth) {
 
+        /** Returns the place of a message that begins a new chain. */
         static Link first() {
             return new Link(new Chain(), 0);
         }
@@ -71,22 +85,43 @@ final class ChainAccount {
         this.floodMessages = 2L * nodes * nodes;
     }
 
-    /** Adds a message to the chain of its cause. It is free if it is work for a client, unless that times out. */
+    /**
+     * Adds a message to the chain of its cause, charges for it, and returns its place.
+     *
+     * @param isForClient whether a client is waiting. The message is then free, unless the client times out
+     */
     Link extend(Link cause, Event.Send send, boolean isForClient) {
         boolean isReply = isReplyBody.test(send.body());
-        Link link = new Link(cause.chain, Math.max(0, cause.depth + (isReply ? -1 : 1)));
-        longest = Math.max(longest, ++link.chain.length);
-        if (isForClient) {
-            deferredDebt += goesInCircles(link) ? 1 : 0;
-        } else if (++link.chain.chargedLength > FREE_LENGTH + floodMessages) {
-            debt += !isReply && isRepeated(link.chain, send) ? nodes : 1;
+        int depth = isReply ? Math.max(0, cause.depth - 1) : cause.depth + 1;
+        Chain chain = cause.chain;
+        Link link = new Link(chain, depth);
+        chain.length++;
+        longestChain = Math.max(longestChain, chain.length);
+
+        if (!isForClient) {
+            charge(chain, send, isReply);
+        } else if (goesInCircles(link)) {
+            deferredDebt++;
         }
         return link;
     }
 
-    /** A message that the chain has had before costs more, because it makes no progress. Replies often look alike. */
-    private static boolean isRepeated(Chain chain, Event.Send send) {
-        return !chain.contentHashes.add(Objects.hash(send.src(), send.dest(), Message.withoutIds(send.body())));
+    /**
+     * Adds to the debt if the chain has used up its free messages. A message that the chain has had before costs more,
+     * because it makes no progress. That does not hold for replies, which often look alike.
+     */
+    private void charge(Chain chain, Event.Send send, boolean isReply) {
+        chain.chargedLength++;
+        if (chain.chargedLength <= FREE_LENGTH + floodMessages) {
+            return;
+        }
+        if (isReply) {
+            debt++;
+            return;
+        }
+        int contentHash = Objects.hash(send.src(), send.dest(), Message.withoutIds(send.body()));
+        boolean isNew = chain.contentHashes.add(contentHash);
+        debt += isNew ? 1 : nodes;
     }
 
     private boolean goesInCircles(Link link) {
@@ -94,48 +129,54 @@ final class ChainAccount {
     }
 
     /**
-     * A congested network slows every chain down, so that none gets long. While one goes in circles, requests must
-     * pay for the messages in flight.
+     * Updates the backlog as a message is sent. A congested network slows every chain down, so that none gets long
+     * enough to run into debt. So while a chain goes in circles, requests must also pay for the messages in flight.
      *
-     * @param piledUp the messages in flight as this one is sent; 0 if they are few, or if a fault explains them
+     * @param piledUp the number of messages in flight; 0 if they are few, or if a fault explains them
      */
     void noteCongestion(Link sent, long piledUp) {
         backlog = goesInCircles(sent) ? piledUp : Math.min(backlog, piledUp);
     }
 
-    /** The work for clients so far was of use, or a fault has prolonged it. */
+    /** Forgets the deferred debt, because the work for clients so far was of use, or a fault has prolonged it. */
     void forgiveDeferredDebt() {
         deferredDebt = 0;
     }
 
+    /** Turns the deferred debt into real debt, because an operation has timed out without a fault. */
     void chargeDeferredDebt() {
         debt += deferredDebt;
         deferredDebt = 0;
     }
 
+    /** Notes a client's request, which pays for one flood. */
     void noteRequest() {
         debt -= floodMessages;
     }
 
-    /** The message may be sent again, and answered. */
     void noteLoss() {
-        debt -= 2;
+        debt -= MESSAGES_PER_LOSS;
     }
 
-    /** Time pays off debt, but cannot be saved up. */
+    /** Lets a window of time pay off some debt. Unlike a request, time cannot pay in advance. */
     void endWindow() {
-        debt -= Math.clamp(debt, 0, nodes * MESSAGES_PER_NODE_SECOND / RunBudget.WINDOWS_PER_SECOND);
+        int messagesPerWindow = nodes * MESSAGES_PER_NODE_SECOND / RunBudget.WINDOWS_PER_SECOND;
+        debt -= Math.clamp(debt, 0, messagesPerWindow);
     }
 
+    /** Whether there are unpaid messages, so that a storm may have begun. */
     boolean isSuspect() {
         return debt + backlog > 0;
     }
 
+    /** Whether the run must be stopped as a message storm. */
     boolean isExhausted() {
-        return debt > MAX_DEBT || backlog + Math.min(debt, 0) > MAX_BACKLOG;
+        long credit = Math.max(0, -debt);
+        return debt > MAX_DEBT || backlog - credit > MAX_BACKLOG;
     }
 
-    long longest() {
-        return longest;
+    /** Returns the length of the longest chain so far, in messages. */
+    long longestChain() {
+        return longestChain;
     }
 }

@@ -1,6 +1,7 @@
 package bench.run.budget;
 
 import module java.base;
+import bench.finding.NodeError;
 import bench.finding.NodeError.Type;
 import bench.history.Event;
 import bench.history.Journal;
@@ -15,30 +16,36 @@ import bench.node.SimulationAbortedException;
 import bench.run.budget.ChainAccount.Link;
 
 /**
- * The work budget of one simulated run, in messages, timers and bytes. It sees only the run's events and virtual time,
- * so a run ends at the same event on every machine.
+ * Stops a simulated run in which the nodes' work never ends: a message storm, a timer leak, or messages that keep
+ * growing. The budget sees only the run's events and virtual time, so a run stops at the same event on every machine.
  *
- * <p>A node takes one turn per event of the loop. So a message was caused by the message or the timer that began the
- * turn, in any language, and is charged to the {@link ChainAccount} or to the {@link TimerAccount}. If a node asks
- * a service about a peer's message, the chain goes on with the reply.
+ * <p>A node takes one turn per event of the loop. So, in any language, a message was caused by the message or the timer
+ * that began the turn. Messages that cause each other form a chain, and are charged to the {@link ChainAccount}. The
+ * work of timers is charged to the {@link TimerAccount}. If a node asks a service about a peer's message, the chain
+ * goes on with the service's reply.
  */
 public final class RunBudget implements Journal {
 
+    /** The accounts measure rates in windows of virtual time. */
     static final int WINDOWS_PER_SECOND = 2;
+
     private static final long WINDOW_NANOS = TimeUnit.SECONDS.toNanos(1) / WINDOWS_PER_SECOND;
 
-    /** Five nodes need longer than a client's timeout to receive them. It is below the limit that protects the heap. */
+    /**
+     * Five nodes need longer than a client's timeout to receive this many messages. The number is below the cluster's
+     * limit that protects the heap.
+     */
     private static final int MAX_IN_FLIGHT = 99_000;
 
-    /** More messages in flight than handlers have that wait for each reply. */
+    /** Above this, the network is congested. Handlers that wait for each reply have fewer messages in flight. */
     private static final int CONGESTED_IN_FLIGHT = 100;
 
-    /** A message may have this length, plus a few copies per node of all that clients have sent. */
+    /** A message may have this length, plus {@link #COPIES_PER_NODE} times all client requests for each node. */
     private static final int FREE_CHARACTERS = 100_000;
 
     private static final int COPIES_PER_NODE = 4;
 
-    /** The error with which a node gives up on a request before its client does. */
+    /** Maelstrom's error code "timeout", with which a node gives up on a request before its client does. */
     private static final int TIMEOUT_CODE = 0;
 
     private final EventLoop loop;
@@ -47,28 +54,46 @@ public final class RunBudget implements Journal {
     private final TimerAccount timers;
     private final Growth messageLength = new Growth();
 
-    /** The messages between servers that are in flight, by id. */
+    /** The ids of the messages in flight from a node to a node or a service. */
     private final Set<Long> inFlight = new HashSet<>();
 
-    /** By id, the messages in flight that carry a chain on: those between nodes, and calls to services about them. */
-    private final Map<Long, Link> links = new HashMap<>();
+    /** The place in its chain of each message in flight that belongs to a chain. */
+    private final Map<Long, Link> linksByMessageId = new HashMap<>();
 
+    /** The clients whose requests have reached a node, and who still wait for the reply. */
     private final Set<String> clientsBeingServed = new HashSet<>();
+
     private final Set<String> activeFaults = new HashSet<>();
     private final Set<String> nodesDown = new HashSet<>();
+
+    /** The wake-ups and messages of each node. The busiest node is named in the failure. */
     private final Map<String, Long> workByNode = new TreeMap<>();
+
+    /** The total length of all client requests. */
     private long requestCharacters;
+
     private long windowEndNanos = WINDOW_NANOS;
+
+    /** The latest time at which a message was lost, or until which a message is delayed. */
     private long faultUntilNanos = -1;
 
-    /** The numbers of the loop's latest events in which a timer fired, and in which a chain's message arrived. */
+    /** The number of the loop's latest event in which a timer fired. */
     private long timerTurn = -1;
 
+    /** The number of the loop's latest event in which a message of a chain arrived. */
     private long chainTurn = -1;
-    private Link cause = Link.first();
-    private boolean hasEnded;
 
-    /** @param readsHeaders false only for versions 1 to 4, in which a storm with a null in_reply_to stops later */
+    /** The place in its chain of the message that arrived in {@link #chainTurn}. */
+    private Link chainCause = Link.first();
+
+    private boolean isStopping;
+
+    /**
+     * Creates the budget of one run.
+     *
+     * @param readsHeaders whether replies are recognized exactly. It is false for versions 1 to 4 of the simulator,
+     *     which take {@code "in_reply_to": null} for a reply, and so stop a storm of such messages later
+     */
     public RunBudget(EventLoop loop, int nodes, boolean readsHeaders) {
         this.loop = loop;
         this.nodes = nodes;
@@ -90,46 +115,49 @@ public final class RunBudget implements Journal {
     public void record(long nanos, Event event) {
         endPastWindows();
         switch (event) {
-            case Event.Send send when Message.isClient(send.src()) -> noteRequest(send);
+            case Event.Send send when Message.isClient(send.src()) -> noteClientRequest(send);
             case Event.Send send when Message.isClient(send.dest()) -> clientsBeingServed.remove(send.dest());
-            case Event.Send send when !Service.NAMES.contains(send.src()) -> charge(send);
-            case Event.Send reply -> passChainOn(reply);
+            case Event.Send send when Service.NAMES.contains(send.src()) -> passChainOn(send);
+            case Event.Send send -> noteNodeMessage(send);
             case Event.Recv recv when Message.isClient(recv.src()) -> clientsBeingServed.add(recv.src());
             case Event.Recv recv -> noteArrival(recv);
-            case Event.Operation end when !end.op().isInvoke() -> noteEnd(end);
+            case Event.Operation end when !end.op().isInvoke() -> noteOperationEnd(end);
             case Event.Lost lost -> noteLoss(lost);
-            case Event.Late(_, _, _, long untilNanos) -> noteFaultUntil(untilNanos);
+            case Event.Late late -> noteFaultUntil(late.untilNanos());
             case Event.Fault fault when fault.begins() -> activeFaults.add(fault.name());
             case Event.Fault fault -> activeFaults.remove(fault.name());
-            case Event.NodeChange(String node, Event.State state, _)
-                    when state == Event.State.STARTED || state == Event.State.RESUMED ->
-                    nodesDown.remove(node);
-            case Event.NodeChange change -> nodesDown.add(change.node());
+            case Event.NodeChange change -> noteNodeChange(change);
             default -> {}
         }
     }
 
-    /** Replaces an overload by its cause, if an account was already on its way to being exhausted. */
+    /**
+     * Returns a storm or a timer leak in place of an overload of the simulator, if an account was already on its way to
+     * being exhausted. Any other failure is returned unchanged.
+     */
     public NodeFailure diagnose(NodeFailure failure) {
         if (failure.kind() != Kind.OVERLOAD) {
             return failure;
         }
-        return chains.isSuspect() ? storm() : timers.isSuspect() ? timerLeak() : failure;
+        if (chains.isSuspect()) {
+            return storm();
+        }
+        return timers.isSuspect() ? timerLeak() : failure;
     }
 
-    private void noteRequest(Event.Send request) {
+    private void noteClientRequest(Event.Send request) {
         requestCharacters += request.body().length();
         chains.noteRequest();
         timers.noteRequest();
         timers.expectTimeout();
     }
 
-    private void noteEnd(Event.Operation end) {
+    private void noteOperationEnd(Event.Operation end) {
         clientsBeingServed.remove(end.client());
-        boolean hasTimedOut =
-                end.op().error() instanceof OpError.Timeout
-                        || end.op().error() instanceof OpError.Reply(int code, _) && code == TIMEOUT_CODE;
-        if (hasTimedOut && !hasFault()) {
+        OpError error = end.op().error();
+        boolean clientTimedOut = error instanceof OpError.Timeout;
+        boolean nodeTimedOut = error instanceof OpError.Reply reply && reply.code() == TIMEOUT_CODE;
+        if ((clientTimedOut || nodeTimedOut) && !hasFault()) {
             chains.chargeDeferredDebt();
         } else {
             chains.forgiveDeferredDebt();
@@ -138,15 +166,17 @@ public final class RunBudget implements Journal {
 
     private void noteArrival(Event.Recv recv) {
         inFlight.remove(recv.id());
-        if (links.remove(recv.id()) instanceof Link link) {
-            cause = link;
+        Link link = linksByMessageId.remove(recv.id());
+        if (link != null) {
+            chainCause = link;
             chainTurn = loop.handled();
         }
     }
 
     private void noteLoss(Event.Lost lost) {
-        links.remove(lost.id());
-        if (inFlight.remove(lost.id())) {
+        linksByMessageId.remove(lost.id());
+        boolean wasCounted = inFlight.remove(lost.id());
+        if (wasCounted) {
             chains.noteLoss();
             timers.noteLoss();
             noteFaultUntil(loop.now());
@@ -157,10 +187,20 @@ public final class RunBudget implements Journal {
         faultUntilNanos = Math.max(faultUntilNanos, nanos);
     }
 
-    private void charge(Event.Send send) {
+    private void noteNodeChange(Event.NodeChange change) {
+        if (change.state() == Event.State.STARTED || change.state() == Event.State.RESUMED) {
+            nodesDown.remove(change.node());
+        } else {
+            nodesDown.add(change.node());
+        }
+    }
+
+    /** Charges for a message from a node to a node or a service, and stops the run if that exceeds the budget. */
+    private void noteNodeMessage(Event.Send send) {
         inFlight.add(send.id());
         workByNode.merge(send.src(), 1L, Long::sum);
-        if (timerTurn == loop.handled() && !isWorkForClient()) {
+
+        if (isTimerTurn() && !isWorkForClient()) {
             timers.noteSend();
         } else {
             timers.expectTimeout();
@@ -168,35 +208,54 @@ public final class RunBudget implements Journal {
         if (Service.NAMES.contains(send.dest())) {
             passChainOn(send);
         } else {
-            Link link = chainTurn == loop.handled() ? chains.extend(cause, send, isWorkForClient()) : Link.first();
-            links.put(send.id(), link);
-            chains.noteCongestion(link, isCongested() && !hasFault() && !timers.isCatchingUp() ? inFlight.size() : 0);
+            addToChain(send);
         }
-        int length = send.body().length();
         if (activeFaults.isEmpty()) { // during a fault, a correct node resends a growing backlog
-            messageLength.sample(length);
+            messageLength.sample(send.body().length());
         }
 
         if (chains.isExhausted()) {
-            end(this::storm);
-        } else if (messageLength.isSustained()
-                && length > FREE_CHARACTERS + requestCharacters * COPIES_PER_NODE * nodes) {
-            end(() ->
-                    new NodeFailure(
-                            Kind.MESSAGE_GROWTH, send.src(), Type.MESSAGE_GROWTH.with(length, requestCharacters)));
+            stopRun(this::storm);
+        } else if (hasGrownTooLong(send)) {
+            stopRun(() -> messageGrowth(send));
         } else if (inFlight.size() > MAX_IN_FLIGHT) {
-            end(() -> new NodeFailure(Kind.OVERLOAD, busiestNode(), Type.CONGESTION.with(inFlight.size())));
+            stopRun(this::overload);
         }
     }
 
-    /** A message to or from a service does not make a chain longer. */
+    /** Adds a message between nodes to the chain of the current turn, or lets it begin a new chain. */
+    private void addToChain(Event.Send send) {
+        Link link = isChainTurn() ? chains.extend(chainCause, send, isWorkForClient()) : Link.first();
+        linksByMessageId.put(send.id(), link);
+
+        boolean isCongestedWithoutFault = isCongested() && !hasFault() && !timers.isCatchingUp();
+        chains.noteCongestion(link, isCongestedWithoutFault ? inFlight.size() : 0);
+    }
+
+    /** Lets a message to or from a service carry on the chain of the current turn, without making the chain longer. */
     private void passChainOn(Event.Send send) {
-        if (chainTurn == loop.handled()) {
-            links.put(send.id(), cause);
+        if (isChainTurn()) {
+            linksByMessageId.put(send.id(), chainCause);
         }
     }
 
-    /** A handler may poll, or fetch a log entry by entry, while its client waits. The client's timeout limits that. */
+    private boolean isTimerTurn() {
+        return timerTurn == loop.handled();
+    }
+
+    private boolean isChainTurn() {
+        return chainTurn == loop.handled();
+    }
+
+    private boolean hasGrownTooLong(Event.Send send) {
+        long maxCharacters = FREE_CHARACTERS + requestCharacters * COPIES_PER_NODE * nodes;
+        return messageLength.isSustained() && send.body().length() > maxCharacters;
+    }
+
+    /**
+     * Whether the nodes' current work counts as done for a client, which makes it free. A handler may poll, or fetch a
+     * log entry by entry, while its client waits. The client's timeout limits that work.
+     */
     private boolean isWorkForClient() {
         return !clientsBeingServed.isEmpty() && !isCongested();
     }
@@ -207,9 +266,11 @@ public final class RunBudget implements Journal {
 
     /** Whether a fault is active, or has lost or delayed a message in the current window. */
     private boolean hasFault() {
-        return !activeFaults.isEmpty() || !nodesDown.isEmpty() || faultUntilNanos >= windowEndNanos - WINDOW_NANOS;
+        long windowStartNanos = windowEndNanos - WINDOW_NANOS;
+        return !activeFaults.isEmpty() || !nodesDown.isEmpty() || faultUntilNanos >= windowStartNanos;
     }
 
+    /** Closes the accounts of all windows that have ended since the last event. */
     private void endPastWindows() {
         while (loop.now() >= windowEndNanos) {
             if (hasFault()) {
@@ -218,31 +279,41 @@ public final class RunBudget implements Journal {
             chains.endWindow();
             timers.endWindow(hasFault(), isCongested());
             if (timers.isExhausted()) {
-                end(this::timerLeak);
+                stopRun(this::timerLeak);
             }
             windowEndNanos += WINDOW_NANOS;
         }
     }
 
     private NodeFailure storm() {
-        return new NodeFailure(Kind.STORM, busiestNode(), Type.STORM.with(chains.longest()));
+        return new NodeFailure(Kind.STORM, busiestNode(), Type.STORM.with(chains.longestChain()));
     }
 
     private NodeFailure timerLeak() {
-        return new NodeFailure(
-                Kind.TIMER_LEAK,
-                busiestNode(),
-                Type.TIMER_LEAK.with(timers.wakeUpsPerSecond(), timers.messagesPerSecond()));
+        NodeError error = Type.TIMER_LEAK.with(timers.wakeUpsPerSecond(), timers.messagesPerSecond());
+        return new NodeFailure(Kind.TIMER_LEAK, busiestNode(), error);
+    }
+
+    private NodeFailure messageGrowth(Event.Send send) {
+        NodeError error = Type.MESSAGE_GROWTH.with(send.body().length(), requestCharacters);
+        return new NodeFailure(Kind.MESSAGE_GROWTH, send.src(), error);
+    }
+
+    private NodeFailure overload() {
+        return new NodeFailure(Kind.OVERLOAD, busiestNode(), Type.CONGESTION.with(inFlight.size()));
     }
 
     private String busiestNode() {
         return Collections.max(workByNode.entrySet(), Map.Entry.comparingByValue()).getKey();
     }
 
-    /** Ends the run after this turn. A script sends on its own thread, and would catch an exception there. */
-    private void end(Supplier<NodeFailure> failure) {
-        if (!hasEnded) {
-            hasEnded = true;
+    /**
+     * Stops the run after the current turn, with an exception from the event loop. The exception cannot be thrown here,
+     * because a script sends on its own thread, and would catch it.
+     */
+    private void stopRun(Supplier<NodeFailure> failure) {
+        if (!isStopping) {
+            isStopping = true;
             SimulationAbortedException aborted = new SimulationAbortedException(failure.get());
             loop.soon(() -> {
                 throw aborted;
