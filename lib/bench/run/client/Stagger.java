@@ -5,12 +5,13 @@ import module java.base;
 /** Decides when the clients' next operation is due, like Jepsen's {@code gen/stagger}. */
 public interface Stagger {
 
+    /** Returns the time at which the next operation may begin. That time may have passed already. */
     long dueNanos();
 
-    /** Called when an operation begins. */
+    /** Notes that an operation begins at this time, and decides when the next one is due. */
     void noteOperation(long nanos);
 
-    /** Offers to begin the next operation at this earlier time. Returns whether it is due then. */
+    /** Offers to begin the next operation at this earlier time. Returns whether the offer was accepted. */
     default boolean hurry(long nanos) {
         return false;
     }
@@ -20,17 +21,17 @@ public interface Stagger {
         return false;
     }
 
-    /** Jepsen's pauses: uniform between 0 and twice the mean. */
+    /** Pauses after each operation as Jepsen does: for a uniformly random time between 0 and twice the mean. */
     final class Uniform implements Stagger {
 
         private final RandomGenerator random;
-        private final long meanNanos;
+        private final long meanPauseNanos;
         private long dueNanos;
 
-        /** @param meanNanos 0 for no pauses */
-        public Uniform(RandomGenerator random, long meanNanos) {
+        /** Creates pauses of this mean length. A mean of 0 gives no pauses, and draws no random numbers. */
+        public Uniform(RandomGenerator random, long meanPauseNanos) {
             this.random = random;
-            this.meanNanos = meanNanos;
+            this.meanPauseNanos = meanPauseNanos;
         }
 
         @Override
@@ -40,7 +41,8 @@ public interface Stagger {
 
         @Override
         public void noteOperation(long nanos) {
-            dueNanos = nanos + (meanNanos > 0 ? random.nextLong(2 * meanNanos) : 0);
+            long pauseNanos = meanPauseNanos > 0 ? random.nextLong(2 * meanPauseNanos) : 0;
+            dueNanos = nanos + pauseNanos;
         }
     }
 }
