@@ -13,6 +13,7 @@ import bench.history.Journal;
 import bench.net.EventLoop;
 import bench.rules.Rule;
 import bench.run.ClosingAudit;
+import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.client.RpcClient;
 import bench.run.result.Judge;
@@ -21,31 +22,51 @@ import bench.workload.Workload;
 import bench.workload.backlog.Backlog;
 import bench.workload.model.QuietClient;
 
-/** The phases after a test's last operation, in which the bench asks the nodes questions of its own. */
+/**
+ * Runs the phases after a test's last operation, in which the bench sends the nodes requests of its own:
+ *
+ * <ol>
+ *   <li>Catching up: nodes whose final reads lacked values are asked again, because they may only lag.
+ *   <li>The audit of commits: each node must list the offsets whose commit it has acknowledged.
+ *   <li>The audit of replicas: all nodes are read, and their answers are compared.
+ *   <li>The {@link RecoveryPhase}: failed requests are repeated until they are served. This phase comes last, because
+ *       it may write.
+ * </ol>
+ *
+ * <p>A phase is skipped if the workload or the options do not call for it. No phase blocks the event loop: each calls
+ * {@code next} when it is done.
+ */
 public final class ClosingChecks {
 
-    /** An hour of audits. Nodes whose answers keep changing for so long do not converge. */
-    private static final int MAX_AUDITS = 360;
+    /** An hour of audits, at ten seconds each. Nodes whose answers keep changing for so long do not converge. */
+    private static final int MAX_AUDIT_ROUNDS = 360;
 
     private final TestOptions options;
-    private final boolean mayLag;
+    private final boolean toleratesLag;
     private final Workload workload;
     private final EventLoop loop;
     private final Supplier<RpcClient> clients;
     private final Consumer<String> beginPhase;
     private final RecoveryPhase recovery;
-    private final Executor calming;
+    private final Executor whenNetworkIsHealthy;
     private final LateReplies lateReplies = new LateReplies();
-    private final Set<String> auditedAnswers = new HashSet<>();
+
+    /** The answers from all rounds of the replica audit. A new answer shows that the nodes still make progress. */
+    private final Set<String> auditAnswers = new HashSet<>();
+
+    // What the phases have found.
     private final List<Finding> notes = new ArrayList<>();
-    private final List<Violation> stillMissing = new ArrayList<>();
+    private final List<Violation> missingValues = new ArrayList<>();
     private final List<Violation> lostCommits = new ArrayList<>();
-    private ClosingAudit.Result audited = ClosingAudit.Result.NONE;
+    private ClosingAudit.Result lastAudit = ClosingAudit.Result.NONE;
     private boolean hasCheckedRecovery;
 
     /**
+     * Prepares the closing checks of one run.
+     *
+     * @param clients makes a new client in the network
      * @param beginPhase gets the name of each phase that has anything to ask
-     * @param calming    runs the recovery phase as soon as nothing disturbs the network any more
+     * @param whenNetworkIsHealthy runs the recovery phase as soon as nothing disturbs the network any more
      */
     public ClosingChecks(
             TestOptions options,
@@ -54,187 +75,216 @@ public final class ClosingChecks {
             Supplier<RpcClient> clients,
             Consumer<String> beginPhase,
             RecoveryPhase recovery,
-            Executor calming) {
+            Executor whenNetworkIsHealthy) {
         this.options = options;
-        this.mayLag = options.follows(Rule.TOLERATE_LAG);
+        this.toleratesLag = options.follows(Rule.TOLERATE_LAG);
         this.workload = workload;
         this.loop = loop;
         this.clients = clients;
         this.beginPhase = beginPhase;
         this.recovery = recovery;
-        this.calming = calming;
+        this.whenNetworkIsHealthy = whenNetworkIsHealthy;
     }
 
-    /** What must get the events of the run. */
+    /** Returns the journal that must get all events of the run, from its start. */
     public Journal journal() {
         return lateReplies;
     }
 
-    /** The recovery phase comes last, because it may write. */
+    /** Runs the four phases in order, and then calls {@code next}. */
     public void run(History history, Runnable next) {
-        catchUp(history, () -> auditCommits(history, () -> audit(history, () -> recover(history, next))));
+        Runnable recoveryPhase = () -> repeatFailedRequests(history, next);
+        Runnable replicaAudit = () -> auditReplicas(history, recoveryPhase);
+        Runnable commitAudit = () -> auditCommits(history, replicaAudit);
+        catchUp(history, commitAudit);
     }
+
+    // ---- catching up, and the audit of commits ----
 
     /** Waits for nodes whose final reads lack values, unless the workload's checker fails the run anyway. */
     private void catchUp(History history, Runnable next) {
         List<Backlog> backlogs = canRecover() ? workload.audits().backlogs().apply(history) : List.of();
-        boolean fails = !backlogs.isEmpty() && Judge.checkWorkload(options, history).valid() == Status.INVALID;
-        await("waiting for nodes that lag", fails ? List.of() : backlogs, history, stillMissing, next);
+        if (backlogs.isEmpty() || Judge.checkWorkload(options, history).valid() == Status.INVALID) {
+            next.run();
+            return;
+        }
+        beginPhase.accept("waiting for nodes that lag");
+        awaitBacklogs(backlogs, history, missingValues, next);
     }
 
-    /** Only a node that lacks a commit is waited for, so a correct one usually gets a single request. */
+    /** Asks the nodes for their commits. A correct node usually gets a single request, because it lacks none. */
     private void auditCommits(History history, Runnable next) {
-        boolean audits = options.follows(Rule.AUDIT_COMMITS) && canRecover();
-        List<Backlog> backlogs = audits ? workload.audits().commits().get() : List.of();
-        await(
-                "auditing",
-                backlogs,
-                history,
-                lostCommits,
-                () -> {
-                    List<String> silent =
-                            backlogs.stream().filter(backlog -> backlog.size() > 0).map(Backlog::node).toList();
-                    if (lostCommits.isEmpty() && !silent.isEmpty()) {
-                        notes.add(Finding.of(Code.COMMITS_UNAUDITED).with("silent", Nouns.list(silent)));
-                    }
-                    next.run();
-                });
-    }
-
-    /** @param unmet gets the violation of the first node that never shows all of its backlog */
-    private void await(String phase, List<Backlog> backlogs, History history, List<Violation> unmet, Runnable next) {
+        boolean shouldAudit = options.follows(Rule.AUDIT_COMMITS) && canRecover();
+        List<Backlog> backlogs = shouldAudit ? workload.audits().commits().get() : List.of();
         if (backlogs.isEmpty()) {
             next.run();
             return;
         }
-        beginPhase.accept(phase);
-        new CatchUp(
-                        loop,
-                        workload.timeoutMillis(),
-                        newTimeout(history),
-                        backlogs,
-                        violations -> {
-                            unmet.addAll(violations);
-                            next.run();
-                        })
-                .start(clients);
+        beginPhase.accept("auditing");
+        Runnable finish =
+                () -> {
+                    noteUnauditedNodes(backlogs);
+                    next.run();
+                };
+        awaitBacklogs(backlogs, history, lostCommits, finish);
     }
 
-    /** A scenario may end before its faults do, or have requests of its own whose effects nobody knows. */
+    /** Notes the nodes that have not listed their commits, if there is no proof that any commit is lost. */
+    private void noteUnauditedNodes(List<Backlog> backlogs) {
+        List<String> silentNodes = backlogs.stream().filter(backlog -> backlog.size() > 0).map(Backlog::node).toList();
+        if (lostCommits.isEmpty() && !silentNodes.isEmpty()) {
+            notes.add(Finding.of(Code.COMMITS_UNAUDITED).with("silent", Nouns.list(silentNodes)));
+        }
+    }
+
+    /** Waits until the nodes show their backlogs. The first node that never does adds to {@code violations}. */
+    private void awaitBacklogs(List<Backlog> backlogs, History history, List<Violation> violations, Runnable next) {
+        Consumer<List<Violation>> done =
+                found -> {
+                    violations.addAll(found);
+                    next.run();
+                };
+        new CatchUp(loop, workload.timeoutMillis(), newTimeout(history), backlogs, done).start(clients);
+    }
+
+    /**
+     * Whether the nodes can be expected to recover now. That is not so if a scenario ends before its faults do, or if
+     * the run has requests of its own, whose effects the bench does not know.
+     */
     private boolean canRecover() {
-        boolean hasFaultsLeft =
-                options.hasPlan()
-                        && (!options.plan().faultsAt(loop.now()).isEmpty()
-                                || options.plan().faults().stream().anyMatch(change -> change.nanos() > loop.now()));
+        boolean hasFaultsLeft = options.hasPlan() && hasFaultsLeft(options.plan());
         return !hasFaultsLeft && !options.hasOwnRequests();
     }
 
+    private boolean hasFaultsLeft(Plan plan) {
+        boolean hasActiveFault = !plan.faultsAt(loop.now()).isEmpty();
+        return hasActiveFault || plan.faults().stream().anyMatch(change -> change.nanos() > loop.now());
+    }
+
     private ProgressTimeout newTimeout(History history) {
-        return new ProgressTimeout(loop, QuietClient.MAX_WAIT_NANOS, history.invocations().count(), mayLag, mayLag);
+        long operations = history.invocations().count();
+        boolean growsWithRun = toleratesLag;
+        return new ProgressTimeout(loop, QuietClient.MAX_WAIT_NANOS, operations, growsWithRun, toleratesLag);
     }
 
-    /** Runs the workload's audit, if it has one. */
-    private void audit(History history, Runnable next) {
-        workload.audits()
-                .replicas()
-                .ifPresentOrElse(
-                        replicas -> {
-                            beginPhase.accept("auditing");
-                            audit(replicas.apply(history), newTimeout(history), 1, next);
-                        },
-                        next);
-    }
+    // ---- the audit of replicas ----
 
-    /** Nodes that may be slow, or may still be at work on a write, are audited again while their answers change. */
-    private void audit(ReplicaAudit audit, ProgressTimeout timeout, int round, Runnable next) {
-        notes.clear();
-        boolean findsCycles = options.follows(Rule.CHECK_FINAL_WRITES) && canRecover();
-        loop.after(
-                options.rules().stress().recoveryNanos(),
-                () ->
-                        new ClosingAudit(loop, clients, workload, audit, findsCycles, lateReplies, notes::add)
-                                .ask(
-                                        nodes(),
-                                        result -> {
-                                            audited = result;
-                                            boolean hasChanged = auditedAnswers.addAll(result.answers());
-                                            if (hasChanged) {
-                                                timeout.noteProgress();
-                                            }
-                                            boolean maySettle =
-                                                    mayLag
-                                                            ? result.mayLag()
-                                                            : options.follows(Rule.PATIENT_AUDITS)
-                                                                    && result.differsByPendingWrite()
-                                                                    && hasChanged;
-                                            if (maySettle && !timeout.isOver() && round < MAX_AUDITS) {
-                                                audit(audit, timeout, round + 1, next);
-                                            } else {
-                                                next.run();
-                                            }
-                                        }));
-    }
-
-    private void recover(History history, Runnable next) {
-        hasCheckedRecovery = options.hasRecoveryPhase() && !(recovery.hasRequests() && hasNeverWorked(history));
-        // Versions 1 to 4 repeat failed requests, too, if they tolerate those.
-        boolean repeats = hasCheckedRecovery || options.follows(Rule.TOLERATE_FAILED_REQUESTS) && canRecover();
-        if (!repeats || !recovery.hasRequests()) {
+    /** Runs the workload's audit of replicas, if it has one. */
+    private void auditReplicas(History history, Runnable next) {
+        Optional<Function<History, ReplicaAudit>> auditFactory = workload.audits().replicas();
+        if (auditFactory.isEmpty()) {
             next.run();
             return;
         }
+        beginPhase.accept("auditing");
+        ReplicaAudit audit = auditFactory.get().apply(history);
+        runAuditRound(audit, newTimeout(history), 1, next);
+    }
+
+    /** Gives the nodes time to converge, and audits them. Another round follows if more time may change the result. */
+    private void runAuditRound(ReplicaAudit audit, ProgressTimeout timeout, int round, Runnable next) {
+        notes.clear(); // only the notes of the last round count
+        boolean findsCycles = options.follows(Rule.CHECK_FINAL_WRITES) && canRecover();
+        Consumer<ClosingAudit.Result> onResult =
+                result -> {
+                    lastAudit = result;
+                    boolean hasNewAnswers = auditAnswers.addAll(result.answers());
+                    if (hasNewAnswers) {
+                        timeout.noteProgress();
+                    }
+                    if (mayStillConverge(result, hasNewAnswers) && !timeout.isOver() && round < MAX_AUDIT_ROUNDS) {
+                        runAuditRound(audit, timeout, round + 1, next);
+                    } else {
+                        next.run();
+                    }
+                };
+        loop.after(options.rules().stress().recoveryNanos(), () -> askAllNodes(audit, findsCycles, onResult));
+    }
+
+    private void askAllNodes(ReplicaAudit audit, boolean findsCycles, Consumer<ClosingAudit.Result> onResult) {
+        ClosingAudit round = new ClosingAudit(loop, clients, workload, audit, findsCycles, lateReplies, notes::add);
+        round.ask(options.settings().nodes(), onResult);
+    }
+
+    /** Whether the nodes deserve another audit, because they are allowed to lag or may still be at work on a write. */
+    private boolean mayStillConverge(ClosingAudit.Result result, boolean hasNewAnswers) {
+        if (toleratesLag) {
+            return result.mayLag();
+        }
+        return options.follows(Rule.PATIENT_AUDITS) && result.differsByPendingWrite() && hasNewAnswers;
+    }
+
+    // ---- the recovery phase ----
+
+    private void repeatFailedRequests(History history, Runnable next) {
+        hasCheckedRecovery = options.hasRecoveryPhase() && !hasFailedWithoutFaults(history);
+        // Versions 1 to 4 of the simulator have no rule RECOVERY_PHASE, but repeat failed requests that they tolerate.
+        boolean repeatsToleratedFailures = options.follows(Rule.TOLERATE_FAILED_REQUESTS) && canRecover();
+        boolean shouldRepeat = hasCheckedRecovery || repeatsToleratedFailures;
+        if (!shouldRepeat || !recovery.hasRequests()) {
+            next.run();
+            return;
+        }
+
         beginPhase.accept("repeating failed requests");
-        Executor whenCalm = hasCheckedRecovery ? calming : Runnable::run;
-        whenCalm.execute(() ->
-                recovery.run(
-                        history,
-                        () -> {
-                            recovery.shortfall().ifPresent(notes::add);
-                            next.run();
-                        }));
+        Runnable finish =
+                () -> {
+                    recovery.noteOnUnrepeatedRequests().ifPresent(notes::add);
+                    next.run();
+                };
+        if (hasCheckedRecovery) {
+            whenNetworkIsHealthy.execute(() -> recovery.run(history, finish));
+        } else {
+            recovery.run(history, finish);
+        }
     }
 
     /**
      * Whether the run fails already, because a kind of request never succeeded although nothing disturbed the nodes.
-     * There is nothing to recover from then. A search does not count that failure in its runs under stress.
+     * There is nothing to recover from then. Stress counts as a disturbance, because a search ignores that failure in
+     * its runs under stress.
      */
-    private boolean hasNeverWorked(History history) {
-        boolean isDisturbed =
-                options.stress()
-                        || history.faults().findAny().isPresent()
-                        || options.hasPlan() && options.plan().hasMishaps();
+    private boolean hasFailedWithoutFaults(History history) {
+        if (!recovery.hasRequests()) {
+            return false;
+        }
+        boolean hasMessageFaults = options.hasPlan() && options.plan().hasMishaps();
+        boolean isDisturbed = options.stress() || hasMessageFaults || history.faults().findAny().isPresent();
         return !isDisturbed && Judge.checkStats(options, history).valid() == Status.INVALID;
     }
 
-    private List<String> nodes() {
-        return options.settings().nodes();
-    }
+    // ---- results ----
 
+    /** Returns what the reader of the verdict should know, such as audit requests that got no answer. */
     public List<Finding> notes() {
         return notes;
     }
 
+    /** Returns the verdicts of the last audit of replicas, by name. */
     public Map<String, Verdict> auditVerdicts() {
-        return audited.verdicts();
+        return lastAudit.verdicts();
     }
 
-    /** The verdict that replaces the checks of liveness and of final reads, if nodes may be slow. */
+    /**
+     * Returns the verdict "progress" if nodes are allowed to lag, and otherwise no verdict. It replaces the checks of
+     * liveness and of final reads.
+     */
     public Map<String, Verdict> progressVerdict() {
-        return !mayLag
-                ? Map.of()
-                : Map.of(
-                        "progress",
-                        Verdict.of(Map.of(), Stream.concat(recovery.stuck().stream(), stillMissing.stream()).toList()));
+        if (!toleratesLag) {
+            return Map.of();
+        }
+        List<Violation> violations = Stream.concat(recovery.stuck().stream(), missingValues.stream()).toList();
+        return Map.of("progress", Verdict.of(Map.of(), violations));
     }
 
-    /** What the recovery phase adds to the verdict on liveness, unless that on progress has it. */
+    /** Returns what the recovery phase adds to the verdict on liveness, without what {@link #progressVerdict} has. */
     public Recovery recovery() {
-        return new Recovery(hasCheckedRecovery, mayLag ? Optional.empty() : recovery.stuck());
+        return new Recovery(hasCheckedRecovery, toleratesLag ? Optional.empty() : recovery.stuck());
     }
 
-    /** The violations that count only in a test that requires safety. */
+    /** Returns the violations that count only in a test that requires safety. */
     public List<Violation> safetyViolations() {
-        List<Violation> missing = mayLag ? List.of() : stillMissing;
-        return Stream.of(missing, lostCommits, audited.violations()).flatMap(List::stream).toList();
+        List<Violation> missing = toleratesLag ? List.of() : missingValues; // or the verdict "progress" has them
+        return Stream.of(missing, lostCommits, lastAudit.violations()).flatMap(List::stream).toList();
     }
 }

@@ -7,33 +7,48 @@ import bench.history.Op;
 import bench.net.Header;
 import bench.net.Message;
 
-/** Records when nodes finish the operations whose clients have stopped waiting. */
+/**
+ * Records when nodes reply to operations whose clients have stopped waiting. Such an operation may take effect in the
+ * middle of the closing audit, so that correct nodes give different answers. The audit ignores its keys.
+ */
 public final class LateReplies implements Journal {
 
-    /** The body of each client's latest request. */
-    private final Map<String, String> latest = new HashMap<>();
+    private final Map<String, String> lastRequestBodyByClient = new HashMap<>();
 
-    /** By client and {@code msg_id}. */
-    private final Map<String, Map<String, Op>> pending = new HashMap<>();
+    /** The operations that have ended with an unknown outcome, by their client and then by their last msg_id. */
+    private final Map<String, Map<String, Op>> abandonedOperations = new HashMap<>();
 
+    /** When each abandoned operation got its reply after all. */
     private final Map<Op, Long> replyNanos = new HashMap<>();
 
     @Override
     public void record(long nanos, Event event) {
-        if (event instanceof Event.Send send && Message.isClient(send.src())) {
-            latest.put(send.src(), send.body());
-        } else if (event instanceof Event.Send send
-                && pending.containsKey(send.dest())
-                && pending.get(send.dest()).remove(Header.of(send.body()).inReplyTo()) instanceof Op op) {
-            replyNanos.put(op, nanos);
-        } else if (event instanceof Event.Operation(Op op, _, String client)
-                && op.type() == Op.Type.INFO
-                && op.error() != null) {
-            pending.computeIfAbsent(client, _ -> new HashMap<>()).put(Header.of(latest.get(client)).msgId(), op);
+        if (event instanceof Event.Send send) {
+            if (Message.isClient(send.src())) {
+                lastRequestBodyByClient.put(send.src(), send.body());
+            } else if (abandonedOperations.containsKey(send.dest())) {
+                noteReply(nanos, send);
+            }
+        } else if (event instanceof Event.Operation(Op op, _, String client) && isAbandoned(op)) {
+            String msgId = Header.of(lastRequestBodyByClient.get(client)).msgId();
+            abandonedOperations.computeIfAbsent(client, _ -> new HashMap<>()).put(msgId, op);
         }
     }
 
-    /** The operations that have got their replies at this time or later. */
+    /** Whether an operation has ended with a timeout, or with another error that leaves its outcome unknown. */
+    private static boolean isAbandoned(Op op) {
+        return op.type() == Op.Type.INFO && op.error() != null;
+    }
+
+    private void noteReply(long nanos, Event.Send reply) {
+        String requestId = Header.of(reply.body()).inReplyTo();
+        Op answered = abandonedOperations.get(reply.dest()).remove(requestId);
+        if (answered != null) {
+            replyNanos.put(answered, nanos);
+        }
+    }
+
+    /** Returns the abandoned operations that have got their replies at this time or later. */
     public List<Op> since(long nanos) {
         return replyNanos.keySet().stream().filter(op -> replyNanos.get(op) >= nanos).toList();
     }

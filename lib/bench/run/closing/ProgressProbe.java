@@ -16,8 +16,11 @@ import bench.workload.model.QuietClient;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Tells a node that is slow from one that is stuck. It repeats one failed request every second, until that is served or
- * the timeout is over. These requests are not part of the history.
+ * Tells a node that is slow from one that is stuck. It repeats one failed request every second, until the request is
+ * served or the timeout is over. These requests are not part of the history.
+ *
+ * <p>In a workload with consensus, a follower may refuse a request that the leader would serve. The probe then asks the
+ * next node at once. A round ends when all nodes have refused, or when a node fails in another way.
  */
 final class ProgressProbe {
 
@@ -29,13 +32,21 @@ final class ProgressProbe {
     private final FailedRequest failed;
     private final LongSupplier unusedValues;
 
-    /** Whatever depends on this is kept only for the runs and verdicts of versions 1 to 4. */
-    private final boolean isOfOldVersion;
+    /** True for versions 1 to 4 of the simulator, whose runs and verdicts must stay as they were released. */
+    private final boolean isOldVersion;
 
-    /** @param endsRound whether the other nodes were asked, too, because each refused like a follower */
-    record LastTry(String node, OpError error, boolean endsRound) {}
+    /**
+     * The last attempt at a request that was never served.
+     *
+     * @param wasPassedAround whether the node refused like a follower, so that the probe asked the nodes in turn
+     */
+    record LastAttempt(String node, OpError error, boolean wasPassedAround) {}
 
-    /** @param unusedValues for requests that write */
+    /**
+     * Prepares to repeat one request.
+     *
+     * @param unusedValues supplies values that no request has written yet, for a request that writes
+     */
     ProgressProbe(
             EventLoop loop,
             TestOptions options,
@@ -51,52 +62,62 @@ final class ProgressProbe {
         this.timeout = timeout;
         this.failed = failed;
         this.unusedValues = unusedValues;
-        this.isOfOldVersion = !options.follows(Rule.RECOVERY_PHASE);
+        this.isOldVersion = !options.follows(Rule.RECOVERY_PHASE);
     }
 
-    /** @param done gets the last try if the request is never served */
-    void start(Consumer<Optional<LastTry>> done) {
+    /** Starts the probe. In the end, {@code done} gets the last attempt, or nothing if the request was served. */
+    void start(Consumer<Optional<LastAttempt>> done) {
         ask(failed.node(), done);
     }
 
-    /** The last round begins when the timeout is over, so a node that recovers just in time is still asked. */
-    private void ask(String node, Consumer<Optional<LastTry>> done) {
+    private void ask(String node, Consumer<Optional<LastAttempt>> done) {
         ObjectNode request = failed.ask().request().deepCopy();
         workload.audits().renewal().accept(request, unusedValues);
+
+        // The last round begins after the timeout, so a node that recovers just in time is still asked.
         boolean isLastRound = timeout.isOver();
-        client.call(
-                node,
-                request,
-                timeout.requestMillis(workload.timeoutMillis()),
+        Consumer<RpcClient.Answer> onAnswer =
                 answer -> {
                     Optional<OpError> error = errorIn(answer);
                     if (error.isEmpty()) {
                         done.accept(Optional.empty());
-                        return;
-                    }
-                    String next = isFollower(error.get()) ? nodes.get((nodes.indexOf(node) + 1) % nodes.size()) : node;
-                    boolean continuesRound = !next.equals(node) && !next.equals(failed.node());
-                    if (continuesRound && !isOfOldVersion) {
-                        ask(next, done);
-                    } else if (isOfOldVersion ? timeout.isOver() : isLastRound) {
-                        done.accept(Optional.of(new LastTry(node, error.get(), !next.equals(node))));
                     } else {
-                        loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(next, done));
+                        retryOrGiveUp(node, error.get(), isLastRound, done);
                     }
-                });
+                };
+        client.call(node, request, timeout.requestMillis(workload.timeoutMillis()), onAnswer);
     }
 
-    /** Empty if the request is served. */
+    private void retryOrGiveUp(String node, OpError error, boolean isLastRound, Consumer<Optional<LastAttempt>> done) {
+        String nextNode = isRefusalOfFollower(error) ? nodeAfter(node) : node;
+        boolean changesNode = !nextNode.equals(node);
+        boolean continuesRound = changesNode && !nextNode.equals(failed.node());
+        boolean isTimeUp = isOldVersion ? timeout.isOver() : isLastRound;
+
+        if (continuesRound && !isOldVersion) {
+            ask(nextNode, done);
+        } else if (isTimeUp) {
+            done.accept(Optional.of(new LastAttempt(node, error, changesNode)));
+        } else {
+            loop.after(QuietClient.MAX_RETRY.toNanos(), () -> ask(nextNode, done));
+        }
+    }
+
+    private String nodeAfter(String node) {
+        return nodes.get((nodes.indexOf(node) + 1) % nodes.size());
+    }
+
+    /** Returns why an attempt has failed; empty if the request was served. */
     private Optional<OpError> errorIn(RpcClient.Answer answer) {
         return switch (answer) {
             case RpcClient.Silence _ -> Optional.of(new OpError.Timeout());
-            case RpcClient.Reply reply -> isOfOldVersion ? Optional.empty() : malformation(reply);
+            case RpcClient.Reply reply -> isOldVersion ? Optional.empty() : formatErrorIn(reply);
             case RpcClient.Failure(int code, String text, _) ->
-                    isAnswer(code) ? Optional.empty() : Optional.of(new OpError.Reply(code, text));
+                    isNegativeAnswer(code) ? Optional.empty() : Optional.of(new OpError.Reply(code, text));
         };
     }
 
-    private Optional<OpError> malformation(RpcClient.Reply reply) {
+    private Optional<OpError> formatErrorIn(RpcClient.Reply reply) {
         try {
             failed.ask().take(reply.body());
             return Optional.empty();
@@ -105,14 +126,17 @@ final class ProgressProbe {
         }
     }
 
-    /** For a register, a missing key and a failed comparison are answers. Old versions take both for any type. */
-    private boolean isAnswer(int code) {
-        return RegisterCall.isOne(failed.end())
-                && RegisterCall.isNegativeAnswer(isOfOldVersion ? "cas" : failed.type(), code);
+    /**
+     * Whether an error code is a proper answer of a register: the key does not exist, or a compare-and-set has found
+     * another value. Old versions accept both codes for any type of request, as if it were a compare-and-set.
+     */
+    private boolean isNegativeAnswer(int code) {
+        boolean isRegisterCall = RegisterCall.isOne(failed.end());
+        return isRegisterCall && RegisterCall.isNegativeAnswer(isOldVersion ? "cas" : failed.type(), code);
     }
 
-    /** A follower may refuse a request that another node serves. */
-    private boolean isFollower(OpError error) {
+    /** Whether an error may come from a follower, so that another node may serve the request. */
+    private boolean isRefusalOfFollower(OpError error) {
         return workload.coordination() == Coordination.CONSENSUS && error.isUnavailable();
     }
 }

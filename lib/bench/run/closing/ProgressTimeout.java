@@ -3,53 +3,72 @@ package bench.run.closing;
 import module java.base;
 import bench.net.EventLoop;
 
-/** Decides how long the bench waits for nodes that lag after a test. */
+/**
+ * The deadline until which the bench waits for lagging nodes after a test. It is either fixed, or it grows with the
+ * length of the run and starts again whenever the nodes make progress.
+ */
 final class ProgressTimeout {
 
-    /** A node may go through all that it has before it sends what is missing. Level 3c allows this much per value. */
+    /** A node may go through all its values before it sends the missing ones. Level 3c allows this much per value. */
     private static final long NANOS_PER_OPERATION = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final EventLoop loop;
     private final boolean growsWithRun;
-    private final boolean mayLag;
+    private final boolean toleratesLag;
     private final long beginNanos;
-    private final long minNanos;
-    private long endNanos;
+
+    /** The least time that nodes get after each progress, if the timeout grows with the run. */
+    private final long minExtensionNanos;
+
+    private long deadlineNanos;
 
     /**
-     * Begins now, and lasts for at least the usual time.
+     * Starts a timeout now.
      *
-     * @param growsWithRun whether it lasts longer after a long run, or one with many operations
-     * @param mayLag       whether the test tolerates nodes that are slow to answer a request
+     * @param usualNanos how long the timeout lasts at least
+     * @param operations how many operations the run has had
+     * @param growsWithRun whether the timeout is longer after a long or busy run, and starts again after progress
+     * @param toleratesLag whether the test tolerates nodes that are slow to answer a single request
      */
-    ProgressTimeout(EventLoop loop, long usualNanos, long operations, boolean growsWithRun, boolean mayLag) {
+    ProgressTimeout(EventLoop loop, long usualNanos, long operations, boolean growsWithRun, boolean toleratesLag) {
         this.loop = loop;
         this.growsWithRun = growsWithRun;
-        this.mayLag = mayLag;
+        this.toleratesLag = toleratesLag;
         this.beginNanos = loop.now();
-        this.minNanos = Math.max(usualNanos, operations * NANOS_PER_OPERATION);
-        this.endNanos = beginNanos + usualNanos;
+        this.minExtensionNanos = Math.max(usualNanos, operations * NANOS_PER_OPERATION);
+        this.deadlineNanos = beginNanos + usualNanos;
         noteProgress();
     }
 
-    /** Gives slow nodes at least as long again as the run has taken, which a node with exponential backoff needs. */
+    /**
+     * Moves the deadline, if the timeout grows with the run. The nodes get at least as long again as the run has taken
+     * so far, because a node with exponential backoff may wait that long before its next retry.
+     */
     void noteProgress() {
         if (growsWithRun) {
-            endNanos = loop.now() + Math.max(minNanos, loop.now());
+            long runNanos = loop.now(); // a run begins at time 0
+            deadlineNanos = loop.now() + Math.max(minExtensionNanos, runNanos);
         }
     }
 
     boolean isOver() {
-        return loop.now() >= endNanos;
+        return loop.now() >= deadlineNanos;
     }
 
-    /** The time from its beginning to its end. */
+    /** Returns the time from the start of the timeout to its current deadline. */
     long nanos() {
-        return endNanos - beginNanos;
+        return deadlineNanos - beginNanos;
     }
 
-    /** The timeout of the next request. A slow node gets longer and longer, because its inbox may be full. */
+    /**
+     * Returns the timeout for the next single request. If lag is tolerated, that is as long as the bench has already
+     * waited, because a slow node may have a full inbox.
+     */
     long requestMillis(long usualMillis) {
-        return mayLag ? Math.max(usualMillis, TimeUnit.NANOSECONDS.toMillis(loop.now() - beginNanos)) : usualMillis;
+        if (!toleratesLag) {
+            return usualMillis;
+        }
+        long waitedMillis = TimeUnit.NANOSECONDS.toMillis(loop.now() - beginNanos);
+        return Math.max(usualMillis, waitedMillis);
     }
 }

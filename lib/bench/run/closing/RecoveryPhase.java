@@ -20,41 +20,47 @@ import bench.workload.Settings;
 import bench.workload.Workload;
 
 /**
- * Checks that nodes recover, like the liveness phase of TigerBeetle's VOPR. When all faults have ended, it repeats the
- * last failed request of each node, type and key, one at a time. A {@link ProgressProbe} sends each until it is served.
- * The phase ends at the first request that never is. A node that is stuck, but has failed no request, goes unnoticed.
+ * Checks that nodes recover from faults, like the liveness phase of TigerBeetle's VOPR.
  *
- * <p>Versions 1 to 4 have this phase only under {@code --allow-slow}. Whatever depends on {@code isOfOldVersion} is
- * kept for their runs and verdicts.
+ * <p>When all faults have ended, the phase repeats the last failed request of each node, type and key, one at a time. A
+ * {@link ProgressProbe} sends each request until it is served. The phase ends at the first request that is never
+ * served. A node that is stuck, but has failed no request, goes unnoticed.
+ *
+ * <p>Versions 1 to 4 of the simulator have this phase only under {@code --allow-slow}. Whatever depends on {@code
+ * isOldVersion} keeps their runs and verdicts as they were released.
  */
 public final class RecoveryPhase {
 
     /** Twice a lease or a backoff of one minute. Virtual time costs little. */
     private static final long VIRTUAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(120);
 
-    /** In real time, somebody waits for the verdict. */
+    /** Shorter, because in real time somebody waits for the verdict. */
     private static final long REAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-    /** No further request is repeated after this many timeouts, or thousands of slow ones would take hours. */
-    private static final int MAX_TIMEOUTS = 5;
+    /** The phase repeats requests for as long as this many timeouts. Thousands of slow requests would take hours. */
+    private static final int MAX_PHASE_TIMEOUTS = 5;
 
     private final EventLoop loop;
     private final TestOptions options;
     private final Workload workload;
     private final Supplier<RpcClient> clients;
     private final boolean isSimulated;
-    private final boolean isOfOldVersion;
-    private final Map<List<?>, FailedRequest> lastOfType = new LinkedHashMap<>();
-    private final Map<List<?>, FailedRequest> lastOfKey = new LinkedHashMap<>();
+    private final boolean isOldVersion;
+
+    // Collected during the run.
+    private final Map<List<?>, FailedRequest> lastFailureByNodeAndType = new LinkedHashMap<>();
+    private final Map<List<?>, FailedRequest> lastFailureByNodeTypeAndKey = new LinkedHashMap<>();
+
+    // Set when the phase begins.
     private final Deque<FailedRequest> unrepeated = new ArrayDeque<>();
     private History history;
-    private long operations;
+    private long operationCount;
+    private long beginNanos;
+    private long deadlineNanos;
 
-    /** The largest value that any request has written. */
+    /** The largest value that any request has written. Repeated writes use larger values, which are still unused. */
     private long largestValue;
 
-    private long beginNanos;
-    private long limitNanos;
     private Optional<Violation> stuck = Optional.empty();
 
     public RecoveryPhase(
@@ -64,109 +70,127 @@ public final class RecoveryPhase {
         this.workload = workload;
         this.clients = clients;
         this.isSimulated = isSimulated;
-        this.isOfOldVersion = !options.follows(Rule.RECOVERY_PHASE);
+        this.isOldVersion = !options.follows(Rule.RECOVERY_PHASE);
     }
 
+    /** Remembers a request that has failed during the run, unless its error is an answer, such as "no such key". */
     public void note(FailedRequest failed) {
         if (RegisterCall.isNegativeAnswer(failed.end())) {
             return;
         }
-        lastOfType.put(List.of(failed.node(), failed.type()), failed);
-        if (!isOfOldVersion) {
-            workload.keysOf(failed.ask().request())
-                    .forEach(key -> lastOfKey.put(List.of(failed.node(), failed.type(), key), failed));
+        lastFailureByNodeAndType.put(List.of(failed.node(), failed.type()), failed);
+        if (!isOldVersion) {
+            for (Object key : workload.keysOf(failed.ask().request())) {
+                lastFailureByNodeTypeAndKey.put(List.of(failed.node(), failed.type(), key), failed);
+            }
         }
     }
 
+    /** Whether there is a failed request to repeat. */
     boolean hasRequests() {
-        return !lastOfType.isEmpty();
+        return !lastFailureByNodeAndType.isEmpty();
     }
 
-    /** Each node and type comes before the further keys of any, in case the phase reaches its limit. */
-    void run(History ofRun, Runnable next) {
-        history = ofRun;
-        Stream.concat(lastOfType.values().stream(), lastOfKey.values().stream()).distinct().forEach(unrepeated::add);
-        operations = history.invocations().count();
-        largestValue =
-                history.invocations()
-                        .flatMap(op -> workload.accesses(op).stream())
-                        .mapToLong(access -> access.value() instanceof Long value ? value : 0)
-                        .max()
-                        .orElse(0);
+    /** Repeats the failed requests, and then calls {@code next}. */
+    void run(History history, Runnable next) {
+        // One request of each node and type comes before those for further keys, in case the phase runs out of time.
+        Set<FailedRequest> requests = new LinkedHashSet<>(lastFailureByNodeAndType.values());
+        requests.addAll(lastFailureByNodeTypeAndKey.values());
+        unrepeated.addAll(requests);
+
+        this.history = history;
+        operationCount = history.invocations().count();
+        largestValue = largestValueIn(history);
         beginNanos = loop.now();
-        limitNanos = isOfOldVersion ? Long.MAX_VALUE : beginNanos + MAX_TIMEOUTS * newTimeout().nanos();
-        repeatNext(next);
+        deadlineNanos = isOldVersion ? Long.MAX_VALUE : beginNanos + MAX_PHASE_TIMEOUTS * newTimeout().nanos();
+        repeatNextRequest(next);
     }
 
-    private void repeatNext(Runnable next) {
-        if (stuck.isPresent() || unrepeated.isEmpty() || loop.now() >= limitNanos) {
+    private long largestValueIn(History history) {
+        return history.invocations()
+                .flatMap(op -> workload.accesses(op).stream())
+                .mapToLong(access -> access.value() instanceof Long value ? value : 0)
+                .max()
+                .orElse(0);
+    }
+
+    private void repeatNextRequest(Runnable next) {
+        if (stuck.isPresent() || unrepeated.isEmpty() || loop.now() >= deadlineNanos) {
             next.run();
             return;
         }
         FailedRequest failed = unrepeated.remove();
         ProgressTimeout timeout = newTimeout();
-        new ProgressProbe(loop, options, workload, clients.get(), timeout, failed, () -> ++largestValue)
-                .start(last -> {
-                    stuck = last.map(inVain -> violation(failed, inVain, timeout.nanos()));
-                    repeatNext(next);
-                });
+        LongSupplier unusedValues = () -> ++largestValue;
+        ProgressProbe probe = new ProgressProbe(loop, options, workload, clients.get(), timeout, failed, unusedValues);
+        probe.start(lastAttempt -> {
+            stuck = lastAttempt.map(attempt -> violation(failed, attempt, timeout.nanos()));
+            repeatNextRequest(next);
+        });
     }
 
-    /** The request may first have failed lawfully, as in a partition, so the claim quotes the last repetition. */
-    private Violation violation(FailedRequest failed, ProgressProbe.LastTry last, long waitedNanos) {
-        Op first = isOfOldVersion ? failed.end() : onset(failed);
-        boolean isSilent = (isOfOldVersion ? first.error() : last.error()) instanceof OpError.Timeout;
+    /** Starts the timeout for one request. In real time, a long run extends it only if nodes are allowed to lag. */
+    private ProgressTimeout newTimeout() {
+        long usualNanos = isSimulated && !isOldVersion ? VIRTUAL_TIMEOUT_NANOS : REAL_TIMEOUT_NANOS;
+        boolean toleratesLag = options.follows(Rule.TOLERATE_LAG);
+        boolean growsWithRun = isSimulated || toleratesLag;
+        return new ProgressTimeout(loop, usualNanos, operationCount, growsWithRun, toleratesLag);
+    }
+
+    /** Returns the violation for a request that was never served. */
+    private Violation violation(FailedRequest failed, ProgressProbe.LastAttempt last, long waitedNanos) {
+        Op firstFailure = isOldVersion ? failed.end() : firstOfFinalFailures(failed);
+        OpError error = isOldVersion ? firstFailure.error() : last.error();
+        String anomaly =
+                error instanceof OpError.Timeout ? LivenessChecker.NO_ANSWERS : LivenessChecker.FAILED_REQUESTS;
+        List<Op> premises = firstFailure.equals(failed.end()) ? List.of() : List.of(failed.end());
+
+        Violation.Proof proof = describe(failed, last, firstFailure, waitedNanos);
+        return new Violation(anomaly, List.of(), List.of(firstFailure), proof).withPremises(premises).atEnd();
+    }
+
+    /**
+     * Explains that a request was never served. The claim quotes the error of the last attempt, because the request may
+     * first have failed for a good reason, such as a partition.
+     */
+    private static Violation.Proof describe(
+            FailedRequest failed, ProgressProbe.LastAttempt last, Op firstFailure, long waitedNanos) {
+        String subject = last.wasPassedAround() ? "The cluster" : last.node();
         String claim =
                 "%s makes no progress: after %s without a fault, it still fails a request \"%s\"%s."
-                        .formatted(
-                                last.endsRound() ? "The cluster" : last.node(),
-                                Times.seconds(waitedNanos),
-                                failed.type(),
-                                Phrases.because(last.error()));
-        String repetition =
-                "After the run, the bench kept repeating one%s, with no other client."
-                        .formatted(last.endsRound() ? " on each node in turn" : "");
-        return new Violation(
-                        isSilent ? LivenessChecker.NO_ANSWERS : LivenessChecker.FAILED_REQUESTS,
-                        List.of(),
-                        List.of(first),
-                        names -> List.of(claim, "Such a request had failed for " + names.at(first) + ". " + repetition))
-                .withPremises(first.equals(failed.end()) ? List.of() : List.of(failed.end()))
-                .atEnd();
+                        .formatted(subject, Times.seconds(waitedNanos), failed.type(), Phrases.because(last.error()));
+        String where = last.wasPassedAround() ? " on each node in turn" : "";
+        String repetition = "After the run, the bench kept repeating one%s, with no other client.".formatted(where);
+        return names -> List.of(claim, "Such a request had failed for " + names.at(firstFailure) + ". " + repetition);
     }
 
-    /** The first of the node's last operations of this kind that have all failed. It most likely got stuck there. */
-    private Op onset(FailedRequest failed) {
+    /**
+     * Returns the operation at which the node most likely got stuck. If the node's operations of this kind end with an
+     * unbroken series of failures that includes the failed request, that is the first of the series. Otherwise it is
+     * the failed request's own operation.
+     */
+    private Op firstOfFinalFailures(FailedRequest failed) {
         Settings settings = options.settings();
-        List<Op> lastFailures =
+        List<Op> failuresNewestFirst =
                 history.ops().reversed().stream()
                         .filter(op -> op.isClient() && !op.isInvoke() && op.f().equals(failed.end().f()))
                         .filter(op -> settings.nodeOf(op.process()).equals(failed.node()))
                         .takeWhile(op -> op.error() != null && !RegisterCall.isNegativeAnswer(op))
                         .toList();
-        return lastFailures.contains(failed.end()) ? lastFailures.getLast() : failed.end();
+        return failuresNewestFirst.contains(failed.end()) ? failuresNewestFirst.getLast() : failed.end();
     }
 
-    /** In virtual time, a long run gets a longer timeout. In real time, it does so only if nodes may be slow. */
-    private ProgressTimeout newTimeout() {
-        long minNanos = isSimulated && !isOfOldVersion ? VIRTUAL_TIMEOUT_NANOS : REAL_TIMEOUT_NANOS;
-        boolean mayLag = options.follows(Rule.TOLERATE_LAG);
-        boolean growsWithRun = isSimulated || mayLag;
-        return new ProgressTimeout(loop, minNanos, operations, growsWithRun, mayLag);
-    }
-
+    /** Returns the violation for the request that was never served; empty if there is no such request. */
     Optional<Violation> stuck() {
         return stuck;
     }
 
-    /** A note if the phase has reached its limit. */
-    Optional<Finding> shortfall() {
+    /** Returns a note if the phase ran out of time before it had repeated all requests. */
+    Optional<Finding> noteOnUnrepeatedRequests() {
         if (stuck.isPresent() || unrepeated.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(
-                Finding.of(Code.RECOVERY_CUT_SHORT)
-                        .with("left", unrepeated.size())
-                        .with("limit", Times.seconds(limitNanos - beginNanos)));
+        String limit = Times.seconds(deadlineNanos - beginNanos);
+        return Optional.of(Finding.of(Code.RECOVERY_CUT_SHORT).with("left", unrepeated.size()).with("limit", limit));
     }
 }
