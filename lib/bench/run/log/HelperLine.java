@@ -4,82 +4,109 @@ import module java.base;
 import bench.finding.Frame;
 
 /**
- * A line that the helper has logged, such as {@code [uncaught-error 0 2000] node.java:12: … failed: …}. The code and
- * its arguments are stable. The text is only shown. For an ordinary Java program, the simulator logs the code
- * {@code hidden}, with what has become of an exception and its class.
+ * A log line of the helper, which is the library that Java scripts use to be a node. An example:
  *
- * @param place the line of the script; null if the helper names none
+ * <pre>[uncaught-error 0 2000] node.java:12: … failed: …</pre>
+ *
+ * <p>The tag in brackets has a code and its arguments. Those are stable, so the bench bases its decisions on them, and
+ * only shows the text. For an ordinary Java program without the helper, the simulator logs such lines with the code
+ * {@code hidden}, whose arguments are what has become of an exception, and its class.
+ *
+ * @param code such as {@code uncaught-error}
+ * @param arguments the other words of the tag, such as {@code 0} and {@code 2000}
+ * @param place the line of the script, such as {@code node.java:12}; null if the helper names none
+ * @param text the rest of the line
  */
 public record HelperLine(String code, List<String> arguments, String place, String text) {
 
+    /** Each code with its arguments, as a regular expression. */
+    private static final List<String> TAGS =
+            List.of(
+                    "misuse",
+                    "handler",
+                    "blocked",
+                    "exception \\S*", // class
+                    "hidden (?:caught|uncaught|future|periodic) \\S+", // fate, class
+                    "error-reply \\S+ -?\\d+", // sender of the message, error code
+                    "uncaught-error -?\\d{1,18} -?\\d{1,18}", // error code, milliseconds waited
+                    "reply-dropped \\S+ \\d{1,9}"); // client, age of its request in milliseconds
+
+    private static final Pattern TAG = Pattern.compile("\\[(?<tag>" + String.join("|", TAGS) + ")] ");
+    private static final Pattern TAGGED_LINE = Pattern.compile(TAG + "(?:(?<place>\\S+\\.\\w+:\\d+): )?(?<text>.*)");
+
+    /** A line of a script, such as {@code node.java:12}. */
     private static final String PLACE = "\\S+\\.java:\\d+";
 
-    private static final Pattern CODE =
-            Pattern.compile(
-                    "\\[(misuse|handler|blocked|exception \\S*"
-                            + "|hidden (?:caught|uncaught|future|periodic) \\S+"
-                            + "|error-reply \\S+ -?\\d+|uncaught-error -?\\d{1,18} -?\\d{1,18}|reply-dropped \\S+ \\d{1,9})] ");
-    private static final Pattern CODED = Pattern.compile(CODE + "(?:(\\S+\\.\\w+:\\d+): )?(.*)");
-
-    /** Released helpers log no codes. Their sentences no longer change, so each can be given its code. */
-    private static final List<Released> RELEASED =
+    /** Earlier releases of the helper log no tags. Their sentences no longer change, so each can be given its tag. */
+    private static final List<OldSentence> OLD_SENTENCES =
             List.of(
-                    new Released(PLACE + ": mistake: ", "misuse"),
-                    new Released(PLACE + ": the handler of ", "handler"),
-                    new Released(PLACE + ": .* failed: .* has not answered within (-?\\d+) ms", "uncaught-error 0 $1"),
-                    new Released(PLACE + ": .* failed: \\S*RpcError: key does not exist", "uncaught-error 20 0"),
-                    new Released(PLACE + ": .* failed: RpcError: ", "uncaught-error -1 0"),
-                    new Released(PLACE + ": .* failed: ([\\w.$]*)", "exception $1"),
-                    new Released("A message of (\\S+) ends with error (-?\\d+): ", "error-reply $1 $2"),
-                    new Released(
-                            "No reply to (\\S+): its message has no msg_id.*? error (\\d+): ", "error-reply $1 $2"),
-                    new Released(
-                            "No reply: (\\S+) has probably given up, it asked (\\d+) ms ago", "reply-dropped $1 $2"));
+                    new OldSentence(PLACE + ": mistake: ", "misuse"),
+                    new OldSentence(PLACE + ": the handler of ", "handler"),
+                    new OldSentence(
+                            PLACE + ": .* failed: .* has not answered within (?<millis>-?\\d+) ms",
+                            "uncaught-error 0 ${millis}"),
+                    new OldSentence(PLACE + ": .* failed: \\S*RpcError: key does not exist", "uncaught-error 20 0"),
+                    new OldSentence(PLACE + ": .* failed: RpcError: ", "uncaught-error -1 0"),
+                    new OldSentence(PLACE + ": .* failed: (?<class>[\\w.$]*)", "exception ${class}"),
+                    new OldSentence(
+                            "A message of (?<sender>\\S+) ends with error (?<code>-?\\d+): ",
+                            "error-reply ${sender} ${code}"),
+                    new OldSentence(
+                            "No reply to (?<sender>\\S+): its message has no msg_id.*? error (?<code>\\d+): ",
+                            "error-reply ${sender} ${code}"),
+                    new OldSentence(
+                            "No reply: (?<client>\\S+) has probably given up, it asked (?<millis>\\d+) ms ago",
+                            "reply-dropped ${client} ${millis}"));
 
-    private record Released(Pattern sentence, String code) {
+    /** How a line of an earlier helper begins, and its tag, which may refer to the groups of the pattern. */
+    private record OldSentence(Pattern beginning, String tag) {
 
-        Released(String sentence, String code) {
-            this(Pattern.compile(sentence), code);
+        OldSentence(String beginning, String tag) {
+            this(Pattern.compile(beginning), tag);
         }
     }
 
-    /** Empty if the line is not one of the helper's. */
+    /** Parses a line of a log. Returns empty if the line is not one of the helper's. */
     public static Optional<HelperLine> parse(String line) {
-        Matcher coded = CODED.matcher(line.startsWith("[") ? line : withCode(line));
-        if (!coded.matches()) {
+        String tagged = line.startsWith("[") ? line : addTag(line);
+        Matcher parts = TAGGED_LINE.matcher(tagged);
+        if (!parts.matches()) {
             return Optional.empty();
         }
-        List<String> tag = List.of(coded.group(1).split(" "));
-        return Optional.of(new HelperLine(tag.getFirst(), tag.subList(1, tag.size()), coded.group(2), coded.group(3)));
+        List<String> tag = List.of(parts.group("tag").split(" "));
+        List<String> arguments = tag.subList(1, tag.size());
+        return Optional.of(new HelperLine(tag.getFirst(), arguments, parts.group("place"), parts.group("text")));
     }
 
-    private static String withCode(String line) {
-        for (Released released : RELEASED) {
-            Matcher sentence = released.sentence.matcher(line);
-            if (sentence.lookingAt()) {
-                return sentence.replaceFirst("[" + released.code + "] $0");
+    /** Puts the tag before a line of an earlier helper. Returns any other line unchanged. */
+    private static String addTag(String line) {
+        for (OldSentence sentence : OLD_SENTENCES) {
+            Matcher beginning = sentence.beginning().matcher(line);
+            if (beginning.lookingAt()) {
+                return beginning.replaceFirst("[" + sentence.tag() + "] $0");
             }
         }
         return line;
     }
 
-    /** A log as it is quoted to people. */
+    /** Removes all tags from a log, for quoting it to people. */
     public static String withoutCodes(String log) {
-        return CODE.matcher(log).replaceAll("");
+        return TAG.matcher(log).replaceAll("");
     }
 
+    /** Returns the place as a stack of one frame, or an empty stack if the line names no place in the program. */
     List<Frame> stack() {
         return place == null ? List.of() : SourceLocation.stackIn(place);
     }
 
-    /** Takes its text apart with a pattern that matches any text. */
+    /** Splits the text into the groups of a pattern, which must match any text. */
     MatchResult parts(Pattern pattern) {
         Matcher parts = pattern.matcher(text);
         parts.matches();
         return parts;
     }
 
-    /** The line without its code. */
+    /** Returns the line without its tag. */
     public String sentence() {
         return place == null ? text : place + ": " + text;
     }

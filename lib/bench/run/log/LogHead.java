@@ -5,21 +5,34 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.Thrown;
 
-/** Keeps the first lines that the nodes of a run log, for a run that is not stored. */
+/** Keeps the first lines that the nodes of a run log in memory, for a run that has no log files. */
 public final class LogHead implements Journal {
 
-    /** Bounds the memory that a node can fill by logging. */
+    /** Bounds the memory that the nodes can fill by logging. */
     private static final int MAX_CHARACTERS = 2_000_000;
 
     private final List<Event.Log> lines = new ArrayList<>();
-    private long characters;
+    private long loggedCharacters;
+
+    private record NodeException(String node, Supplier<Thrown> thrown) {
+
+        boolean isRpcError() {
+            return thrown.get().isRpcError();
+        }
+
+        String describe() {
+            Thrown exception = thrown.get();
+            String place = exception.place().isEmpty() ? "" : " at " + exception.place();
+            return node + " had an exception" + place + ": " + exception.text();
+        }
+    }
 
     @Override
     public void record(long nanos, Event event) {
-        if (event instanceof Event.Log line) {
-            characters += line.line().length() + 1;
-            if (characters <= MAX_CHARACTERS) {
-                lines.add(line);
+        if (event instanceof Event.Log log) {
+            loggedCharacters += log.line().length() + 1; // with the line break
+            if (loggedCharacters <= MAX_CHARACTERS) {
+                lines.add(log);
             }
         }
     }
@@ -29,22 +42,26 @@ public final class LogHead implements Journal {
     }
 
     /**
-     * Describes the first exception, as in {@code n0 had an exception at node.java:12: …}. Faults cause timeouts and
-     * error replies in correct nodes too, so any other exception comes before those.
+     * Describes the first exception, as in {@code n0 had an exception at node.java:12: …}. A timeout or an error reply
+     * is chosen only if there is no other exception, because faults cause those in correct nodes, too.
      */
     public Optional<String> firstException() {
-        LogReader reader = new LogReader();
-        List<Map.Entry<String, Supplier<Thrown>>> found = new ArrayList<>();
-        for (Event.Log line : lines) {
-            reader.read(0, line, _ -> {}).ifPresent(thrown -> found.add(Map.entry(line.node(), thrown)));
+        List<NodeException> exceptions = readExceptions();
+        for (NodeException exception : exceptions) {
+            if (!exception.isRpcError()) {
+                return Optional.of(exception.describe());
+            }
         }
-        return found.stream()
-                .min(Comparator.comparing(each -> each.getValue().get().isRpcError()))
-                .map(first -> describe(first.getKey(), first.getValue().get()));
+        return exceptions.isEmpty() ? Optional.empty() : Optional.of(exceptions.getFirst().describe());
     }
 
-    private static String describe(String node, Thrown thrown) {
-        String place = thrown.place().isEmpty() ? "" : " at " + thrown.place();
-        return node + " had an exception" + place + ": " + thrown.text();
+    private List<NodeException> readExceptions() {
+        LogReader reader = new LogReader();
+        List<NodeException> exceptions = new ArrayList<>();
+        for (Event.Log log : lines) {
+            Optional<Supplier<Thrown>> thrown = reader.read(/* nanos= */ 0, log, _ -> {});
+            thrown.ifPresent(found -> exceptions.add(new NodeException(log.node(), found)));
+        }
+        return exceptions;
     }
 }

@@ -6,131 +6,166 @@ import bench.history.Thrown;
 import bench.history.Thrown.Fate;
 
 /**
- * Gives the exception that a line of a log tells of. In the bench's JVM, the event has it. For processes, earlier
- * helpers and stored runs, this is the one place that reads it from the text.
+ * Reads the log lines of all nodes of a run, and returns the exceptions that they report.
+ *
+ * <p>For a node that runs in-process, the log event already carries the exception. For processes, earlier helpers and
+ * stored runs, there is only text: either a {@link HelperLine}, or whatever the node's language prints, which {@link
+ * LoggedExceptions} recognizes. This class is the one place that turns such text into a {@link Thrown}.
  */
 public final class LogReader {
 
-    /** Maelstrom's libraries log each message like this. That is most of a log, and the journal has the messages. */
+    /**
+     * How Maelstrom's libraries begin the copy of a message: an optional timestamp, a word such as "Received", and the
+     * JSON. Such copies are most of a log, and can be skipped, because the journal has the messages.
+     */
     public static final Pattern COPIED_MESSAGE = Pattern.compile("[\\d/:. ]*+(?:Received|Sent|Sending) \\{");
 
-    /** What Python, Java, Rust, Ruby and OCaml print when an exception ends a thread, or a task of asyncio. */
+    /** What the runtimes print when an exception ends a thread or a task. */
     private static final Pattern THREAD_ENDS =
             Pattern.compile(
-                    "Exception in thread |thread '.*' .*panicked at |terminated with exception|killed on uncaught exception"
-                            + "|future: <Task finished ");
+                    "Exception in thread " // Java and Python
+                            + "|thread '.*' .*panicked at " // Rust
+                            + "|terminated with exception" // Ruby
+                            + "|killed on uncaught exception" // OCaml
+                            + "|future: <Task finished "); // Python's asyncio
 
-    /** The class of a Java exception that has ended a thread, begins a line, or is named with its package. */
+    private static final String UNCAUGHT_PREFIX = "^Exception in thread \".*?\" ";
+
+    /** The start of a line, or of a word that is {@code RpcError} or begins with a package, such as {@code java.}. */
+    private static final String CLASS_POSITION = "(?:^|(?<=\\s)(?=\\w+\\.|RpcError))";
+
+    private static final String ENDS_LIKE_EXCEPTION = "(?=[\\w.$]+\\w(?:Exception|Error)\\b)";
+
+    /** Finds the class of a Java exception that has ended a thread, begins a line, or is named with its package. */
     private static final Pattern JAVA_CLASS =
             Pattern.compile(
-                    "(?:^Exception in thread \".*?\" "
-                            + "|(?:^|(?<=\\s)(?=\\w+\\.|RpcError))(?=[\\w.$]+\\w(?:Exception|Error)\\b))([\\w.$]+)");
+                    "(?:" + UNCAUGHT_PREFIX + "|" + CLASS_POSITION + ENDS_LIKE_EXCEPTION + ")(?<class>[\\w.$]+)");
 
-    /** It matches any text. */
+    /** Splits a text of the helper such as {@code {"type":"read"} failed: Oops}. Matches any text. */
     private static final Pattern FAILURE = Pattern.compile("(?:(?<task>\\{.*?}|.*?) failed: )?(?<exception>.*)");
 
-    private final Map<String, LoggedExceptions> exceptions = new HashMap<>();
-    private final Map<String, StackTraces> traces = new HashMap<>();
+    private static final long NEVER = -1;
 
-    /** By node, when a recorded exception ended a thread. The stack trace that follows is no further one. */
+    private final Map<String, LoggedExceptions> recognizersByNode = new HashMap<>();
+    private final Map<String, StackTraces> tracesByNode = new HashMap<>();
+
+    /**
+     * By node, when an exception that came with its event has ended a thread. The stack trace that the node prints at
+     * that time belongs to the same exception, and must not be reported again.
+     */
     private final Map<String, Long> threadEndNanos = new HashMap<>();
 
     /**
-     * Takes the next line of any node. Most languages print the frames of an exception below it, so the result has
-     * those that have been read by the time that it is asked.
+     * Takes the next line of any node, and returns the exception that it reports, if any.
      *
-     * @param remarks gets each line of the helper that tells of no exception
+     * <p>Most languages print the frames of an exception on later lines. So the result is a supplier, whose exception
+     * has all frames that have been read by the time it is called.
+     *
+     * @param remarks gets each line of the helper that reports no exception
      */
     public Optional<Supplier<Thrown>> read(long nanos, Event.Log log, Consumer<HelperLine> remarks) {
         if (COPIED_MESSAGE.matcher(log.line()).lookingAt()) {
             return Optional.empty();
         }
-        Optional<String> text = exceptions.computeIfAbsent(log.node(), _ -> new LoggedExceptions()).next(log.line());
-        StackTraces trace = traces.computeIfAbsent(log.node(), _ -> new StackTraces());
-        if (log.thrown().orElse(null) instanceof Thrown recorded) {
-            threadEndNanos.put(log.node(), recorded.fate() == Fate.ENDED_THREAD ? nanos : -1);
+        // The recognizer has state, so it must see each line, also if its result is not needed.
+        LoggedExceptions recognizer = recognizersByNode.computeIfAbsent(log.node(), _ -> new LoggedExceptions());
+        Optional<String> printedText = recognizer.next(log.line());
+
+        if (log.thrown().isPresent()) {
+            Thrown recorded = log.thrown().get();
+            threadEndNanos.put(log.node(), recorded.fate() == Fate.ENDED_THREAD ? nanos : NEVER);
             return Optional.of(() -> recorded);
-        } else if (HelperLine.parse(log.line()).orElse(null) instanceof HelperLine line) {
-            if (exceptionIn(line).orElse(null) instanceof Thrown logged) {
-                return Optional.of(() -> logged);
-            }
-            remarks.accept(line);
-        } else if (text.isPresent()) {
-            List<String> lines = new ArrayList<>();
-            trace.collect(text.get(), log.line(), lines::add);
-            if (!threadEndNanos.remove(log.node(), nanos)) {
-                return Optional.of(() -> printed(text.get(), String.join("\n", lines)));
-            }
-        } else {
-            trace.next(log.line());
         }
-        return Optional.empty();
+
+        Optional<HelperLine> helperLine = HelperLine.parse(log.line());
+        if (helperLine.isPresent()) {
+            return readHelperLine(helperLine.get(), remarks);
+        }
+
+        StackTraces traces = tracesByNode.computeIfAbsent(log.node(), _ -> new StackTraces());
+        if (printedText.isEmpty()) {
+            traces.next(log.line());
+            return Optional.empty();
+        }
+        String text = printedText.get();
+        List<String> trace = new ArrayList<>();
+        traces.collect(text, log.line(), trace::add);
+        boolean isAlreadyReported = threadEndNanos.remove(log.node(), nanos);
+        return isAlreadyReported ? Optional.empty() : Optional.of(() -> printedException(text, trace));
+    }
+
+    private static Optional<Supplier<Thrown>> readHelperLine(HelperLine line, Consumer<HelperLine> remarks) {
+        Optional<Thrown> exception = exceptionIn(line);
+        if (exception.isEmpty()) {
+            remarks.accept(line);
+            return Optional.empty();
+        }
+        return Optional.of(exception::get);
+    }
+
+    private static Thrown printedException(String text, List<String> traceLines) {
+        String trace = String.join("\n", traceLines);
+        Fate fate = THREAD_ENDS.matcher(trace).find() ? Fate.ENDED_THREAD : Fate.PRINTED;
+        return new Thrown(fate, /* type= */ "", text, SourceLocation.stackIn(trace));
     }
 
     /**
-     * Takes the next line of a Java node, and also reports an exception that it only mentions, without a stack trace.
-     * One that the helper has not logged gets its class and no frames, so it is the same in a process and in this JVM.
+     * Takes the next line of a Java node, and returns the exception that it reports, even if the line only mentions the
+     * exception, without a stack trace. An exception that the node has printed itself gets its class but no frames, so
+     * that the result is the same whether the node runs in-process or as a separate process.
      */
     public Optional<Thrown> readJava(long nanos, Event.Log log) {
-        Optional<Thrown> traced = read(nanos, log, _ -> {}).map(Supplier::get);
-        Optional<Thrown> logged = exceptionIn(log);
-        if (logged.isPresent() || HelperLine.parse(log.line()).isPresent()) {
-            return logged;
+        Optional<Thrown> recognized = read(nanos, log, _ -> {}).map(Supplier::get);
+        Optional<Thrown> loggedForNode = exceptionIn(log);
+        if (loggedForNode.isPresent() || HelperLine.parse(log.line()).isPresent()) {
+            return loggedForNode;
         }
-        String text = traced.isPresent() && log.thrown().isEmpty() ? traced.get().text() : log.line();
-        Matcher named = JAVA_CLASS.matcher(text);
-        if (!text.startsWith("\t") && named.find()) {
-            return Optional.of(new Thrown(Fate.PRINTED, named.group(1), text, List.of()));
+
+        boolean isRecognizedInText = recognized.isPresent() && log.thrown().isEmpty();
+        String text = isRecognizedInText ? recognized.get().text() : log.line();
+        boolean isFrame = text.startsWith("\t");
+        Matcher className = JAVA_CLASS.matcher(text);
+        if (!isFrame && className.find()) {
+            return Optional.of(new Thrown(Fate.PRINTED, className.group("class"), text, List.of()));
         }
-        return traced.map(_ -> new Thrown(Fate.PRINTED, text.split("[: ]", 2)[0], text, List.of()));
+        if (recognized.isEmpty()) {
+            return Optional.empty();
+        }
+        String firstWord = text.split("[: ]", 2)[0];
+        return Optional.of(new Thrown(Fate.PRINTED, firstWord, text, List.of()));
     }
 
-    /** The exception that the helper or the simulator has logged in this one line. */
+    /** Returns the exception that the helper or the simulator has logged in this one line, if any. */
     public static Optional<Thrown> exceptionIn(Event.Log log) {
-        return log.thrown()
-                .filter(thrown -> thrown.fate() != Fate.ENDED_THREAD)
-                .or(() -> HelperLine.parse(log.line()).flatMap(LogReader::exceptionIn));
+        if (log.thrown().isPresent() && log.thrown().get().fate() != Fate.ENDED_THREAD) {
+            return log.thrown();
+        }
+        return HelperLine.parse(log.line()).flatMap(LogReader::exceptionIn);
     }
 
     private static Optional<Thrown> exceptionIn(HelperLine line) {
-        List<String> args = line.arguments();
-        MatchResult text = line.parts(FAILURE);
-        String work = Objects.requireNonNullElse(text.group("task"), "");
-        return Optional.ofNullable(
-                switch (line.code()) {
-                    case "hidden" ->
-                            new Thrown(
-                                    Fate.valueOf(args.getFirst().toUpperCase(Locale.ROOT)),
-                                    args.getLast(),
-                                    line.text(),
-                                    line.stack());
-                    case "exception" ->
-                            new Thrown(
-                                    Fate.ENDED_WORK,
-                                    String.join("", args),
-                                    text.group("exception"),
-                                    line.stack(),
-                                    work,
-                                    Optional.empty());
-                    case "uncaught-error" ->
-                            new Thrown(
-                                    Fate.ENDED_WORK,
-                                    "",
-                                    text.group("exception"),
-                                    line.stack(),
-                                    work,
-                                    Optional.of(
-                                            new Thrown.RpcError(
-                                                    Long.parseLong(args.getFirst()), Long.parseLong(args.getLast()))));
-                    default -> null;
-                });
-    }
+        MatchResult failure = line.parts(FAILURE);
+        String work = Objects.requireNonNullElse(failure.group("task"), "");
+        String text = failure.group("exception");
+        List<String> arguments = line.arguments();
 
-    private static Thrown printed(String text, String trace) {
-        return new Thrown(
-                THREAD_ENDS.matcher(trace).find() ? Fate.ENDED_THREAD : Fate.PRINTED,
-                "",
-                text,
-                SourceLocation.stackIn(trace));
+        return switch (line.code()) {
+            case "hidden" -> {
+                Fate fate = Fate.valueOf(arguments.getFirst().toUpperCase(Locale.ROOT));
+                String type = arguments.getLast();
+                yield Optional.of(new Thrown(fate, type, line.text(), line.stack()));
+            }
+            case "exception" -> {
+                String type = String.join("", arguments); // there is at most one
+                yield Optional.of(new Thrown(Fate.ENDED_WORK, type, text, line.stack(), work, Optional.empty()));
+            }
+            case "uncaught-error" -> {
+                long errorCode = Long.parseLong(arguments.getFirst());
+                long waitedMillis = Long.parseLong(arguments.getLast());
+                Optional<Thrown.RpcError> error = Optional.of(new Thrown.RpcError(errorCode, waitedMillis));
+                yield Optional.of(new Thrown(Fate.ENDED_WORK, /* type= */ "", text, line.stack(), work, error));
+            }
+            default -> Optional.empty();
+        };
     }
 }

@@ -3,174 +3,194 @@ package bench.run.log;
 import module java.base;
 
 /**
- * Finds what went wrong in the log of one node: exceptions, as the usual languages print them, and the reports of race
- * detectors and sanitizers. A node that lives on after it says only there what happened.
+ * Recognizes exceptions in the log of one node, as the usual languages print them, and the reports of race detectors
+ * and sanitizers. If the node survives such an error, its log is the only evidence.
+ *
+ * <p>The log is read line by line, and an exception is often recognized only at a later line than its own. In Java, for
+ * example, a line is known to be an exception when the next line is a stack frame.
  */
 public final class LoggedExceptions {
 
-    static final String PYTHON = "Traceback (most recent call last):";
+    /** The line before Python's frames. The exception follows them, as the first line that is not indented. */
+    static final String PYTHON_TRACEBACK = "Traceback (most recent call last):";
 
-    /** What stands before each line of the exceptions in a Python group, which asyncio's TaskGroup raises. */
-    private static final Pattern GROUP_MARGIN = Pattern.compile("^ {2,}\\| ");
+    /** The margin before each line of a Python exception group, which asyncio's TaskGroup raises. */
+    private static final Pattern PYTHON_GROUP_MARGIN = Pattern.compile("^ {2,}\\| ");
 
-    /** A place below the exception, as Java, JavaScript, C# and Tcl print it. */
-    private static final Pattern PLACE = Pattern.compile("\\s+at \\S.*| {4}while executing");
+    /** A stack frame below an exception, as Java, JavaScript and C# print it, or Tcl's line in that position. */
+    private static final Pattern FRAME = Pattern.compile("\\s+at \\S.*| {4}while executing");
 
-    /** How the text of an exception begins in those languages. */
-    private static final Pattern CLASS =
+    /** How an exception begins in those languages, such as {@code java.lang.IllegalStateException: }. */
+    private static final Pattern EXCEPTION_CLASS =
             Pattern.compile("(?:Exception in thread \".*\" )?[\\w.$]*(?:Exception|Error)(?:: |$)");
 
-    /** What Racket prints above its places. Details may stand before it, and are indented, too. */
-    private static final String RACKET = "context...:";
+    /** The line before Racket's frames. Indented details may stand between the exception and this line. */
+    private static final String RACKET_CONTEXT = "context...:";
+
+    /** Rust's panic. If this line ends with a colon, the reason follows on the next line. */
+    private static final Pattern RUST_PANIC = Pattern.compile("thread '.*'(?: \\(\\d+\\))? panicked at .*");
 
     /**
-     * What Go, Ruby, Elixir, OCaml, Crystal, Guile, PHP and Lua print, such as {@code node.rb:7:in `add': no such
-     * key (KeyError)}, and the sanitizers of C, C++ and Rust. A leak is none: a node is killed before it can give
-     * anything back.
+     * Errors that can be recognized from a single line, such as {@code node.rb:7:in `add': no such key (KeyError)}. A
+     * sanitizer's report of a memory leak does not count, because a node is killed before it can free its memory.
      */
-    private static final Pattern IN_ONE_LINE =
+    private static final Pattern ONE_LINE_ERROR =
             Pattern.compile(
-                    "(?:panic|fatal error): .*"
-                            + "|\\S+:\\d+:in .*: .* \\(\\w\\S*\\)"
-                            + "|\\*\\* \\([A-Z][\\w.]*\\) .*"
-                            + "|Thread \\d+ killed on uncaught exception .*"
-                            + "|Unhandled exception in spawn: .*"
-                            + "|In procedure \\S+: .+"
+                    "(?:panic|fatal error): .*" // Go
+                            + "|\\S+:\\d+:in .*: .* \\(\\w\\S*\\)" // Ruby
+                            + "|\\*\\* \\([A-Z][\\w.]*\\) .*" // Elixir
+                            + "|Thread \\d+ killed on uncaught exception .*" // OCaml
+                            + "|Unhandled exception in spawn: .*" // Crystal
+                            + "|In procedure \\S+: .+" // Guile
                             + "|PHP (?:Warning|Fatal error): .*"
-                            + "|(?:\\S*lua\\S*: )?\\S+\\.lua:\\d+: .*"
-                            + "|\\S+:\\d+:\\d+: runtime error: .*"
-                            + "|SUMMARY: (?!Undefined)\\w+Sanitizer: (?!.* leaked ).*");
+                            + "|(?:\\S*lua\\S*: )?\\S+\\.lua:\\d+: .*" // Lua
+                            + "|\\S+:\\d+:\\d+: runtime error: .*" // UndefinedBehaviorSanitizer
+                            + "|SUMMARY: (?!Undefined)\\w+Sanitizer: (?!.* leaked ).*"); // other sanitizers
 
-    /** Of Perl's lines only the usual errors count, because all that a program warns of ends as they do. */
-    private static final Pattern PERL =
+    /** Perl's usual errors. Its "at FILE line N" is not enough, because a program's own warnings end like that, too. */
+    private static final Pattern PERL_ERROR =
             Pattern.compile(
                     ".*(?:Use of uninitialized value|Can't (?:locate|call|use) "
                             + "|Undefined subroutine|Not an? \\w+ reference|Illegal division by zero|malformed JSON)"
                             + ".* at \\S+ line \\d+.*");
 
-    /** What a Go program says that has recovered from a panic, in words of its own around the runtime's. */
-    private static final Pattern RECOVERED =
+    /** What a Go program logs after it has recovered from a panic: the runtime's message inside a text of its own. */
+    private static final Pattern RECOVERED_PANIC =
             Pattern.compile(
                     "[^{]*(?:\\bruntime error: "
-                            + "|\\bassignment to entry in nil map|\\binterface conversion: |\\b(?:send on|close of) closed channel"
+                            + "|\\bassignment to entry in nil map"
+                            + "|\\binterface conversion: "
+                            + "|\\b(?:send on|close of) closed channel"
                             + "|(?i:\\bpanic\\b.*\\brecovered\\b|\\brecovered\\b.*\\bpanic\\b)).*");
 
-    /** Each such line has one of these before any JSON. The pattern is slow on the messages that Go's library logs. */
-    private static final List<String> RECOVERY_WORDS =
+    /**
+     * A line about a recovered panic has one of these before any JSON. They are a quick test, because {@link
+     * #RECOVERED_PANIC} is slow on the messages that Go's library logs.
+     */
+    private static final List<String> RECOVERED_PANIC_WORDS =
             List.of("runtime error", "nil map", "interface conversion", "closed channel", "recovered", "panic");
 
-    private static final Pattern TIME = Pattern.compile("^\\d{4}[/-]\\d\\d[/-]\\d\\d[T ][\\d:.,]+Z? +");
+    /** A timestamp at the start of a line, such as {@code 2024/05/17 12:30:45}. */
+    private static final Pattern TIMESTAMP = Pattern.compile("^\\d{4}[/-]\\d\\d[/-]\\d\\d[T ][\\d:.,]+Z? +");
 
-    /** Rust names the place first, and the reason on the next line. */
-    private static final Pattern RUST = Pattern.compile("thread '.*'(?: \\(\\d+\\))? panicked at .*");
-
-    private static final String GO_RACE = "WARNING: DATA RACE";
-    private static final String END_OF_RACE = "==================";
-    private static final Pattern ACCESS = Pattern.compile("(?i)(?:previous )?(?:\\w+ )?(?:read|write) at 0x.*");
-
-    /** A line of the program itself, and not of Go's library. */
-    private static final Pattern GO_PLACE =
-            Pattern.compile(
-                    "\\s+(?!\\S*/src/(?:runtime|internal|sync|reflect)/)" + "\\S*?([^/\\s]+\\.go:\\d+) \\+0x.*");
-
-    /** Valgrind, which names the place later. */
-    private static final Pattern VALGRIND =
-            Pattern.compile(
-                    "==\\d+== ((?:Invalid |Possible data race " + "|Conditional jump |Use of uninitialised ).*)");
-
-    private static final Pattern VALGRIND_GOES_ON = Pattern.compile("==\\d+== .*\\S.*");
-    private static final Pattern C_PLACE = Pattern.compile("==\\d+== +(?:at|by) 0x\\w+: .* \\((\\S+:\\d+)\\)");
-
-    /** An exception is named in the first few words. On long lines, the patterns above take milliseconds. */
+    /** An exception is named in the first few words of a line. On long lines, the patterns take milliseconds. */
     private static final int MAX_CHARACTERS = 1_000;
 
-    private String previous = "";
-    private String last = "";
+    private String lastLine = "";
+    private String secondLastLine = "";
+    private String lastUnindentedLine = "";
 
-    /** The last line that was not indented. */
-    private String heading = "";
+    /** The first line of an exception whose message may have several lines. Empty again after its first frame. */
+    private String exceptionStart = "";
 
-    /** Where the text of an exception began that may have several lines; empty after its first frame. */
-    private String firstLine = "";
+    private boolean isInPythonTraceback;
 
-    private boolean inTraceback;
+    /** The report of a tool that has begun and is not yet complete. */
+    private Optional<ToolReport> openReport = Optional.empty();
 
-    /** What a tool has begun to report; null if none has. */
-    private String report;
-
-    private boolean wantsPlace;
-    private final Set<String> places = new LinkedHashSet<>();
-
-    /** Takes the next line of the log, and returns the exception that it ends or explains, if any. */
-    public Optional<String> next(String whole) {
-        String line = whole.substring(0, Math.min(whole.length(), MAX_CHARACTERS));
-        Optional<String> exception = exceptionAt(GROUP_MARGIN.matcher(line).replaceFirst(""));
-        previous = last;
-        last = line;
-        heading = line.startsWith(" ") ? heading : line;
-        firstLine = PLACE.matcher(line).matches() ? "" : CLASS.matcher(line).lookingAt() ? line : firstLine;
+    /** Takes the next line of the log. Returns the text of an exception if this line reveals one. */
+    public Optional<String> next(String wholeLine) {
+        String line = wholeLine.substring(0, Math.min(wholeLine.length(), MAX_CHARACTERS));
+        Optional<String> exception = recognize(PYTHON_GROUP_MARGIN.matcher(line).replaceFirst(""));
+        remember(line);
         return exception;
     }
 
-    private Optional<String> exceptionAt(String line) {
-        if (inTraceback) {
-            inTraceback = line.isBlank() || Character.isWhitespace(line.charAt(0));
-            return inTraceback ? Optional.empty() : Optional.of(line);
-        } else if (report != null) {
-            return reported(line);
-        } else if (RUST.matcher(last).matches() && last.endsWith(":")) {
-            return Optional.of(last + " " + line);
+    private void remember(String line) {
+        secondLastLine = lastLine;
+        lastLine = line;
+        if (!line.startsWith(" ")) {
+            lastUnindentedLine = line;
         }
-        inTraceback = line.equals(PYTHON);
-        Matcher valgrind = VALGRIND.matcher(line);
-        if (valgrind.matches() || line.equals(GO_RACE)) {
-            report = valgrind.matches() ? valgrind.group(1).replaceFirst(" at 0x.*", "") : line;
-            wantsPlace = valgrind.matches();
-            places.clear();
+        if (FRAME.matcher(line).matches()) {
+            exceptionStart = "";
+        } else if (EXCEPTION_CLASS.matcher(line).lookingAt()) {
+            exceptionStart = line;
+        }
+    }
+
+    private Optional<String> recognize(String line) {
+        // The line may continue something that an earlier line has begun.
+        if (isInPythonTraceback) {
+            return continuePythonTraceback(line);
+        }
+        if (openReport.isPresent()) {
+            return continueReport(line);
+        }
+        if (RUST_PANIC.matcher(lastLine).matches() && lastLine.endsWith(":")) {
+            return Optional.of(lastLine + " " + line);
+        }
+
+        // It may begin something that a later line completes.
+        isInPythonTraceback = line.equals(PYTHON_TRACEBACK);
+        openReport = ToolReport.beginningAt(line);
+        if (isInPythonTraceback || openReport.isPresent()) {
             return Optional.empty();
         }
-        if (PLACE.matcher(line).matches()) {
-            return Optional.of(last).filter(this::isNew).map(end -> firstLine.isEmpty() ? end : firstLine);
-        } else if (line.strip().equals(RACKET)) {
-            return Optional.of(heading);
+
+        // It may show that an earlier line was an exception, or be an exception itself.
+        if (FRAME.matcher(line).matches()) {
+            return exceptionAboveFrame();
         }
-        return IN_ONE_LINE.matcher(line).matches()
-                        || RUST.matcher(line).matches() && !line.endsWith(":")
-                        || line.contains(" line ") && PERL.matcher(line).matches()
-                ? Optional.of(line)
-                : recovered(line);
+        if (line.strip().equals(RACKET_CONTEXT)) {
+            return Optional.of(lastUnindentedLine);
+        }
+        return isOneLineError(line) ? Optional.of(line) : recoveredPanicIn(line);
     }
 
-    private static Optional<String> recovered(String line) {
-        String words = line.substring(0, (line + '{').indexOf('{')).toLowerCase(Locale.ROOT);
-        return RECOVERY_WORDS.stream().noneMatch(words::contains)
-                ? Optional.empty()
-                : Optional.of(TIME.matcher(line).replaceFirst("")).filter(text -> RECOVERED.matcher(text).matches());
-    }
-
-    /** Adds the places to a report. It ends with the first one, or if it is of a race in Go, after those of both. */
-    private Optional<String> reported(String line) {
-        boolean isGo = report.equals(GO_RACE);
-        Matcher place = (isGo ? GO_PLACE : C_PLACE).matcher(line);
-        if (isGo && ACCESS.matcher(line).matches()) {
-            wantsPlace = true;
-        } else if (wantsPlace && place.matches()) {
-            places.add(place.group(1));
-            wantsPlace = false;
-        }
-        if (isGo ? !line.equals(END_OF_RACE) : wantsPlace && VALGRIND_GOES_ON.matcher(line).matches()) {
+    private Optional<String> continuePythonTraceback(String line) {
+        if (line.isBlank() || isIndented(line)) {
             return Optional.empty();
         }
-        String whole = report + (places.isEmpty() ? "" : " (" + String.join(" and ", places) + ")");
-        report = null;
-        return Optional.of(whole);
+        isInPythonTraceback = false;
+        return Optional.of(line);
     }
 
-    /** Whether the last line begins a stack trace and says something that the line before it has not said. */
-    private boolean isNew(String exception) {
-        return !exception.isBlank()
-                && !Character.isWhitespace(exception.charAt(0))
-                && !exception.startsWith("Caused by: ")
-                && !previous.endsWith(exception);
+    private Optional<String> continueReport(String line) {
+        Optional<String> completed = openReport.orElseThrow().next(line);
+        if (completed.isPresent()) {
+            openReport = Optional.empty();
+        }
+        return completed;
+    }
+
+    /** Returns the exception that the current frame belongs to, if this is the first frame of a new exception. */
+    private Optional<String> exceptionAboveFrame() {
+        if (lastLine.isBlank() || isIndented(lastLine)) {
+            return Optional.empty();
+        }
+        boolean isCause = lastLine.startsWith("Caused by: ");
+        boolean repeatsEarlierLine = secondLastLine.endsWith(lastLine);
+        if (isCause || repeatsEarlierLine) {
+            return Optional.empty();
+        }
+        return Optional.of(exceptionStart.isEmpty() ? lastLine : exceptionStart);
+    }
+
+    private static boolean isOneLineError(String line) {
+        return ONE_LINE_ERROR.matcher(line).matches() || isRustPanicWithReason(line) || isPerlError(line);
+    }
+
+    private static boolean isRustPanicWithReason(String line) {
+        return RUST_PANIC.matcher(line).matches() && !line.endsWith(":");
+    }
+
+    private static boolean isPerlError(String line) {
+        return line.contains(" line ") && PERL_ERROR.matcher(line).matches(); // the quick test comes first
+    }
+
+    /** Returns the line without its timestamp, if it says that a Go program has recovered from a panic. */
+    private static Optional<String> recoveredPanicIn(String line) {
+        int jsonStart = line.indexOf('{');
+        String beforeJson = jsonStart < 0 ? line : line.substring(0, jsonStart);
+        if (RECOVERED_PANIC_WORDS.stream().noneMatch(beforeJson.toLowerCase(Locale.ROOT)::contains)) {
+            return Optional.empty();
+        }
+        String text = TIMESTAMP.matcher(line).replaceFirst("");
+        return RECOVERED_PANIC.matcher(text).matches() ? Optional.of(text) : Optional.empty();
+    }
+
+    static boolean isIndented(String line) {
+        return !line.isEmpty() && Character.isWhitespace(line.charAt(0));
     }
 }

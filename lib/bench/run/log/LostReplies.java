@@ -11,56 +11,74 @@ import bench.net.DeliveryCost;
 import bench.net.Header;
 
 /**
- * Decides whether an exception has cost a client its reply. A handler or a timer may work for many clients, as in a
- * batch, so it may have cost any request that was waiting, unless its recorded task shows that the node has recovered.
- * Both the verdict ({@code HandlerChecker}) and the primary error ({@code CauseRanker}) rely on this decision.
+ * Decides whether an exception in a node is the reason why a client's request has failed. Both the verdict ({@code
+ * HandlerChecker}) and the choice of the primary error ({@code CauseRanker}) rely on this decision.
+ *
+ * <p>A handler or a timer may work for many clients, as in a batch. So an exception may be to blame for any request
+ * that was waiting when it was thrown, unless the node has demonstrably recovered.
+ *
+ * <p>The evidence is the {@link Attribution} of each message and log line. Its <i>cause</i> is what has just woken the
+ * node, and its <i>task</i> is what had started the running handler. Both are usually the arrival of a message. If a
+ * handler of a client's request waits for a peer, and throws when it gets the reply, then the cause of the exception is
+ * the peer's reply, and its task is the client's request.
  */
 public final class LostReplies implements Journal {
 
-    private static final int CRASH = 13;
+    /** Maelstrom's error code "crash", with which libraries answer a request whose handler has thrown. */
+    private static final int CRASH_CODE = 13;
 
-    /** Reading the clock takes a process a little virtual time, but less than any message takes. */
+    /**
+     * Events that are less far apart belong to the same turn of a node. Reading the clock takes a process a little
+     * virtual time, but less than any message takes.
+     */
     private static final long TURN_NANOS = DeliveryCost.NORMAL_NANOS;
 
-    /** A process logs on another pipe than it replies on, so its line may be read a little after the reply. */
+    /** A process logs on another pipe than it replies on, so its line may be read this much later than the reply. */
     private static final long LOG_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-    /** By client, the oldest first. */
-    private final SequencedMap<String, Request> waiting = new LinkedHashMap<>();
+    /** The requests that have not ended yet, the oldest first. */
+    private final SequencedMap<String, Request> waitingByClient = new LinkedHashMap<>();
 
-    private final Map<Cause, Request> byArrival = new HashMap<>();
+    /** All requests, by the arrival of each message that their clients have sent. */
+    private final Map<Cause, Request> requestsByArrival = new HashMap<>();
 
-    /** By the index of their ends in the history. */
-    private final Map<Integer, Request> failed = new LinkedHashMap<>();
+    /** The failed requests, by the index in the history of the operation's end. */
+    private final Map<Integer, Request> failedByIndex = new LinkedHashMap<>();
 
-    private final Map<String, Arrival> lastArrivals = new HashMap<>();
+    private final Map<String, Arrival> lastArrivalByReceiver = new HashMap<>();
 
-    /** The requests that got the error crash as soon as they had arrived. */
+    /** The arrivals of the requests that were answered with the error "crash" at once. */
     private final Set<Cause> crashedAtOnce = new HashSet<>();
 
     private record Arrival(long nanos, Cause cause) {}
 
-    /** An operation of a client. */
+    /** An operation of a client, which may consist of several messages. */
     private static final class Request {
         private final String node;
         private final long beginNanos;
-        private Event.Send lastMessage;
         private long endNanos = Long.MAX_VALUE;
+        private Event.Send lastMessage;
 
-        /** Null unless it has failed. */
+        /** Null unless the request has failed. */
         private OpError error;
 
+        /** Whether the task that the request has started has sent a reply to it that is no error. */
         private boolean isServedByItsTask;
 
-        /** Whether its task has replied to another client, or has logged something after its own reply. */
-        private boolean hasFurtherWork;
+        /** Whether that task has also replied to another client, or has logged something after its own reply. */
+        private boolean taskHasFurtherWork;
 
         Request(String node, long beginNanos) {
             this.node = node;
             this.beginNanos = beginNanos;
         }
 
-        boolean spans(Occurrence exception, long lagNanos) {
+        boolean wasWaitingAt(Occurrence exception) {
+            return wasWaitingAt(exception, 0);
+        }
+
+        /** Whether the request was waiting when an exception was logged, or had ended at most this long before. */
+        boolean wasWaitingAt(Occurrence exception, long lagNanos) {
             return beginNanos <= exception.nanos() && exception.nanos() - lagNanos <= endNanos;
         }
     }
@@ -69,141 +87,205 @@ public final class LostReplies implements Journal {
     public void record(long nanos, Event event) {
         switch (event) {
             case Event.Operation(Op op, String node, String client) when op.isInvoke() ->
-                    waiting.put(client, new Request(node, nanos));
-            case Event.Operation(Op op, _, String client) when waiting.containsKey(client) -> {
-                Request request = waiting.remove(client);
-                request.endNanos = nanos;
-                request.error = op.error();
-                if (op.error() != null) {
-                    failed.put(op.index(), request);
-                }
+                    waitingByClient.put(client, new Request(node, nanos));
+            case Event.Operation(Op op, _, String client) -> noteEnd(nanos, op, client);
+            case Event.Send send when waitingByClient.containsKey(send.src()) -> noteClientMessage(send);
+            case Event.Send send -> {
+                noteReplyToClient(send);
+                noteCrashReply(nanos, send);
             }
-            case Event.Send send when waiting.containsKey(send.src()) -> {
-                waiting.get(send.src()).lastMessage = send;
-                byArrival.put(new Cause.Arrival(send.id()), waiting.get(send.src()));
-            }
-            case Event.Send send -> noteSend(nanos, send);
-            case Event.Log log when byArrival.get(log.attribution().task()) instanceof Request own ->
-                    own.hasFurtherWork |= own.isServedByItsTask;
+            case Event.Log log -> noteLogLine(log);
             case Event.Recv(long id, _, String dest) ->
-                    lastArrivals.put(dest, new Arrival(nanos, new Cause.Arrival(id)));
+                    lastArrivalByReceiver.put(dest, new Arrival(nanos, new Cause.Arrival(id)));
             default -> {}
         }
     }
 
-    private void noteSend(long nanos, Event.Send send) {
-        if (waiting.containsKey(send.dest()) && byArrival.get(send.attribution().task()) instanceof Request own) {
-            own.isServedByItsTask |= own == waiting.get(send.dest()) && !Header.isError(send.body());
-            own.hasFurtherWork |= own != waiting.get(send.dest());
+    private void noteEnd(long nanos, Op end, String client) {
+        Request request = waitingByClient.remove(client);
+        if (request == null) {
+            return;
         }
-        if (send.request().isPresent()
-                && Header.isError(send.body())
-                && complete(nanos, send.src(), send.attribution()).cause() instanceof Cause.Arrival cause
-                && send.request().getAsLong() == cause.message()
-                && Header.of(send.body()).code().equals(Integer.toString(CRASH))) {
+        request.endNanos = nanos;
+        request.error = end.error();
+        if (end.error() != null) {
+            failedByIndex.put(end.index(), request);
+        }
+    }
+
+    private void noteClientMessage(Event.Send send) {
+        Request request = waitingByClient.get(send.src());
+        request.lastMessage = send;
+        requestsByArrival.put(new Cause.Arrival(send.id()), request);
+    }
+
+    /** If a request's task sends to a waiting client, notes whether it serves its own request or another one. */
+    private void noteReplyToClient(Event.Send send) {
+        Request answered = waitingByClient.get(send.dest());
+        if (answered == null) {
+            return;
+        }
+        Request ofTask = requestsByArrival.get(send.attribution().task());
+        if (ofTask == answered) {
+            ofTask.isServedByItsTask |= !Header.isError(send.body());
+        } else if (ofTask != null) {
+            ofTask.taskHasFurtherWork = true;
+        }
+    }
+
+    /** Notes a reply with the error "crash" that is sent in the same turn in which its request has arrived. */
+    private void noteCrashReply(long nanos, Event.Send reply) {
+        if (reply.request().isEmpty() || !Header.isError(reply.body())) {
+            return;
+        }
+        Cause cause = complete(nanos, reply.src(), reply.attribution()).cause();
+        boolean isCausedByItsRequest = new Cause.Arrival(reply.request().getAsLong()).equals(cause);
+        if (isCausedByItsRequest && Header.of(reply.body()).code().equals(Integer.toString(CRASH_CODE))) {
             crashedAtOnce.add(cause);
         }
     }
 
+    private void noteLogLine(Event.Log log) {
+        Request ofTask = requestsByArrival.get(log.attribution().task());
+        if (ofTask != null && ofTask.isServedByItsTask) {
+            ofTask.taskHasFurtherWork = true;
+        }
+    }
+
     /**
-     * Fills in what a simulated process does not report of what it does just now. It handles the message that has only
-     * just arrived. That is also its cause if a timer has woken it at the same moment.
+     * Fills in the unknown parts of the attribution of something that a node does now. A simulated process does not
+     * report its tasks, so it is assumed to handle the message that has only just arrived. That message also counts as
+     * the cause if a timer has woken the node at the same moment.
      */
-    public Attribution complete(long nanos, String node, Attribution by) {
-        Arrival last = lastArrivals.get(node);
-        return last == null || nanos - last.nanos >= TURN_NANOS
-                ? by
-                : new Attribution(
-                        by.cause() == Cause.UNKNOWN && nanos == last.nanos ? last.cause : by.cause(),
-                        by.task() == Cause.UNKNOWN ? last.cause : by.task());
+    public Attribution complete(long nanos, String node, Attribution reported) {
+        Arrival last = lastArrivalByReceiver.get(node);
+        if (last == null || nanos - last.nanos >= TURN_NANOS) {
+            return reported;
+        }
+        Cause cause = reported.cause() == Cause.UNKNOWN && nanos == last.nanos ? last.cause : reported.cause();
+        Cause task = reported.task() == Cause.UNKNOWN ? last.cause : reported.task();
+        return new Attribution(cause, task);
     }
 
-    private Optional<Request> ownerOf(Occurrence exception) {
-        return Stream.of(exception.by().task(), exception.by().cause())
-                .map(byArrival::get)
-                .filter(request -> request != null && request.spans(exception, 0))
-                .findFirst();
-    }
+    // ---- requests that wait ----
 
-    /** Whether the task that has printed it went on to serve its request, and did nothing else for clients. */
-    private boolean hasRecovered(Occurrence exception) {
-        return exception.effect() == Occurrence.Effect.PRINTED
-                && byArrival.get(exception.by().task()) instanceof Request own
-                && own.isServedByItsTask
-                && !own.hasFurtherWork;
-    }
-
-    /** Whether its task or its cause is the request of this failed operation. */
-    public boolean belongsTo(Occurrence exception, Op end) {
-        return ownerOf(exception).filter(owner -> owner == failed.get(end.index())).isPresent();
-    }
-
-    /** Whether the exception of this moment belongs to a client's request that has only just arrived. */
-    public boolean followsArrival(Occurrence exception) {
-        return lastArrivals.get(exception.node()) instanceof Arrival last
-                && exception.nanos() - last.nanos < TURN_NANOS
-                && ownerOf(exception).filter(owner -> owner == byArrival.get(last.cause)).isPresent();
-    }
-
-    /** Whether this is the task of a request whose client still waits. */
+    /** Whether this task belongs to a request whose client still waits. */
     public boolean isWaiting(Cause task) {
-        return waiting.containsValue(byArrival.get(task));
+        return waitingByClient.containsValue(requestsByArrival.get(task));
     }
 
-    /** Whether a message is the reply to the client's request of this task. */
+    /** Whether a message is the reply to the client's request that has started this task. */
     public boolean answers(Event.Send reply, Cause task) {
-        Event.Send request = byArrival.get(task).lastMessage;
+        Event.Send request = requestsByArrival.get(task).lastMessage;
         return reply.dest().equals(request.src())
                 && Header.of(request.body()).msgId().equals(Header.of(reply.body()).inReplyTo());
     }
 
-    /** When the oldest request began that still waits. */
+    /** Returns when the oldest waiting request began, or {@code nowNanos} if no request waits. */
     public long waitingSinceNanos(long nowNanos) {
-        return waiting.isEmpty() ? nowNanos : waiting.firstEntry().getValue().beginNanos;
+        return waitingByClient.isEmpty() ? nowNanos : waitingByClient.firstEntry().getValue().beginNanos;
     }
 
-    /** Whether it has left this operation without a reply, or with the error crash. A peer's text must be quoted. */
-    public boolean hasCost(Occurrence exception, String text, Op end) {
-        Request request = failed.get(end.index());
-        if (request == null || !request.spans(exception, 0) || hasRecovered(exception)) {
-            return false;
-        }
-        boolean isOwn = request.node.equals(exception.node());
-        return end.error() instanceof OpError.Reply(int code, String why)
-                ? code == CRASH && (isOwn || why.contains(text))
-                : end.error() instanceof OpError.Timeout && isOwn;
+    // ---- which request an exception belongs to ----
+
+    /** Whether the task or the cause of an exception is the request of the failed operation that ends with this op. */
+    public boolean belongsTo(Occurrence exception, Op end) {
+        return isOwner(failedByIndex.get(end.index()), exception);
+    }
+
+    /** Whether an exception that is logged right now belongs to a client's request that has only just arrived. */
+    public boolean followsArrival(Occurrence exception) {
+        Arrival last = lastArrivalByReceiver.get(exception.node());
+        boolean isSameTurn = last != null && exception.nanos() - last.nanos < TURN_NANOS;
+        return isSameTurn && isOwner(requestsByArrival.get(last.cause), exception);
     }
 
     /**
-     * Whether an exception that has cost this operation came before its handler had waited for anything. An arrival can
-     * also wake the handler of an earlier request. So silence proves it only if the node has served all of those.
+     * Whether an exception belongs to this request, which may be null. An exception belongs to the request of its task
+     * if that was still waiting, and otherwise to the request of its cause if that was.
+     */
+    private boolean isOwner(Request request, Occurrence exception) {
+        for (Cause origin : Arrays.asList(exception.by().task(), exception.by().cause())) {
+            Request owner = requestsByArrival.get(origin);
+            if (owner != null && owner.wasWaitingAt(exception)) {
+                return owner == request;
+            }
+        }
+        return false;
+    }
+
+    // ---- whether an exception has made a request fail ----
+
+    /**
+     * Whether an exception has left an operation without a reply, or with the error "crash". An exception on another
+     * node than the client's counts only if the error reply quotes the exception's text.
+     */
+    public boolean hasCost(Occurrence exception, String text, Op end) {
+        Request request = failedByIndex.get(end.index());
+        if (request == null || !request.wasWaitingAt(exception) || hasRecovered(exception)) {
+            return false;
+        }
+        boolean isOnSameNode = request.node.equals(exception.node());
+        if (end.error() instanceof OpError.Reply(int code, String errorText)) {
+            return code == CRASH_CODE && (isOnSameNode || errorText.contains(text));
+        }
+        return end.error() instanceof OpError.Timeout && isOnSameNode;
+    }
+
+    /**
+     * Whether an exception that has made an operation fail was thrown before its handler had waited for anything. Such
+     * an exception cannot be a timeout.
      */
     public boolean cameAtOnce(Occurrence exception, String text, Op end) {
-        Request request = failed.get(end.index());
-        boolean isOwn = byArrival.get(exception.by().cause()) == request;
-        if (end.error() instanceof OpError.Reply(_, String why)) {
-            return crashedAtOnce.contains(exception.by().cause()) && (isOwn || why.contains(text));
+        Request request = failedByIndex.get(end.index());
+        boolean isCausedByRequest = requestsByArrival.get(exception.by().cause()) == request;
+        if (end.error() instanceof OpError.Reply(_, String errorText)) {
+            return crashedAtOnce.contains(exception.by().cause()) && (isCausedByRequest || errorText.contains(text));
         }
-        return isOwn
-                && Stream.concat(waiting.values().stream(), failed.values().stream())
-                        .filter(it ->
-                                it != request && it.node.equals(request.node) && it.beginNanos <= exception.nanos())
-                        .noneMatch(it -> it.spans(exception, 0) || it.error instanceof OpError.Timeout);
+        // There is no reply that shows which handler has thrown, and an arrival can also wake an earlier handler.
+        return isCausedByRequest && !mayHaveEarlierHandler(request, exception);
     }
 
-    /** Whether it came while this operation was failing, on any node, and the node has not recovered from it. */
-    public boolean mayHaveCost(Occurrence mistake, Op end) {
-        return failed.get(end.index()) instanceof Request request && mayHaveCost(mistake, request);
+    /** Whether the request's node may still have been handling another request when the exception was thrown. */
+    private boolean mayHaveEarlierHandler(Request request, Occurrence exception) {
+        return Stream.concat(waitingByClient.values().stream(), failedByIndex.values().stream())
+                .filter(other -> other != request && other.node.equals(request.node))
+                .filter(other -> other.beginNanos <= exception.nanos())
+                .anyMatch(other -> other.wasWaitingAt(exception) || other.error instanceof OpError.Timeout);
     }
 
-    private boolean mayHaveCost(Occurrence mistake, Request request) {
-        return request.spans(mistake, LOG_LAG_NANOS) && !hasRecovered(mistake);
+    /** Whether an error was logged on any node while a failed operation was waiting, and the node did not recover. */
+    public boolean mayHaveCost(Occurrence error, Op end) {
+        Request request = failedByIndex.get(end.index());
+        return request != null && mayHaveCost(error, request);
     }
 
-    /** Whether each of these has a failed request of its own. If not, the nodes can recover from the exception. */
+    private boolean mayHaveCost(Occurrence error, Request request) {
+        return request.wasWaitingAt(error, LOG_LAG_NANOS) && !hasRecovered(error);
+    }
+
+    /** Whether the task that printed an exception went on to serve its request, and did nothing else for clients. */
+    private boolean hasRecovered(Occurrence exception) {
+        if (exception.effect() != Occurrence.Effect.PRINTED) {
+            return false;
+        }
+        Request ofTask = requestsByArrival.get(exception.by().task());
+        return ofTask != null && ofTask.isServedByItsTask && !ofTask.taskHasFurtherWork;
+    }
+
+    /**
+     * Whether each of these occurrences of an exception can be matched with a failed request of its own. If not, the
+     * nodes are able to recover from the exception.
+     */
     public boolean haveEachCostOne(Stream<Occurrence> exceptions) {
-        List<Request> left = new LinkedList<>(failed.values());
-        return exceptions.allMatch(each ->
-                left.stream().filter(request -> mayHaveCost(each, request)).findFirst().map(left::remove).isPresent());
+        List<Request> unmatched = new LinkedList<>(failedByIndex.values());
+        for (Occurrence exception : exceptions.toList()) {
+            Optional<Request> match = unmatched.stream().filter(request -> mayHaveCost(exception, request)).findFirst();
+            if (match.isEmpty()) {
+                return false;
+            }
+            unmatched.remove(match.get());
+        }
+        return true;
     }
 }

@@ -3,52 +3,65 @@ package bench.run.log;
 import module java.base;
 import bench.finding.Frame;
 
-/** The line of a program that failed, as the usual languages name it below an exception. */
+/**
+ * A line of the user's program that a stack trace names. The static methods find such lines in a log, in the formats of
+ * the usual languages.
+ *
+ * @param file the name of the source file, without its folder
+ */
 public record SourceLocation(String file, int line) {
 
-    /** Such as {@code at app//org.example.Main.run(}. */
+    /** What Python prints above a stack trace. Unlike in other languages, the innermost frame then comes last. */
+    public static final String LAST_CALL_LAST = "most recent call last";
+
+    /** The start of a frame on the JVM, such as {@code at app//org.example.Main.run(}. */
     private static final String JVM_METHOD = "\\bat (?:[^\\s(]*/)?(?<class>[^\\s(/]+)\\.[^\\s(.]+\\(";
 
-    /** Such as {@code File "a.py", line 7}, {@code (a.java:7)}, {@code a.js:7:12}, {@code a.cs:line 7}. */
-    private static final Pattern PLACE =
-            Pattern.compile(
-                    "(?:"
-                            + JVM_METHOD
-                            + ")?"
-                            + "(?<file>[^\\s\"'():]+\\.(?:java|kt|scala|clj|py|m?js|cjs|ts|go|rs|rb"
-                            + "|cc?|cpp|cs|fs|php|pl|pm|lua|exs?|erl|ml|hs|swift|zig|nim|cr|jl|rkt|scm|dart|tcl|sh))"
-                            + "(?:\", line |:line |:| line | on line )(?<line>\\d+)");
+    private static final String EXTENSIONS =
+            "java|kt|scala|clj|py|m?js|cjs|ts|go|rs|rb"
+                    + "|cc?|cpp|cs|fs|php|pl|pm|lua|exs?|erl|ml|hs|swift|zig|nim|cr|jl|rkt|scm|dart|tcl|sh";
 
-    /** Where libraries and the languages themselves are, and the helper. */
-    private static final Pattern OF_OTHERS =
+    private static final String FILE = "(?<file>[^\\s\"'():]+\\.(?:" + EXTENSIONS + "))";
+    private static final String LINE = "(?:\", line |:line |:| line | on line )(?<line>\\d+)";
+
+    /** A file and a line, as in {@code File "a.py", line 7}, {@code (a.java:7)} or {@code a.cs:line 7}. */
+    private static final Pattern PLACE = Pattern.compile("(?:" + JVM_METHOD + ")?" + FILE + LINE);
+
+    /** Finds the files that are not the user's: those of libraries, of the languages themselves, and of the helper. */
+    private static final Pattern FOREIGN_FILE =
             Pattern.compile(
                     "(?:/usr/(?:local/)?(?:lib|share|go)|/go/(?:src|pkg)/"
                             + "|/lib/python\\d|/site-packages/|node_modules|/rustc/|/\\.cargo/"
                             + "|^(?:Maelstrom|Thread|Method)\\.java$).*");
 
-    /** What Python says above a stack trace, whose innermost frame comes last. */
-    public static final String LAST_CALL_LAST = "most recent call last";
+    /** A longer number is no line number, and may not fit into an int. */
+    private static final int MAX_LINE_DIGITS = 6;
 
-    /** The place in the program's own code that was reached last; empty if the log names none. */
+    /** Returns the innermost line of the user's own code in a log; empty if the log names none. */
     public static Optional<SourceLocation> in(String log) {
-        return stackIn(log).stream()
-                .findFirst()
-                .map(frame ->
-                        new SourceLocation(frame.file().substring(frame.file().lastIndexOf('/') + 1), frame.line()));
+        List<Frame> stack = stackIn(log);
+        if (stack.isEmpty()) {
+            return Optional.empty();
+        }
+        Frame innermost = stack.getFirst();
+        String fileName = innermost.file().substring(innermost.file().lastIndexOf('/') + 1);
+        return Optional.of(new SourceLocation(fileName, innermost.line()));
     }
 
-    /** All such places, innermost first. */
+    /** Returns all lines of the user's own code that a log names, innermost first. */
     public static List<Frame> stackIn(String log) {
         List<Frame> frames =
-                PLACE.matcher(log)
-                        .results()
-                        .filter(place ->
-                                !OF_OTHERS.matcher(place.group("file")).find() && place.group("line").length() < 7)
-                        .map(place ->
-                                new Frame(
-                                        Frame.fileOf(Objects.toString(place.group("class"), ""), place.group("file")),
-                                        Integer.parseInt(place.group("line"))))
-                        .toList();
+                PLACE.matcher(log).results().filter(SourceLocation::isUserCode).map(SourceLocation::toFrame).toList();
         return log.contains(LAST_CALL_LAST) ? frames.reversed() : frames;
+    }
+
+    private static boolean isUserCode(MatchResult place) {
+        boolean isForeign = FOREIGN_FILE.matcher(place.group("file")).find();
+        return !isForeign && place.group("line").length() <= MAX_LINE_DIGITS;
+    }
+
+    private static Frame toFrame(MatchResult place) {
+        String className = Objects.requireNonNullElse(place.group("class"), "");
+        return new Frame(Frame.fileOf(className, place.group("file")), Integer.parseInt(place.group("line")));
     }
 }

@@ -2,45 +2,59 @@ package bench.run.log;
 
 import module java.base;
 
-/** Collects the stack trace of an exception from the log of one node. Python prints it first, other languages last. */
+/**
+ * Collects the lines of each stack trace from the log of one node. Python prints the frames before the exception, so
+ * this class keeps the most recent lines. Other languages print the frames after the exception, so it also passes on
+ * the indented lines that follow an exception.
+ */
 final class StackTraces {
 
-    /** Enough to get past the frames of a library. */
+    /** How far before or after an exception its frames are looked for. Enough to get past the frames of a library. */
     private static final int MAX_LINES = 40;
 
-    private final Deque<String> recent = new ArrayDeque<>();
-    private Consumer<String> collector = _ -> {};
-    private int linesToCollect;
+    /** The last lines since the previous exception. */
+    private final Deque<String> recentLines = new ArrayDeque<>();
 
-    /** Takes a line of the log that begins no exception. */
+    /** Gets the frames that follow the last exception. */
+    private Consumer<String> openTrace = _ -> {};
+
+    /** How many more lines may belong to {@link #openTrace}. */
+    private int remainingLines;
+
+    /** Takes a line of the log at which no exception was recognized. */
     void next(String line) {
-        if (linesToCollect > 0) {
-            linesToCollect--;
-            if (isIndented(line)) {
-                collector.accept(line);
+        if (remainingLines > 0) {
+            remainingLines--;
+            if (LoggedExceptions.isIndented(line)) {
+                openTrace.accept(line);
             }
         }
-        recent.addLast(line);
-        if (recent.size() > MAX_LINES) {
-            recent.removeFirst();
+        recentLines.addLast(line);
+        if (recentLines.size() > MAX_LINES) {
+            recentLines.removeFirst();
         }
     }
 
-    /** Takes the line at which an exception was recognized, and passes on the lines of its trace, now or later. */
+    /**
+     * Takes a line of the log at which an exception was recognized.
+     *
+     * @param exception the text of the exception, which may come from an earlier line
+     * @param trace gets the lines of the stack trace, now or during later calls of {@link #next}
+     */
     void collect(String exception, String line, Consumer<String> trace) {
-        List<String> before = List.copyOf(recent);
-        int traceback = before.lastIndexOf(LoggedExceptions.PYTHON);
-        if (traceback >= 0) {
-            before.subList(Math.max(0, traceback - 1), before.size()).forEach(trace); // with the name of the thread
-        } else {
-            List.of(exception, line).forEach(trace);
-        }
-        recent.clear();
-        collector = trace;
-        linesToCollect = traceback >= 0 ? 0 : MAX_LINES;
-    }
+        List<String> earlierLines = List.copyOf(recentLines);
+        recentLines.clear();
+        openTrace = trace;
 
-    private static boolean isIndented(String line) {
-        return !line.isEmpty() && Character.isWhitespace(line.charAt(0));
+        int tracebackStart = earlierLines.lastIndexOf(LoggedExceptions.PYTHON_TRACEBACK);
+        if (tracebackStart >= 0) {
+            int start = Math.max(0, tracebackStart - 1); // the line before a traceback may name the thread
+            earlierLines.subList(start, earlierLines.size()).forEach(trace);
+            remainingLines = 0;
+        } else {
+            trace.accept(exception);
+            trace.accept(line);
+            remainingLines = MAX_LINES;
+        }
     }
 }
