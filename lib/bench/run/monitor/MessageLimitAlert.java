@@ -13,38 +13,48 @@ import bench.run.TestOptions;
 import bench.workload.Broadcast;
 
 /**
- * Says that a run can no longer meet its limit on messages per operation, while the run goes on. That needs a bound on
- * the operations to come, which is known for the plain runs of broadcast: the only workload whose levels have a limit.
+ * Alerts the user during a run as soon as the run can no longer meet its limit on messages per operation.
+ *
+ * <p>That is the case if the nodes have already sent more messages than the limit allows for all past and future
+ * operations together. An upper bound on the future operations is known only for the plain runs of broadcast, which is
+ * also the only workload whose levels have a limit. In other runs, this class does nothing.
  */
 public final class MessageLimitAlert implements Journal, AutoCloseable {
 
-    /** Pauses are random. By Hoeffding's inequality, less than one run in a billion exceeds (√expected + this)². */
+    /**
+     * The pauses between operations are random. By Hoeffding's inequality, less than one run in a billion has more than
+     * (√expected + MARGIN)² operations.
+     */
     private static final int MARGIN = 4;
 
     /** A final read that fails may be repeated once. */
     private static final int FINAL_READS_PER_CLIENT = 2;
 
-    private final TestOptions test;
+    private final TestOptions options;
     private final ActivityListener listener;
 
-    /** In the order of their first use, so that a request wins a tie with its reply. */
-    private final Map<String, Long> sentByType = new LinkedHashMap<>();
+    /** In the order of each type's first use, so that a request wins a tie with its reply. */
+    private final Map<String, Long> messagesByType = new LinkedHashMap<>();
 
     private Activity alert = Activity.NONE;
     private boolean isCounting;
-    private long sent;
+    private long messages;
     private long operations;
-    private long beginNanos;
-    private double allowed = Double.POSITIVE_INFINITY;
+    private long firstOperationNanos;
 
-    public MessageLimitAlert(TestOptions test, ActivityListener listener) {
-        this.test = test;
+    /** The most messages with which the run could still meet its limit. */
+    private double allowedMessages = Double.POSITIVE_INFINITY;
+
+    public MessageLimitAlert(TestOptions options, ActivityListener listener) {
+        this.options = options;
         this.listener = listener;
-        this.isCounting =
-                test.limits().maxMsgsPerOp() != null
-                        && test.newWorkload() instanceof Broadcast
-                        && test.rules().driver() == RunRules.Driver.GENERATOR
-                        && !test.stress();
+        this.isCounting = options.limits().maxMsgsPerOp() != null && isPlainBroadcastRun(options);
+    }
+
+    private static boolean isPlainBroadcastRun(TestOptions options) {
+        return options.newWorkload() instanceof Broadcast
+                && options.rules().driver() == RunRules.Driver.GENERATOR
+                && !options.stress();
     }
 
     @Override
@@ -53,7 +63,7 @@ public final class MessageLimitAlert implements Journal, AutoCloseable {
             return;
         }
         if (event instanceof Event.Operation(Op op, _, _) && op.isInvoke()) {
-            isCounting = !op.isFinal(); // the checker stops counting soon after that
+            isCounting = !op.isFinal(); // the checker stops counting soon after the final reads begin
             countOperation(nanos);
         } else if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
             countMessage(Header.of(send.body()).type());
@@ -61,26 +71,31 @@ public final class MessageLimitAlert implements Journal, AutoCloseable {
     }
 
     private void countOperation(long nanos) {
-        if (operations++ == 0) {
-            beginNanos = nanos;
+        if (operations == 0) {
+            firstOperationNanos = nanos;
         }
-        double expected = test.rate() * Math.max(0, test.timeLimitSeconds() - (nanos - beginNanos) / 1e9);
-        double toCome =
-                Math.pow(Math.sqrt(expected) + MARGIN, 2) + FINAL_READS_PER_CLIENT * test.settings().concurrency();
-        allowed = test.limits().maxMsgsPerOp() * (operations + toCome);
+        operations++;
+        allowedMessages = options.limits().maxMsgsPerOp() * (operations + maxFutureOperations(nanos));
+    }
+
+    private double maxFutureOperations(long nowNanos) {
+        double elapsedSeconds = (nowNanos - firstOperationNanos) / 1e9;
+        double expected = options.rate() * Math.max(0, options.timeLimitSeconds() - elapsedSeconds);
+        int finalReads = FINAL_READS_PER_CLIENT * options.settings().concurrency();
+        return Math.pow(Math.sqrt(expected) + MARGIN, 2) + finalReads;
     }
 
     private void countMessage(String type) {
-        sentByType.merge(type, 1L, Long::sum);
-        if (++sent > allowed) {
+        messages++;
+        messagesByType.merge(type, 1L, Long::sum);
+        if (messages > allowedMessages) {
             isCounting = false;
-            alert =
-                    listener.alert(
-                            "over the message limit, most often "
-                                    + Collections.max(sentByType.entrySet(), Map.Entry.comparingByValue()).getKey());
+            String mostFrequent = Collections.max(messagesByType.entrySet(), Map.Entry.comparingByValue()).getKey();
+            alert = listener.alert("over the message limit, most often " + mostFrequent);
         }
     }
 
+    /** Withdraws the alert, if there is one. */
     @Override
     public void close() {
         alert.close();
