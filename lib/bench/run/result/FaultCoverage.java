@@ -10,34 +10,53 @@ import bench.history.FaultType;
 import bench.history.History;
 import bench.run.TestOptions;
 
-/** Tells whether a run has tested what its options ask for. Faults and requests are random, so it may not have. */
+/**
+ * Tells whether a run has tested what its options ask for. Faults and requests are random, so a short run with {@code
+ * --nemesis partition}, for example, may pass without a single request during a partition.
+ */
 public final class FaultCoverage {
 
     private FaultCoverage() {}
 
-    /** What the run has left untested. A run with another seed may close the gap. */
+    /** Returns a finding about what the run has left untested, if anything. Another seed may close that gap. */
     public static Optional<Finding> gap(TestOptions options, History history, Map<String, Verdict> verdicts) {
         if (history.invocations().findAny().isEmpty()) {
             return Optional.of(Finding.of(Code.NO_REQUESTS));
         }
-        SequencedSet<FaultType> missing = options.nemesis();
-        FaultPeriod.in(history).stream()
-                .filter(period -> history.invocations().anyMatch(op -> period.overlaps(op.time(), op.time())))
-                .forEach(period -> missing.remove(period.fault()));
-        if (!missing.isEmpty()) {
-            return Optional.of(
-                    missing.contains(FaultType.PARTITION)
-                            ? Finding.of(Code.NO_PARTITION)
-                            : Finding.of(Code.FAULT_MISSED).with("fault", missing.getFirst().toString()));
+
+        SequencedSet<FaultType> untested = untestedFaults(options, history);
+        if (untested.contains(FaultType.PARTITION)) {
+            return Optional.of(Finding.of(Code.NO_PARTITION));
         }
-        return verdicts.values().stream()
-                        .flatMap(verdict -> verdict.violations().stream())
-                        .anyMatch(violation -> violation.anomaly().equals(Violation.NOTHING_TO_JUDGE))
-                ? Optional.of(Finding.of(Code.NO_DEPENDENCIES))
-                : Optional.empty();
+        if (!untested.isEmpty()) {
+            return Optional.of(Finding.of(Code.FAULT_MISSED).with("fault", untested.getFirst().toString()));
+        }
+
+        return lacksDependencies(verdicts) ? Optional.of(Finding.of(Code.NO_DEPENDENCIES)) : Optional.empty();
     }
 
-    /** A note if the run had the fault {@code slow} without an effect. Another seed would not change that. */
+    /** Returns the faults that the options ask for, but during which no operation began. */
+    private static SequencedSet<FaultType> untestedFaults(TestOptions options, History history) {
+        SequencedSet<FaultType> untested = options.nemesis();
+        for (FaultPeriod period : FaultPeriod.in(history)) {
+            if (history.invocations().anyMatch(op -> period.overlaps(op.time(), op.time()))) {
+                untested.remove(period.fault());
+            }
+        }
+        return untested;
+    }
+
+    /** Whether a checker had nothing to check, because no transaction depended on another. */
+    private static boolean lacksDependencies(Map<String, Verdict> verdicts) {
+        return verdicts.values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
+                .anyMatch(violation -> violation.anomaly().equals(Violation.NOTHING_TO_JUDGE));
+    }
+
+    /**
+     * Returns a note if the run had the fault {@code slow} without any effect. That fault multiplies the latency of
+     * server messages, so it does nothing without a latency or without such messages, whatever the seed.
+     */
     public static Optional<Finding> idleSlowdown(RunResult run) {
         if (FaultPeriod.in(run.history()).stream().noneMatch(period -> period.fault() == FaultType.SLOW)) {
             return Optional.empty();
@@ -46,7 +65,7 @@ public final class FaultCoverage {
         if (run.test().latency().meanMillis() == 0) {
             return Optional.of(note.with("no-latency", true));
         }
-        boolean isSilent = run.stats().serverMessagesPerOp(run.operations()) == 0;
-        return isSilent ? Optional.of(note.with("no-messages", true)) : Optional.empty();
+        boolean hasNoServerMessages = run.stats().serverMessagesPerOp(run.operations()) == 0;
+        return hasNoServerMessages ? Optional.of(note.with("no-messages", true)) : Optional.empty();
     }
 }

@@ -12,15 +12,23 @@ import bench.history.Journal;
 import bench.history.Op;
 import bench.run.TestOptions;
 
-/** Follows one run for {@code --invariants raft}, and adds to its result. Without that option, it does nothing. */
+/**
+ * Carries out {@code --invariants raft} for one run. It passes the run's messages to a {@link RaftChecker}, and adds
+ * the outcome to the run's result: a violation, or notes on how much could be checked. Without that option, it does
+ * nothing.
+ */
 public final class RaftCheck {
 
-    private static final String VERDICT = "invariants";
-    private static final String NOT_RECOGNIZED =
+    /** The name of the verdict that a run gets if its messages cannot be recognized as Raft's. */
+    private static final String UNRECOGNIZED_VERDICT = "invariants";
+
+    private static final String UNRECOGNIZED_EXPLANATION =
             "--invariants raft has checked nothing: requests succeeded, but no "
                     + "message between the nodes is an append_entries with a term, or has term, prev_log_index and "
                     + "leader_commit. See: maelstrom help raft";
-    private static final List<Code> NOTES =
+
+    /** The codes of the findings that say how much was checked. */
+    private static final List<Code> COVERAGE_CODES =
             List.of(
                     Code.RAFT_RULES_HELD,
                     Code.RAFT_ON_ONE_NODE,
@@ -29,117 +37,134 @@ public final class RaftCheck {
                     Code.RAFT_HALF_READ);
 
     private final List<String> nodes;
+
+    /** Empty without {@code --invariants raft}. */
     private final Optional<RaftChecker> checker;
-    private final boolean isUndisturbed;
 
-    /** @param isSimulated in real time, a busy machine may delay any heartbeat */
-    public RaftCheck(TestOptions test, boolean isSimulated) {
-        this.isUndisturbed = isSimulated && isUndisturbed(test);
-        this.nodes = test.settings().nodes();
-        this.checker = test.checksRaft() ? Optional.of(new RaftChecker(nodes)) : Optional.empty();
+    /** Whether no follower has a reason to begin an election. In real time, a busy machine may delay any heartbeat. */
+    private final boolean expectsStableLeader;
+
+    public RaftCheck(TestOptions options, boolean isSimulated) {
+        this.expectsStableLeader = isSimulated && isUndisturbed(options);
+        this.nodes = options.settings().nodes();
+        this.checker = options.checksRaft() ? Optional.of(new RaftChecker(nodes)) : Optional.empty();
     }
 
-    /** Whether a run has no faults, latency or stalls, so that no follower has a reason to begin an election. */
-    private static boolean isUndisturbed(TestOptions test) {
-        boolean plansFaults = test.hasPlan() && (!test.plan().faults().isEmpty() || test.plan().hasMishaps());
-        return test.nemesis().isEmpty() && !plansFaults && test.latency().meanMillis() == 0 && !test.stress();
+    /** Whether a run has no faults, latency or stress. */
+    private static boolean isUndisturbed(TestOptions options) {
+        boolean plansFaults = options.hasPlan() && (!options.plan().faults().isEmpty() || options.plan().hasMishaps());
+        boolean hasFaults = plansFaults || !options.nemesis().isEmpty();
+        return !hasFaults && options.latency().meanMillis() == 0 && !options.stress();
     }
 
-    /** A journal that passes the events of the run on to another one. */
+    /** Returns a journal that passes each event to {@code other}, and then to the Raft checker if there is one. */
     public Journal besides(Journal other) {
-        return checker.map(own -> Journal.all(List.of(other, own))).orElse(other);
+        return checker.isPresent() ? Journal.all(List.of(other, checker.get())) : other;
     }
 
-    /** What this check alone says about the run. */
+    /**
+     * Returns what this check alone says about the run. That is unknown if the nodes served requests without any
+     * message that the checker recognizes as a leader's.
+     */
     public Status status(History history) {
         if (checker.isEmpty() || nodes.size() == 1) {
             return Status.VALID;
-        } else if (checker.get().violation().isPresent()) {
+        }
+        RaftChecker raft = checker.get();
+        if (raft.violation().isPresent()) {
             return Status.INVALID;
         }
-        boolean isUnread = !checker.get().hasSeenLeader() && history.clientOps().anyMatch(RaftCheck::hasSucceeded);
-        return isUnread ? Status.UNKNOWN : Status.VALID;
+        boolean isUnrecognized = !raft.hasSeenLeader() && history.clientOps().anyMatch(RaftCheck::hasSucceeded);
+        return isUnrecognized ? Status.UNKNOWN : Status.VALID;
     }
 
-    /** Adds a violation, or else says how much was checked. A run that the checker cannot read gets no verdict. */
+    /** Whether an operation was served. One that a scenario has written in JSON is "ok" even with an error reply. */
+    private static boolean hasSucceeded(Op op) {
+        boolean hasErrorReply = op.value() instanceof Map<?, ?> reply && "error".equals(reply.get("type"));
+        return op.isOk() && !hasErrorReply;
+    }
+
+    /** Returns the result with the outcome of this check: a violation, an unknown verdict, or what was checked. */
     public RunResult complete(RunResult run) {
         if (checker.isEmpty()) {
             return run;
-        } else if (nodes.size() == 1) {
+        }
+        if (nodes.size() == 1) {
             return run.with(Finding.of(Code.RAFT_ON_ONE_NODE));
         }
         RaftChecker raft = checker.get();
         return switch (status(run.history())) {
             case INVALID -> run.failedBy(raft.violation().orElseThrow()).with(warnings(raft));
-            case UNKNOWN -> run.ledBy(VERDICT, Verdict.unknown(Map.of(), NOT_RECOGNIZED));
-            default -> run.with(warnings(raft)).with(notes(raft));
+            case UNKNOWN ->
+                    run.withFirstVerdict(UNRECOGNIZED_VERDICT, Verdict.unknown(Map.of(), UNRECOGNIZED_EXPLANATION));
+            default -> run.with(warnings(raft)).with(coverageNotes(raft));
         };
     }
 
     private Finding[] warnings(RaftChecker raft) {
         List<Finding> warnings = new ArrayList<>();
-        List<String> unread = raft.unreadFields();
-        if (!unread.isEmpty()) {
-            warnings.add(Finding.of(Code.RAFT_HALF_READ).with("fields", String.join("; ", unread)));
+        List<String> unreadFields = raft.unreadFields();
+        if (!unreadFields.isEmpty()) {
+            warnings.add(Finding.of(Code.RAFT_HALF_READ).with("fields", String.join("; ", unreadFields)));
         }
-        raft.electionLog()
-                .describeNeedlessElections()
-                .filter(_ -> isUndisturbed)
-                .ifPresent(why -> warnings.add(Finding.of(Code.NEEDLESS_ELECTIONS).with("why", why)));
+        if (expectsStableLeader) {
+            Optional<String> needlessElections = raft.electionLog().describeNeedlessElections();
+            needlessElections.ifPresent(why -> warnings.add(Finding.of(Code.NEEDLESS_ELECTIONS).with("why", why)));
+        }
         return warnings.toArray(Finding[]::new);
     }
 
-    private static Finding[] notes(RaftChecker raft) {
+    /** Returns the notes for a run without a violation: how much was checked, and which rules were not. */
+    private static Finding[] coverageNotes(RaftChecker raft) {
         List<Finding> notes = new ArrayList<>();
-        notes.add(
-                Finding.of(Code.RAFT_RULES_HELD)
-                        .with(
-                                "requests",
-                                Nouns.count(raft.requests(), "request")
-                                        + " recognized"
-                                        + (raft.unlinkedReplies() == 0
-                                                ? ""
-                                                : ", and "
-                                                        + Nouns.count(raft.unlinkedReplies(), "answer")
-                                                        + " unmatched")));
-        raft.suspensions()
-                .forEach((reason, rules) -> notes.add(about(rules, Code.RAFT_RULES_SUSPENDED).with("reason", reason)));
+        notes.add(Finding.of(Code.RAFT_RULES_HELD).with("requests", describeRequests(raft)));
+        for (Map.Entry<String, List<String>> suspension : raft.suspensions().entrySet()) {
+            notes.add(uncheckedRules(Code.RAFT_RULES_SUSPENDED, nameRules(suspension.getValue()), suspension.getKey()));
+        }
         if (raft.hasSeenLeader()) {
-            raft.missingFields()
-                    .forEach((field, rules) ->
-                            notes.add(
-                                    about(rules, Code.RAFT_FIELD_MISSING).with("reason", "no message had a " + field)));
+            for (Map.Entry<String, List<String>> missing : raft.missingFields().entrySet()) {
+                String reason = "no message had a " + missing.getKey();
+                notes.add(uncheckedRules(Code.RAFT_FIELD_MISSING, nameRules(missing.getValue()), reason));
+            }
         } else {
-            notes.add(
-                    Finding.of(Code.RAFT_FIELD_MISSING)
-                            .with("rules", "rules for leaders and logs")
-                            .with("reason", "no node sent an append_entries"));
+            String reason = "no node sent an append_entries";
+            notes.add(uncheckedRules(Code.RAFT_FIELD_MISSING, "rules for leaders and logs", reason));
         }
         return notes.toArray(Finding[]::new);
     }
 
-    /** A request that a scenario has written in JSON ends well with any reply. */
-    private static boolean hasSucceeded(Op op) {
-        return op.isOk() && !(op.value() instanceof Map<?, ?> reply && "error".equals(reply.get("type")));
+    private static Finding uncheckedRules(Code code, String rules, String reason) {
+        return Finding.of(code).with("rules", rules).with("reason", reason);
     }
 
-    private static Finding about(List<String> rules, Code code) {
-        return Finding.of(code)
-                .with(
-                        "rules",
-                        (rules.size() == 1 ? "rule " : "rules ")
-                                + Nouns.list(rules.stream().map("\"%s\""::formatted).toList(), rules.size()));
+    /** Returns a text such as "12 requests recognized, and 1 answer unmatched". */
+    private static String describeRequests(RaftChecker raft) {
+        String recognized = Nouns.count(raft.requests(), "request") + " recognized";
+        if (raft.unlinkedReplies() == 0) {
+            return recognized;
+        }
+        return recognized + ", and " + Nouns.count(raft.unlinkedReplies(), "answer") + " unmatched";
     }
 
-    /** Whether a run was checked, and its messages are Raft's as far as that shows. */
+    /** Returns a text such as {@code rules "A" and "B"}. */
+    private static String nameRules(List<String> titles) {
+        List<String> quoted = titles.stream().map("\"%s\""::formatted).toList();
+        return (titles.size() == 1 ? "rule " : "rules ") + Nouns.list(quoted, quoted.size());
+    }
+
+    /** Whether a run was checked, and nothing in its result says that its messages could not be read as Raft's. */
     public static boolean hasRead(RunResult run) {
         return run.test().checksRaft()
-                && !run.verdicts().containsKey(VERDICT)
+                && !run.verdicts().containsKey(UNRECOGNIZED_VERDICT)
                 && run.findings().stream().noneMatch(finding -> finding.is(Code.RAFT_HALF_READ));
     }
 
-    /** What {@link #complete} has noted about a run. */
+    /** Returns the findings with which {@link #complete} has said how much of a run was checked. */
     public static List<Finding> notesOn(RunResult run) {
-        return run.findings().stream().filter(finding -> NOTES.stream().anyMatch(finding::is)).toList();
+        return run.findings().stream().filter(RaftCheck::isAboutCoverage).toList();
+    }
+
+    private static boolean isAboutCoverage(Finding finding) {
+        return COVERAGE_CODES.stream().anyMatch(finding::is);
     }
 }

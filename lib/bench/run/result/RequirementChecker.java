@@ -20,12 +20,19 @@ import bench.workload.Workload;
 import bench.workload.model.QuietRun;
 
 /**
- * Checks a run of any engine for what upstream Maelstrom accepts, although the node does not work. The violations of a
- * {@link Requirement} are verdicts if the test has it, and advice otherwise.
+ * Checks a run of any engine for bugs that upstream Maelstrom accepts, such as a node that has stopped answering.
+ *
+ * <p>The checks are grouped by {@link Requirement}. If the test has a requirement ({@code --require}), a violation of
+ * it is a verdict, and fails the run. Otherwise the violation is only advice, which is shown as a warning.
  */
 public final class RequirementChecker {
 
+    /** The anomaly of a node that has printed something invalid, so that Maelstrom ignores its further output. */
     public static final String DEAF_NODE = "deaf-node";
+
+    /** The requirements whose violations are advice in a test that does not have them. */
+    private static final List<Requirement> ADVISED =
+            List.of(Requirement.LIVENESS, Requirement.SAFETY, Requirement.MAJORITY);
 
     private final TestOptions options;
     private final Workload workload;
@@ -33,15 +40,23 @@ public final class RequirementChecker {
     private final List<Finding> deafNodes;
     private final SafetyChecker safety;
     private final ServiceUseChecker serviceUse;
-    private final Optional<QuietRun.Deviations> quiet;
-    private final List<Violation> audited;
+    private final List<Violation> auditViolations;
     private final Recovery recovery;
-    private final Map<Requirement, List<Violation>> violations = new ConcurrentHashMap<>();
+
+    /** How the replies differ from those of the workload's model. Empty unless the run is a quiet run. */
+    private final Optional<QuietRun.Deviations> modelDeviations;
+
+    /** Each requirement is checked at most once, when its violations are first needed. */
+    private final Map<Requirement, List<Violation>> violationsCache = new ConcurrentHashMap<>();
 
     /**
-     * @param deafNodes the nodes that Maelstrom stopped listening to
-     * @param safety    the workload's checker, which has read the run's journal
-     * @param audited   the violations of safety that requests after the test have shown; upstream Maelstrom sends none
+     * Prepares the checks of a run that has ended.
+     *
+     * @param deafNodes a finding for each node that Maelstrom stopped listening to
+     * @param safety the workload's checker, which has read the run's journal
+     * @param auditViolations the violations of safety that requests after the test have shown. Upstream Maelstrom sends
+     *     no such requests
+     * @param recovery what the run's recovery phase has shown
      */
     public RequirementChecker(
             TestOptions options,
@@ -49,7 +64,7 @@ public final class RequirementChecker {
             List<Finding> deafNodes,
             SafetyChecker safety,
             ServiceUseChecker serviceUse,
-            List<Violation> audited,
+            List<Violation> auditViolations,
             Recovery recovery) {
         this.options = options;
         this.workload = options.newWorkload();
@@ -57,127 +72,149 @@ public final class RequirementChecker {
         this.deafNodes = deafNodes;
         this.safety = safety;
         this.serviceUse = serviceUse;
-        this.audited = audited;
+        this.auditViolations = auditViolations;
         this.recovery = recovery;
-        this.quiet = options.isQuietRun() ? Optional.of(options.newQuietRun().check(history)) : Optional.empty();
+        this.modelDeviations =
+                options.isQuietRun() ? Optional.of(options.newQuietRun().check(history)) : Optional.empty();
     }
 
-    /** A verdict for each requirement that counts, by its name. */
+    /** Returns a verdict for each requirement that can fail the run, by the requirement's name. */
     public Map<String, Verdict> verdicts() {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
-        counted()
-                .forEach(each ->
-                        verdicts.put(
-                                each.toString(), Judge.check(_ -> Verdict.of(Map.of(), violations(each)), history)));
+        for (Requirement requirement : enforcedRequirements()) {
+            // Judge.check turns an exception in a checker into an unknown verdict.
+            Verdict verdict = Judge.check(_ -> verdictOf(violationsOf(requirement)), history);
+            verdicts.put(requirement.toString(), verdict);
+        }
         return verdicts;
     }
 
-    /** Those of the test. A node that is stuck violates liveness in any test, but a wrong answer comes first. */
-    private SequencedSet<Requirement> counted() {
-        SequencedSet<Requirement> counted = new LinkedHashSet<>(new TreeSet<>(options.required()));
+    /**
+     * Returns the requirements of the test. A node that is stuck violates liveness in any test. Liveness then comes
+     * last, because a wrong answer matters more.
+     */
+    private SequencedSet<Requirement> enforcedRequirements() {
+        SequencedSet<Requirement> enforced = new LinkedHashSet<>(new TreeSet<>(options.required()));
         if (recovery.stuck().isPresent()) {
-            counted.addLast(Requirement.LIVENESS);
+            enforced.addLast(Requirement.LIVENESS);
         }
-        return counted;
+        return enforced;
     }
 
-    /** The violations of all other requirements, the mistakes that never fail a test, and this further advice. */
-    public Map<String, Verdict> advice(Map<String, Verdict> further) {
+    /**
+     * Returns what is wrong without failing the run, by name: the violations of requirements that the test does not
+     * have, warnings that never fail a test, and the caller's further advice.
+     */
+    public Map<String, Verdict> advice(Map<String, Verdict> furtherAdvice) {
         Map<String, Verdict> advice = new LinkedHashMap<>();
-        Stream.of(Requirement.LIVENESS, Requirement.SAFETY, Requirement.MAJORITY)
-                .filter(each -> !counted().contains(each))
-                .forEach(each -> advice.put(each.toString(), Verdict.of(Map.of(), violations(each))));
-        if (violations(Requirement.SAFETY).isEmpty() && !options.hasOwnRequests()) {
-            Optional<Violation> odd = workload.checkers().oddReply().apply(history);
-            advice.put("replies", Verdict.of(Map.of(), odd.stream().toList()));
+        Set<Requirement> enforced = enforcedRequirements();
+        for (Requirement requirement : ADVISED) {
+            if (!enforced.contains(requirement)) {
+                advice.put(requirement.toString(), verdictOf(violationsOf(requirement)));
+            }
         }
-        if (violations(Requirement.LIVENESS).isEmpty()) {
-            advice.put(
-                    "answers",
-                    Verdict.of(
-                            Map.of(),
-                            liveness().map(checker -> checker.warnings(workload::accesses)).orElse(List.of())));
+
+        // A warning is left out if there is a violation of the same kind.
+        if (violationsOf(Requirement.SAFETY).isEmpty() && !options.hasOwnRequests()) {
+            Optional<Violation> oddReply = workload.checkers().oddReply().apply(history);
+            advice.put("replies", verdictOf(oddReply.stream().toList()));
         }
-        quiet.flatMap(QuietRun.Deviations::warning)
-                .ifPresent(warning -> advice.put("replies", Verdict.of(Map.of(), List.of(warning))));
+        if (violationsOf(Requirement.LIVENESS).isEmpty() && hasFailuresToCheck()) {
+            advice.put("answers", verdictOf(newLivenessChecker().warnings(workload::accesses)));
+        }
+        Optional<Violation> modelWarning = modelDeviations.flatMap(QuietRun.Deviations::warning);
+        modelWarning.ifPresent(warning -> advice.put("replies", verdictOf(List.of(warning))));
+
         advice.values().removeIf(verdict -> verdict.violations().isEmpty());
-        advice.putAll(further);
+        advice.putAll(furtherAdvice);
         return advice;
     }
 
-    private List<Violation> violations(Requirement requirement) {
-        return violations.computeIfAbsent(
-                requirement,
-                _ ->
-                        switch (requirement) {
-                            case LIVENESS ->
-                                    deafness()
-                                            .or(() -> ofModel(requirement))
-                                            .or(recovery::stuck)
-                                            .or(() ->
-                                                    liveness().flatMap(checker -> checker.violation(options.stress())))
-                                            .stream()
-                                            .toList();
-                            case SAFETY ->
-                                    options.hasOwnRequests()
-                                            ? ofModel(requirement).stream().toList()
-                                            : Stream.concat(
-                                                            audited.stream(),
-                                                            safety.violations(history, audited).stream())
-                                                    .toList();
-                            case MAJORITY -> stalledMajority().stream().toList();
-                            case NO_SERVICES -> serviceUse.violation().stream().toList();
-                        });
+    private static Verdict verdictOf(List<Violation> violations) {
+        return Verdict.of(Map.of(), violations);
     }
 
-    private Optional<Violation> ofModel(Requirement requirement) {
-        return quiet.map(found -> found.violations().get(requirement));
+    private List<Violation> violationsOf(Requirement requirement) {
+        return violationsCache.computeIfAbsent(requirement, this::check);
     }
 
-    /** Whether requests failed, and the history has all faults. It lacks the single messages that a scenario loses. */
-    private boolean hasFailuresToCheck() {
-        return history.clientOps().anyMatch(op -> op.error() != null)
-                && !options.hasOwnRequests()
-                && !options.follows(Rule.TOLERATE_FAILED_REQUESTS)
-                && (!options.hasPlan() || !options.plan().losesMessages());
+    private List<Violation> check(Requirement requirement) {
+        return switch (requirement) {
+            case LIVENESS -> livenessViolation().stream().toList();
+            case SAFETY -> safetyViolations();
+            case MAJORITY -> stalledMajority().stream().toList();
+            case NO_SERVICES -> serviceUse.violation().stream().toList();
+        };
     }
 
-    private Optional<LivenessChecker> liveness() {
-        return hasFailuresToCheck()
-                ? Optional.of(new LivenessChecker(history, this::nodeOf, workload.coordination(), recovery.isChecked()))
-                : Optional.empty();
+    /** Returns the first violation that one of the checks of liveness finds. */
+    private Optional<Violation> livenessViolation() {
+        return deafNodeViolation()
+                .or(() -> modelViolation(Requirement.LIVENESS))
+                .or(recovery::stuck)
+                .or(this::failedRequestsViolation);
     }
 
+    private List<Violation> safetyViolations() {
+        if (options.hasOwnRequests()) { // the workload's checker does not know such requests
+            return modelViolation(Requirement.SAFETY).stream().toList();
+        }
+        List<Violation> inHistory = safety.violations(history, auditViolations);
+        return Stream.concat(auditViolations.stream(), inHistory.stream()).toList();
+    }
+
+    private Optional<Violation> modelViolation(Requirement requirement) {
+        return modelDeviations.map(deviations -> deviations.violations().get(requirement));
+    }
+
+    private Optional<Violation> failedRequestsViolation() {
+        return hasFailuresToCheck() ? newLivenessChecker().violation(options.stress()) : Optional.empty();
+    }
+
+    /** Returns a violation if the nodes on the majority side of a partition served nothing, although they should. */
     private Optional<Violation> stalledMajority() {
-        boolean applies =
+        boolean expectsMajorityToServe =
                 options.required().contains(Requirement.MAJORITY)
                         || workload.checkers().expects().contains(Expectation.FAILOVER);
-        return applies && hasFailuresToCheck()
-                ? MajorityChecker.in(history, options.settings().nodes(), this::nodeOf)
-                : Optional.empty();
+        if (!expectsMajorityToServe || !hasFailuresToCheck()) {
+            return Optional.empty();
+        }
+        return MajorityChecker.in(history, options.settings().nodes(), this::nodeOf);
     }
 
-    private Optional<Violation> deafness() {
+    /** Whether requests have failed, and the history is enough to decide whether faults explain that. */
+    private boolean hasFailuresToCheck() {
+        if (history.clientOps().noneMatch(op -> op.error() != null)) {
+            return false;
+        }
+        boolean toleratesFailures = options.follows(Rule.TOLERATE_FAILED_REQUESTS);
+        // The history does not show the single messages that a scenario loses.
+        boolean hasUnrecordedFaults = options.hasPlan() && options.plan().losesMessages();
+        return !options.hasOwnRequests() && !toleratesFailures && !hasUnrecordedFaults;
+    }
+
+    private LivenessChecker newLivenessChecker() {
+        return new LivenessChecker(history, this::nodeOf, workload.coordination(), recovery.isChecked());
+    }
+
+    /** Returns a violation if a node went deaf. Its evidence is the first request that timed out because of that. */
+    private Optional<Violation> deafNodeViolation() {
         if (deafNodes.isEmpty()) {
             return Optional.empty();
         }
-        List<Op> unanswered =
-                history.clientOps()
-                        .filter(op -> op.error() instanceof OpError.Timeout)
-                        .filter(op ->
-                                deafNodes.stream()
-                                        .anyMatch(deaf ->
-                                                deaf.nodes().contains(nodeOf(op))
-                                                        && deaf.nanos().orElseThrow() <= op.time()))
-                        .limit(1)
-                        .toList();
+        List<Op> firstUnanswered = history.clientOps().filter(this::isTimeoutOfDeafNode).limit(1).toList();
         List<String> names = deafNodes.stream().flatMap(deaf -> deaf.nodes().stream()).distinct().toList();
-        return Optional.of(
-                new Violation(
-                        DEAF_NODE,
-                        List.of(),
-                        unanswered,
-                        _ -> List.of("Maelstrom stopped listening to " + Nouns.list(names) + ".")));
+        Violation.Proof proof = _ -> List.of("Maelstrom stopped listening to " + Nouns.list(names) + ".");
+        return Optional.of(new Violation(DEAF_NODE, List.of(), firstUnanswered, proof));
+    }
+
+    private boolean isTimeoutOfDeafNode(Op op) {
+        if (!(op.error() instanceof OpError.Timeout)) {
+            return false;
+        }
+        String node = nodeOf(op);
+        return deafNodes.stream()
+                .anyMatch(deaf -> deaf.nodes().contains(node) && deaf.nanos().orElseThrow() <= op.time());
     }
 
     private String nodeOf(Op op) {

@@ -25,13 +25,20 @@ import bench.workload.larger.SizeMeter;
 import bench.workload.larger.Sizes;
 
 /**
- * The result of one run on any engine: what happened, and what the checkers say about it. They run on demand, because
- * a probe needs no verdict, and nobody reads the advice for most runs of a search.
+ * The result of one run on any engine: what happened, and what the checkers say about it.
  *
- * @param findings what was noticed while it ran
- * @param failure  how a node ended it early
- * @param store    its folder and journal, if it has any
- * @param upstream present if upstream Maelstrom ran it
+ * <p>The checkers run on demand, because a probe needs no verdict, and nobody reads the advice for most runs of a
+ * search. A verdict can fail the run, while advice is only shown as a warning. A run is <i>broken</i> if a node has
+ * ended it early, as by a crash. A broken run has neither verdicts nor advice.
+ *
+ * @param test the options of the run
+ * @param stats the numbers of messages
+ * @param findings what was noticed during the run
+ * @param failure how a node has broken the run, if one has
+ * @param checkers computes the verdicts, by the name of each checker
+ * @param advisers computes the advice, by the name of each checker
+ * @param store the run's folder and journal, if the run is stored
+ * @param upstream present if upstream Maelstrom made the run
  */
 public record RunResult(
         TestOptions test,
@@ -44,13 +51,19 @@ public record RunResult(
         Optional<Store> store,
         Optional<Upstream> upstream) {
 
+    /** The pauses between operations are random, so a run may have up to this many times the expected operations. */
+    private static final int OPERATIONS_SAFETY_FACTOR = 2;
+
     /**
      * What upstream Maelstrom's own checkers say.
      *
-     * @param ending also invalid if it accepts a run that misses a limit or a requirement
+     * @param ending upstream's verdict, but invalid if upstream accepts a run that misses a limit or a requirement
+     * @param results the content of {@code results.edn}
+     * @param limits the verdict on fly.io's limits, which upstream does not check
      */
     public record Upstream(Status ending, EdnMap results, Verdict limits) {}
 
+    /** Creates the result of a run of the bench that is not stored. Each supplier is called at most once. */
     public RunResult(
             TestOptions test,
             History history,
@@ -71,83 +84,107 @@ public record RunResult(
                 Optional.empty());
     }
 
+    // ---- changed copies ----
+
     public RunResult storedIn(Store folder) {
         return new RunResult(
                 test, history, stats, findings, failure, checkers, advisers, Optional.of(folder), upstream);
     }
 
-    public RunResult brokenBy(NodeFailure other) {
-        return new RunResult(test, history, stats, findings, Optional.of(other), checkers, advisers, store, upstream);
+    public RunResult brokenBy(NodeFailure newFailure) {
+        return withFailure(Optional.of(newFailure));
     }
 
+    /** Returns a copy with further findings. */
     public RunResult with(Finding... more) {
-        return new RunResult(
-                test,
-                history,
-                stats,
-                Stream.concat(findings.stream(), Stream.of(more)).toList(),
-                failure,
-                checkers,
-                advisers,
-                store,
-                upstream);
+        List<Finding> allFindings = Stream.concat(findings.stream(), Stream.of(more)).toList();
+        return new RunResult(test, history, stats, allFindings, failure, checkers, advisers, store, upstream);
     }
 
-    /** Puts a violation before all verdicts, under its anomaly's name. It counts even if the run broke later. */
+    /**
+     * Returns a copy whose first verdict is this violation, under the name of its anomaly. The violation counts even if
+     * the run broke later, so the copy is not broken.
+     */
     public RunResult failedBy(Violation violation) {
-        return new RunResult(test, history, stats, findings, Optional.empty(), checkers, advisers, store, upstream)
-                .ledBy(violation.anomaly(), Verdict.of(Map.of(), List.of(violation)));
+        Verdict verdict = Verdict.of(Map.of(), List.of(violation));
+        return withFailure(Optional.empty()).withFirstVerdict(violation.anomaly(), verdict);
     }
 
-    /** For a run that was made only to look for this violation. What the other checkers miss in it does not count. */
+    /**
+     * Returns a copy that fails by this violation alone, for a run that was made only to look for it. All other
+     * verdicts become valid, and there is no advice.
+     */
     public RunResult failedOnlyBy(Violation violation) {
-        Supplier<Map<String, Verdict>> excused =
+        return withCheckers(() -> allValid(checkers.get()), Map::of).failedBy(violation);
+    }
+
+    private static Map<String, Verdict> allValid(Map<String, Verdict> verdicts) {
+        Map<String, Verdict> valid = new LinkedHashMap<>(verdicts);
+        valid.replaceAll((_, verdict) -> new Verdict(Status.VALID, verdict.details(), List.of()));
+        return valid;
+    }
+
+    /** Returns a copy with one more verdict, which comes before all others and so counts most. */
+    RunResult withFirstVerdict(String checker, Verdict verdict) {
+        Supplier<Map<String, Verdict>> extended =
                 () -> {
-                    Map<String, Verdict> all = new LinkedHashMap<>(checkers.get());
-                    all.replaceAll((_, verdict) -> new Verdict(Status.VALID, verdict.details(), List.of()));
-                    return all;
+                    SequencedMap<String, Verdict> verdicts = new LinkedHashMap<>(checkers.get());
+                    verdicts.putFirst(checker, verdict);
+                    return verdicts;
                 };
-        return new RunResult(test, history, stats, findings, failure, excused, Map::of, store, upstream)
-                .failedBy(violation);
+        return withCheckers(new Lazy<>(extended), advisers);
     }
 
-    RunResult ledBy(String checker, Verdict verdict) {
-        return new RunResult(
-                test,
-                history,
-                stats,
-                findings,
-                failure,
-                new Lazy<>(() -> {
-                    SequencedMap<String, Verdict> all = new LinkedHashMap<>(checkers.get());
-                    all.putFirst(checker, verdict);
-                    return all;
-                }),
-                advisers,
-                store,
-                upstream);
+    /**
+     * Returns the result as it counts in a search that began with the test {@code requested}: unchanged for that test
+     * itself, and otherwise {@link #asVariant}.
+     */
+    public RunResult inSearchOf(TestOptions requested) {
+        return test.equals(requested) ? this : asVariant();
     }
 
-    /** Runs the checkers now, on this thread. */
+    /**
+     * Returns the result without the verdict of the stats checker, for a variant that a search has made of a test.
+     *
+     * <p>The stats checker fails a run in which some kind of operation never succeeded. In a short run, that may be
+     * chance. So this verdict counts only in a run that the user has asked for.
+     */
+    public RunResult asVariant() {
+        Map<String, Verdict> withoutStats = new LinkedHashMap<>(verdicts());
+        withoutStats.remove(Judge.STATS);
+        return withCheckers(() -> withoutStats, advisers);
+    }
+
+    private RunResult withFailure(Optional<NodeFailure> newFailure) {
+        return new RunResult(test, history, stats, findings, newFailure, checkers, advisers, store, upstream);
+    }
+
+    private RunResult withCheckers(
+            Supplier<Map<String, Verdict>> newCheckers, Supplier<Map<String, Verdict>> newAdvisers) {
+        return new RunResult(test, history, stats, findings, failure, newCheckers, newAdvisers, store, upstream);
+    }
+
+    // ---- what the checkers say ----
+
+    /** Runs the checkers now, on this thread, and returns this result. */
     public RunResult checked() {
         verdicts();
         return this;
     }
 
-    /** By checker; none if the run broke. */
+    /** Returns the verdicts by the name of each checker; none if the run is broken. */
     public Map<String, Verdict> verdicts() {
         return failure.isPresent() ? Map.of() : checkers.get();
     }
 
-    /** Mistakes that do not fail this test. */
+    /** Returns the violations that do not fail this test, by the name of each checker; none if the run is broken. */
     public Map<String, Verdict> advice() {
         return failure.isPresent() ? Map.of() : advisers.get();
     }
 
-    /** The anomalies in the advice, in a few words; mostly empty. */
+    /** Names the anomalies in the advice, separated by commas. The text is empty if there are none, as in most runs. */
     public String warning() {
-        return advice().values().stream()
-                .flatMap(verdict -> verdict.violations().stream())
+        return violationsIn(advice())
                 .map(violation -> Anomaly.named(violation.anomaly()).noun())
                 .distinct()
                 .collect(Collectors.joining(", "));
@@ -157,149 +194,159 @@ public record RunResult(
         return findings.stream().filter(finding -> finding.kind() == kind).toList();
     }
 
-    /** What the bench's own checkers say. */
+    /** Returns how the run ended according to the bench's own checkers, with the anomalies that they found. */
     public Reason reason() {
         return failure.isPresent() ? Reason.broken() : Reason.of(verdicts());
     }
 
+    /** Returns how the run ended: according to upstream Maelstrom if that made the run, and otherwise to the bench. */
     public Status ending() {
-        return upstream.map(Upstream::ending).orElseGet(() -> reason().ending());
-    }
-
-    /** Whether the simulator could not go on. Such a run says nothing about the node. */
-    public boolean gaveUp() {
-        return failure.filter(NodeFailure::isUnproven).isPresent();
-    }
-
-    /** Whether the run was stopped because the nodes' work never ends. Each replay would use a whole work budget. */
-    public boolean isRunaway() {
-        return failure.filter(broken -> broken.kind().isRunaway()).isPresent();
-    }
-
-    /** Whether the run was stopped because a node computed for too long without a break. */
-    public boolean hasLooped() {
-        return failure.filter(broken -> broken.kind() == NodeFailure.Kind.LOOP).isPresent();
-    }
-
-    /** Whether a watchdog or a budget ended the run, which takes long: a node loops, hangs or floods. */
-    public boolean wasStopped() {
-        return failure.filter(
-                        broken -> broken.kind() != NodeFailure.Kind.CRASH && broken.kind() != NodeFailure.Kind.PROTOCOL)
-                .isPresent();
+        return upstream.isPresent() ? upstream.get().ending() : reason().ending();
     }
 
     /**
-     * Whether the nodes have sent too many messages to meet the test's limit, even if they sent no more in the rest of
-     * an unfinished run. Pauses between operations are random, so this allows for twice the expected operations.
+     * Returns the failure to shrink and explain. Variants of the run must show that failure, too, so the verdict of the
+     * stats checker is chosen only if nothing else has failed.
      */
-    public boolean hasExhaustedMessageLimit() {
-        Double limit = test.limits().maxMsgsPerOp();
-        long expected = (long) (test.rate() * test.timeLimitSeconds()) + test.settings().concurrency();
-        return limit != null && stats.serverMessagesPerOp(2 * Math.max(expected, operations())) > limit;
+    public Reason cause() {
+        Reason withoutStats = asVariant().reason();
+        return withoutStats.ending().isFailure() ? withoutStats : reason();
     }
 
-    /** Whether the checkers found nothing wrong, but no operation depends on another. */
+    /**
+     * Whether another run shows this run's {@link #cause}. If the checkers have reached no verdict, the most uncertain
+     * outcome of an operation must also be the same in both runs.
+     */
+    public boolean failsLike(RunResult other) {
+        Reason cause = cause();
+        if (!cause.isSharedBy(other.reason())) {
+            return false;
+        }
+        return cause.ending() != Status.UNKNOWN || mostUncertainOutcome().equals(other.mostUncertainOutcome());
+    }
+
+    /** Returns the last of the types invoke, ok, fail and info that an operation of a client has. */
+    private Optional<Op.Type> mostUncertainOutcome() {
+        return history.clientOps().map(Op::type).max(Comparator.naturalOrder());
+    }
+
+    /** Whether the {@link #cause} is a request that the recovery phase has repeated in vain. */
+    public boolean isStuck() {
+        return test.follows(Rule.RECOVERY_PHASE)
+                && violationsIn(cause().shownBy(verdicts())).anyMatch(Recovery::isFailedBy);
+    }
+
+    /** Whether the checkers found nothing wrong, but had nothing to check, as no operation depends on another. */
     public boolean hasNothingToJudge() {
         return reason().anomalies().equals(List.of(Violation.NOTHING_TO_JUDGE));
     }
 
     /**
-     * Whether all that is wrong is that some kinds of request never succeeded, while a fault has hit each of those
-     * requests, and no node has refused one. Only the soaks of versions 1 to 4 ask this.
+     * Whether the run fails only because faults kept some kinds of request from ever succeeding: a fault has hit each
+     * of those requests, and no node has refused one. Only the soaks of versions 1 to 4 of the simulator ask this.
      */
     public boolean isStarvedByFaults() {
         if (!reason().anomalies().contains(Stats.NEVER_SUCCEEDED)) {
             return false;
         }
-        Set<String> hindered = new HashSet<>(FaultPeriod.alwaysHindered(history));
-        history.clientOps()
-                .filter(op -> op.isFail() && op.error() instanceof OpError.Reply)
-                .map(Op::f)
-                .forEach(hindered::remove);
-        RunResult rest = asVariant();
-        return verdicts().get(Judge.STATS).violations().stream().allMatch(each -> hindered.containsAll(each.values()))
-                && (rest.reason().isValid() || rest.hasNothingToJudge());
+        Set<String> starvedKinds = new HashSet<>(FaultPeriod.alwaysHindered(history));
+        history.clientOps().filter(RunResult::isRefusal).map(Op::f).forEach(starvedKinds::remove);
+
+        List<Violation> neverSucceeded = verdicts().get(Judge.STATS).violations();
+        boolean faultsExplainAll = neverSucceeded.stream().map(Violation::values).allMatch(starvedKinds::containsAll);
+        RunResult withoutStats = asVariant();
+        return faultsExplainAll && (withoutStats.reason().isValid() || withoutStats.hasNothingToJudge());
+    }
+
+    private static boolean isRefusal(Op op) {
+        return op.isFail() && op.error() instanceof OpError.Reply;
+    }
+
+    /** Returns how often each anomaly occurred, by its name. Exceeded limits are left out. */
+    public SortedMap<String, Integer> cases() {
+        SortedMap<String, Integer> counts = new TreeMap<>();
+        for (Violation violation : violationsIn(verdicts()).toList()) {
+            if (!violation.anomaly().equals(Judge.LIMITS)) {
+                counts.merge(violation.anomaly(), 1 + violation.others().count(), Integer::sum);
+            }
+        }
+        return counts;
+    }
+
+    /** Returns the sentence about the first exceeded limit, if limits are the only reason why the run fails. */
+    public Optional<String> describeExceededLimit() {
+        Verdict limits = verdicts().get(Judge.LIMITS);
+        if (limits == null || !cause().isOnlyLimits()) {
+            return Optional.empty();
+        }
+        Violation first = limits.violations().getFirst();
+        return Optional.of(first.proof().lines(Violation.Clients.BY_PROCESS).getFirst());
+    }
+
+    private static Stream<Violation> violationsIn(Map<String, Verdict> verdicts) {
+        return verdicts.values().stream().flatMap(verdict -> verdict.violations().stream());
+    }
+
+    // ---- how a broken run ended ----
+
+    /** Whether the simulator could not go on. Such a run says nothing about the node. */
+    public boolean gaveUp() {
+        return failure.isPresent() && failure.get().isUnproven();
+    }
+
+    /** Whether the run was stopped because the nodes' work never ends. Each replay would use a whole work budget. */
+    public boolean isRunaway() {
+        return failure.isPresent() && failure.get().kind().isRunaway();
+    }
+
+    /** Whether the run was stopped because a node computed for too long without a break. */
+    public boolean hasLooped() {
+        return failure.isPresent() && failure.get().kind() == NodeFailure.Kind.LOOP;
+    }
+
+    /** Whether a watchdog or a budget ended the run, which takes long: a node loops, hangs or floods the network. */
+    public boolean wasStopped() {
+        if (failure.isEmpty()) {
+            return false;
+        }
+        NodeFailure.Kind kind = failure.get().kind();
+        return kind != NodeFailure.Kind.CRASH && kind != NodeFailure.Kind.PROTOCOL;
     }
 
     /**
-     * The result as it counts in a search that began with the test {@code requested}.
-     *
-     * <p>The stats checker fails a run in which some kind of operation never succeeded. In a short run that is chance.
-     * So it counts only in a run that the user has asked for, and not in the variants that a search makes of it.
+     * Whether the nodes have sent too many messages to meet the test's limit, even if they sent no more in the rest of
+     * an unfinished run.
      */
-    public RunResult inSearchOf(TestOptions requested) {
-        return test.equals(requested) ? this : asVariant();
+    public boolean hasExhaustedMessageLimit() {
+        Double limit = test.limits().maxMsgsPerOp();
+        if (limit == null) {
+            return false;
+        }
+        long finalReads = test.settings().concurrency();
+        long expectedOperations = (long) (test.rate() * test.timeLimitSeconds()) + finalReads;
+        long maxOperations = OPERATIONS_SAFETY_FACTOR * Math.max(expectedOperations, operations());
+        return stats.serverMessagesPerOp(maxOperations) > limit;
     }
 
-    /** The result of a run that is known to be such a variant. */
-    public RunResult asVariant() {
-        Map<String, Verdict> others = new LinkedHashMap<>(verdicts());
-        others.remove(Judge.STATS);
-        return new RunResult(test, history, stats, findings, failure, () -> others, advisers, store, upstream);
+    // ---- how large the run was ----
+
+    /** Returns how many operations the clients began. */
+    public long operations() {
+        return history.invocations().count();
     }
 
-    /** The failure to shrink and explain. Variants of the run must show it too, so stats is the last choice. */
-    public Reason cause() {
-        Reason other = asVariant().reason();
-        return other.ending().isFailure() ? other : reason();
-    }
-
-    /** Whether its {@link #cause} is a request that the recovery phase has repeated in vain. */
-    public boolean isStuck() {
-        return test.follows(Rule.RECOVERY_PHASE)
-                && cause().shownBy(verdicts()).values().stream()
-                        .flatMap(verdict -> verdict.violations().stream())
-                        .anyMatch(Recovery::isFailedBy);
-    }
-
-    /**
-     * Whether another run shows this one's {@link #cause}. Without a verdict, their operations must be as uncertain.
-     */
-    public boolean failsLike(RunResult other) {
-        return cause().isSharedBy(other.reason())
-                && (cause().ending() != Status.UNKNOWN || mostUncertain().equals(other.mostUncertain()));
-    }
-
-    private Optional<Op.Type> mostUncertain() {
-        return history().clientOps().map(Op::type).max(Comparator.naturalOrder());
-    }
-
-    /** How large it was. The latency of services counts whether or not a node has used one. */
+    /** Returns the run's sizes, such as its number of keys. The latency of services counts even if none was used. */
     public Sizes sizes() {
         return SizeMeter.measure(history, test.newWorkload()::accesses, test.settings())
                 .with(Dimension.SERVICE_LATENCY, test.get(TestOption.SERVICE_LATENCY));
     }
 
-    /** Its sizes in words, without those that any run has. Only a scenario is known to need its slow services. */
+    /**
+     * Describes the run's sizes, without those that any run has. The latency of services is named only for a scenario,
+     * because only a scenario is known to need it.
+     */
     public Optional<String> describeSizes() {
-        return test.newWorkload()
-                .requests()
-                .ranges()
-                .describeRun(
-                        sizes().notable().only(dimension -> dimension != Dimension.SERVICE_LATENCY || test.hasPlan()));
-    }
-
-    public long operations() {
-        return history().invocations().count();
-    }
-
-    /** How often each anomaly occurred, by its name. Exceeded limits are not among them. */
-    public SortedMap<String, Integer> cases() {
-        return verdicts().values().stream()
-                .flatMap(verdict -> verdict.violations().stream())
-                .filter(violation -> !violation.anomaly().equals(Judge.LIMITS))
-                .collect(
-                        Collectors.toMap(
-                                Violation::anomaly,
-                                violation -> 1 + violation.others().count(),
-                                Integer::sum,
-                                TreeMap::new));
-    }
-
-    /** The sentence about the first exceeded limit, if limits are all that the run fails by. */
-    public Optional<String> describeExceededLimit() {
-        return Optional.ofNullable(verdicts().get(Judge.LIMITS))
-                .filter(_ -> cause().isOnlyLimits())
-                .map(limits -> limits.violations().getFirst().proof().lines(Violation.Clients.BY_PROCESS).getFirst());
+        Sizes notable = sizes().notable().only(dimension -> dimension != Dimension.SERVICE_LATENCY || test.hasPlan());
+        return test.newWorkload().requests().ranges().describeRun(notable);
     }
 }

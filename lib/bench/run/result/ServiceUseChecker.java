@@ -9,9 +9,13 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.net.Service;
 
-/** Finds the first request to a service, for {@link Requirement#NO_SERVICES}. */
+/**
+ * Finds the first request that a node sends to a service such as {@code lin-kv}. Such a request violates {@link
+ * Requirement#NO_SERVICES}, with which a test demands that the nodes solve the problem by themselves.
+ */
 public final class ServiceUseChecker implements Journal {
 
+    /** The name of the anomaly. */
     static final String SERVICE_USED = "service-used";
 
     private Optional<Violation> violation = Optional.empty();
@@ -19,27 +23,22 @@ public final class ServiceUseChecker implements Journal {
     @Override
     public void record(long nanos, Event event) {
         if (violation.isEmpty() && event instanceof Event.Send send && Service.NAMES.contains(send.dest())) {
-            violation =
-                    Optional.of(
-                            new Violation(
-                                    SERVICE_USED,
-                                    List.of(send),
-                                    List.of(),
-                                    _ ->
-                                            List.of(
-                                                    "%s used the service %s at %s: %s"
-                                                            .formatted(
-                                                                    send.src(),
-                                                                    send.dest(),
-                                                                    Times.seconds(nanos),
-                                                                    Phrases.plain(send.body())))));
+            Violation.Proof proof = _ -> List.of(describe(nanos, send));
+            violation = Optional.of(new Violation(SERVICE_USED, List.of(send), List.of(), proof));
         }
     }
 
+    private static String describe(long nanos, Event.Send request) {
+        return "%s used the service %s at %s: %s"
+                .formatted(request.src(), request.dest(), Times.seconds(nanos), Phrases.plain(request.body()));
+    }
+
+    /** Whether any node has used a service so far. */
     public boolean areUsed() {
         return violation.isPresent();
     }
 
+    /** Returns the first request to a service as a violation; empty if there was none. */
     Optional<Violation> violation() {
         return violation;
     }

@@ -10,11 +10,17 @@ import bench.finding.Finding;
 import bench.workload.ReplicaAudit;
 
 /**
- * The checks that can fail a run which upstream Maelstrom 0.2.4 accepts. They are recognized by the names of their
- * anomalies, because a sweep or a soak keeps nothing else of a run.
+ * The checks of the bench that can fail a run which upstream Maelstrom 0.2.4 accepts. If one of them fails a run, the
+ * user gets a note which says that upstream would not have reported the failure.
+ *
+ * <p>Each check is recognized by the names of its anomalies, because a sweep or a soak keeps nothing else of a run. The
+ * name of each constant selects a sentence under {@code stricter-than-upstream} in {@code findings.txt}.
  */
 public enum StricterCheck {
+    /** Upstream does not compare what the nodes have at the end. */
     REPLICAS(ReplicaAudit.DIVERGED),
+
+    /** Upstream has a weaker check of causality for registers. */
     CAUSALITY(
             "fractured-read",
             "stale-initial-read",
@@ -22,10 +28,17 @@ public enum StricterCheck {
             "cyclic-causality",
             "divergent-order",
             "thin-air-read"),
+
+    /** Upstream ignores a request that finds no key, and so accepts a store that forgets its keys. */
     DURABILITY("forgotten-key"),
-    /** Elle finds this since version 0.2.7, but upstream uses Elle 0.2.2. */
+
+    /** A transaction reads nothing in a key, and then a value. Elle finds this since 0.2.7, but upstream has 0.2.2. */
     READ_AFTER_NIL("internal"),
+
+    /** Upstream does not check fly.io's limits on messages and latencies. */
     LIMITS(Judge.LIMITS),
+
+    /** Only a level's requirements ({@code --require}) forbid these anomalies. */
     REQUIREMENTS(
             LivenessChecker.NO_ANSWERS,
             LivenessChecker.FAILED_REQUESTS,
@@ -47,44 +60,57 @@ public enum StricterCheck {
         this.anomalies = Set.of(anomalies);
     }
 
-    /** A note for each of these checks that has failed some of these runs. */
+    /** Returns a note for each check that has failed at least one of these runs. */
     public static List<Finding> notes(List<Reason> runs) {
         return Stream.of(values()).flatMap(check -> check.note(runs).stream()).toList();
     }
 
-    /** The notes for one run. Elle has the same names for cycles as the audit, so only a whole run tells them apart. */
+    /**
+     * Returns the notes for one run. These include cycles that only the closing audit has found. The audit gives them
+     * the same names as upstream's checker Elle does, so they cannot be recognized by name alone.
+     */
     public static List<Finding> notes(RunResult run) {
         List<Finding> byName = notes(List.of(run.reason()));
-        List<String> audited =
-                run.verdicts().values().stream()
-                        .flatMap(verdict -> verdict.violations().stream())
-                        .filter(Violation::showsAtEnd)
-                        .map(Violation::anomaly)
-                        .toList();
-        return byName.isEmpty() && !audited.isEmpty() && audited.equals(run.reason().essential().anomalies())
-                ? List.of(Finding.of(Code.STRICTER_THAN_UPSTREAM).with(Finding.nameOf(REPLICAS), audited))
-                : byName;
+        if (!byName.isEmpty()) {
+            return byName;
+        }
+        List<String> ofAudit = anomaliesOfFinalState(run);
+        boolean onlyAuditHasFailed = !ofAudit.isEmpty() && ofAudit.equals(run.reason().essential().anomalies());
+        return onlyAuditHasFailed ? List.of(REPLICAS.noteAbout(ofAudit)) : List.of();
     }
 
-    /** The note on requirements speaks of the whole run, so it is true only if no other check has failed. */
-    private boolean concerns(Reason run) {
-        return !Collections.disjoint(run.anomalies(), anomalies)
-                && (this != REQUIREMENTS || anomalies.containsAll(run.essential().anomalies()));
+    /** Returns the anomalies that only the nodes' state at the end of the run proves. */
+    private static List<String> anomaliesOfFinalState(RunResult run) {
+        return run.verdicts().values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
+                .filter(Violation::showsAtEnd)
+                .map(Violation::anomaly)
+                .toList();
     }
 
     private Optional<Finding> note(List<Reason> runs) {
-        List<Reason> failed = runs.stream().filter(this::concerns).toList();
-        if (failed.isEmpty()) {
+        List<Reason> failedRuns = runs.stream().filter(this::hasFailed).toList();
+        if (failedRuns.isEmpty()) {
             return Optional.empty();
         }
-        List<String> found =
-                failed.stream()
-                        .flatMap(run -> run.anomalies().stream())
-                        .filter(anomalies::contains)
-                        .distinct()
-                        .toList();
-        Finding note = Finding.of(Code.STRICTER_THAN_UPSTREAM).with(Finding.nameOf(this), found);
-        return Optional.of(
-                failed.size() == runs.size() ? note : note.with("failed", failed.size()).with("runs", runs.size()));
+        Stream<String> allAnomalies = failedRuns.stream().flatMap(run -> run.anomalies().stream());
+        Finding note = noteAbout(allAnomalies.filter(anomalies::contains).distinct().toList());
+        if (failedRuns.size() == runs.size()) {
+            return Optional.of(note);
+        }
+        return Optional.of(note.with("failed", failedRuns.size()).with("runs", runs.size()));
+    }
+
+    /** Whether this check has failed a run. */
+    private boolean hasFailed(Reason run) {
+        if (Collections.disjoint(run.anomalies(), anomalies)) {
+            return false;
+        }
+        // The note on requirements speaks of the whole run, so it is true only if no other check has failed.
+        return this != REQUIREMENTS || anomalies.containsAll(run.essential().anomalies());
+    }
+
+    private Finding noteAbout(List<String> foundAnomalies) {
+        return Finding.of(Code.STRICTER_THAN_UPSTREAM).with(Finding.nameOf(this), foundAnomalies);
     }
 }
