@@ -8,17 +8,22 @@ import bench.node.jvm.Script;
 import bench.run.TestOptions;
 
 /**
- * What the runs of a test share about nodes that compute for long: who is told, and which turns have been stopped as
- * endless. A failing run is made again to confirm and to store it. Since it is deterministic, the same turn need not
- * use up its limit again. Any other turn, and any other run, gets the whole limit.
+ * Remembers, for all runs of a test, where a node was stopped in an endless loop.
+ *
+ * <p>A turn is the time from when a node is woken until it waits again. The watchdog stops a turn that computes for too
+ * long, which takes many seconds. A failing run is then repeated, to confirm it and to store it. Runs are
+ * deterministic, so the repetition reaches the same endless turn, and can be stopped there at once. Any other turn, and
+ * any other run, still gets the whole time limit.
  */
 public final class LongTurns {
 
+    /** Gets the alerts about nodes that compute for long. */
     final ActivityListener listener;
-    private final Map<Turn, NodeFailure> endless = new ConcurrentHashMap<>();
 
-    /** @param events how many the event loop has handled before it */
-    private record Turn(NodeFactory program, TestOptions run, long events) {
+    private final Map<Turn, NodeFailure> endlessTurns = new ConcurrentHashMap<>();
+
+    /** Identifies a turn by its run, and by the number of events that the event loop has handled before it. */
+    private record Turn(NodeFactory program, TestOptions options, long handledEvents) {
 
         static Turn currentOf(SimulatedLauncher launcher) {
             return new Turn(launcher.factory, launcher.options, launcher.loop.handled());
@@ -29,20 +34,23 @@ public final class LongTurns {
         this.listener = listener;
     }
 
-    /** Only a script on the helper fails by a loop. Any other program goes on in real time. */
+    /**
+     * Remembers the launcher's current turn if it was stopped as an endless loop. Only a script on the helper fails by
+     * a loop, and is repeated. The test of any other program goes on in real time.
+     */
     public void noteStop(SimulatedLauncher launcher, NodeFailure failure) {
         if (failure.kind() == NodeFailure.Kind.LOOP && launcher.factory instanceof Script) {
-            endless.put(Turn.currentOf(launcher), failure);
+            endlessTurns.put(Turn.currentOf(launcher), failure);
         }
     }
 
-    /** Whether a run with the launcher's options has had an endless turn. */
+    /** Whether an earlier run with the launcher's options has had an endless turn. */
     public boolean hasLooped(SimulatedLauncher launcher) {
-        return endless.keySet().stream().anyMatch(turn -> turn.run.equals(launcher.options));
+        return endlessTurns.keySet().stream().anyMatch(turn -> turn.options().equals(launcher.options));
     }
 
-    /** How the launcher's current turn has ended before, if it was endless. */
+    /** Returns the failure with which the launcher's current turn was stopped in an earlier run, if it was. */
     public Optional<NodeFailure> knownEnd(SimulatedLauncher launcher) {
-        return Optional.ofNullable(endless.get(Turn.currentOf(launcher)));
+        return Optional.ofNullable(endlessTurns.get(Turn.currentOf(launcher)));
     }
 }

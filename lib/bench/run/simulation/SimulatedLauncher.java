@@ -2,6 +2,7 @@ package bench.run.simulation;
 
 import module java.base;
 import bench.base.ActivityListener;
+import bench.check.Violation;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Event;
@@ -16,44 +17,57 @@ import bench.node.NodeFactory;
 import bench.node.PowerLossCoverage;
 import bench.node.SimulatedNode;
 import bench.rules.Rule;
+import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.run.budget.RunBudget;
 import bench.run.monitor.HandlerChecker;
 import bench.run.monitor.InvariantChecker;
 import bench.run.result.RunResult;
 
-/** Starts the nodes of one simulation, and gives each its virtual time, its random numbers and its disk. */
+/**
+ * Starts the nodes of one simulation, and gives each its virtual time, its random numbers and its disk. It also owns
+ * the checks that must see the nodes' turns and logs: the work budget, the user's invariants, and the handler checker.
+ */
 public final class SimulatedLauncher implements Node.Launcher {
 
     public final EventLoop loop = new EventLoop(new EventLoop.Clock.Virtual());
     public final WallClocks wallClocks = new WallClocks();
     public final NodeFactory factory;
+
+    /** How long a node may compute, or wait for anything but input, before it counts as stuck. */
     public final Duration patience;
+
     public final RunBudget budget;
     public final InvariantChecker invariants;
     public final HandlerChecker handlers;
 
-    /** The latest node of each name. The watchdog reads it on another thread. */
+    /** The latest node of each name. The watchdog reads this map on another thread. */
     public final Map<String, SimulatedNode> nodes = new ConcurrentHashMap<>();
 
-    final TestOptions options;
     public LongTurns longTurns = new LongTurns(ActivityListener.NONE);
+    final TestOptions options;
 
     private final Function<String, Path> disks;
     private final Journal logs;
-    private final Map<String, Integer> starts = new HashMap<>();
-    private final List<Dice> dice = new ArrayList<>();
-
-    /** They depend on each other, so they are drawn in the order of the nodes, whichever node starts first. */
-    private final Map<String, Dice> firstDice = new HashMap<>();
-
-    private final Map<String, Prepared> prepared = new HashMap<>();
+    private final Map<String, PreparedNode> preparedNodes = new HashMap<>();
     private final Map<String, LossyDisk> lossyDisks = new HashMap<>();
     private final PowerLossCoverage powerLossCoverage = new PowerLossCoverage();
     private Optional<Node.KillSwitch> killSwitch = Optional.empty();
 
-    /** A node that waits for its launch. It has no turn before that, and so prints nothing. */
-    private record Prepared(SimulatedNode node, AtomicReference<Node.Output> output) {
+    /** The random number generators of all starts of all nodes, in the order of their creation. */
+    private final List<Dice> allDice = new ArrayList<>();
+
+    /** By node, how many generators were created for it. */
+    private final Map<String, Integer> diceCounts = new HashMap<>();
+
+    /**
+     * The generator for each node's first start, until that start. Each generator depends on the earlier ones, so these
+     * are created in the order of the nodes, whichever node starts first.
+     */
+    private final Map<String, Dice> firstStartDice = new HashMap<>();
+
+    /** A node that was created before its launch. It has no turn until then, so its output can be connected later. */
+    private record PreparedNode(SimulatedNode node, AtomicReference<Node.Output> output) {
 
         SimulatedNode connect(Node.Output listener) {
             output.set(listener);
@@ -62,15 +76,18 @@ public final class SimulatedLauncher implements Node.Launcher {
     }
 
     /**
-     * @param disks    the folder of each node, by its name
-     * @param patience how long a node may compute, or wait for anything but input, before it counts as stuck
+     * Creates the launcher of one run.
+     *
+     * @param disks gives the folder of each node, by the node's name
+     * @param logs gets what the nodes log, and what their disks lose in a power failure
+     * @param stuckTimeout how long a node may compute, or wait for anything but input, before it counts as stuck
      */
     public SimulatedLauncher(
             TestOptions options,
             NodeFactory factory,
             Function<String, Path> disks,
             Journal logs,
-            Duration patience,
+            Duration stuckTimeout,
             List<Supplier<InvariantChecker.Condition>> invariants) {
         this.invariants = new InvariantChecker(invariants);
         this.options = options;
@@ -78,25 +95,26 @@ public final class SimulatedLauncher implements Node.Launcher {
         this.disks = disks;
         this.handlers = new HandlerChecker(options);
         this.logs = Journal.all(List.of(logs, handlers.journal()));
-        this.patience = patience;
-        this.budget = new RunBudget(loop, options.settings().nodes().size(), options.follows(Rule.NULL_IS_NO_REPLY));
-        options.settings().nodes().forEach(id -> firstDice.put(id, drawDice(id)));
+        this.patience = stuckTimeout;
+
+        List<String> nodeIds = options.settings().nodes();
+        this.budget = new RunBudget(loop, nodeIds.size(), options.follows(Rule.NULL_IS_NO_REPLY));
+        nodeIds.forEach(id -> firstStartDice.put(id, newDice(id)));
         if (options.hasPlan() && options.plan().fork() != null) {
-            long newSeed = options.plan().fork().seed();
-            loop.at(
-                    options.plan().fork().nanos(),
-                    () -> IntStream.range(0, dice.size()).forEach(i -> dice.get(i).reseed(newSeed ^ i)));
+            Plan.Fork fork = options.plan().fork();
+            loop.at(fork.nanos(), () -> reseedAllDice(fork.seed()));
         }
     }
 
+    /** Lets this run share what is known about endless loops with the other runs of its test. Returns this launcher. */
     public SimulatedLauncher sharing(LongTurns ofTest) {
         longTurns = ofTest;
         return this;
     }
 
     @Override
-    public void connect(Node.KillSwitch asked) {
-        killSwitch = Optional.of(asked);
+    public void connect(Node.KillSwitch newKillSwitch) {
+        killSwitch = Optional.of(newKillSwitch);
     }
 
     @Override
@@ -104,92 +122,123 @@ public final class SimulatedLauncher implements Node.Launcher {
         AtomicReference<Node.Output> output = new AtomicReference<>();
         SimulatedNode node = create(id, line -> output.get().hear(line));
         node.prepare(delayNanos);
-        prepared.put(id, new Prepared(node, output));
+        preparedNodes.put(id, new PreparedNode(node, output));
     }
 
     @Override
     public void discardPrepared() {
-        prepared.values().forEach(each -> each.node.discard());
-        prepared.clear();
+        preparedNodes.values().forEach(prepared -> prepared.node().discard());
+        preparedNodes.clear();
+    }
+
+    @Override
+    public SimulatedNode launch(String id, Node.Output output) {
+        PreparedNode prepared = preparedNodes.remove(id);
+        SimulatedNode node = prepared != null ? prepared.connect(output) : create(id, output);
+        nodes.put(id, node);
+
+        node.onWakeUp(() -> budget.noteWakeUp(id));
+        node.afterTurn(() -> {
+            if (!node.isDying()) { // an invariant need not hold for a node that was killed in the middle of a step
+                invariants.afterTurn(loop.now(), id, node);
+            }
+        });
+        if (killSwitch.isPresent()) {
+            Node.KillSwitch nemesis = killSwitch.get();
+            node.onKillPoint(place -> nemesis.kills(id, place));
+        }
+        node.start();
+        return node;
     }
 
     private SimulatedNode create(String id, Node.Output output) {
-        NodeContext around =
+        Dice dice = diceForNextStart(id);
+        boolean stallsThreads = options.rules().stress().stallsThreads();
+        NodeContext context =
                 new NodeContext(
                         loop,
                         id,
                         output,
                         line -> log(id, line),
-                        nextDice(id),
+                        dice,
                         () -> disks.apply(id),
                         () -> wallClocks.lagNanos(id),
-                        options.rules().stress().stallsThreads(),
+                        stallsThreads,
                         patience);
-        return factory.create(options.losesPower() ? around.with(powerOn(id)) : around);
+        return factory.create(options.losesPower() ? context.with(powerOnDisk(id)) : context);
     }
 
-    private LossyDisk powerOn(String id) {
-        LossyDisk disk =
-                lossyDisks.computeIfAbsent(
-                        id,
-                        _ ->
-                                new LossyDisk(
-                                        disks.apply(id),
-                                        options.seed(),
-                                        options.follows(Rule.SPARE_SOME_FILE_NAMES),
-                                        loop::now,
-                                        powerLossCoverage));
+    /** Returns a node's disk for its next start, and records what the disk has lost in the last power failure. */
+    private LossyDisk powerOnDisk(String id) {
+        LossyDisk disk = lossyDisks.computeIfAbsent(id, this::newLossyDisk);
         disk.powerOn(id).forEach(loss -> logs.record(loop.now(), loss));
         return disk;
     }
 
+    private LossyDisk newLossyDisk(String id) {
+        boolean sparesSomeFiles = options.follows(Rule.SPARE_SOME_FILE_NAMES);
+        return new LossyDisk(disks.apply(id), options.seed(), sparesSomeFiles, loop::now, powerLossCoverage);
+    }
+
     private void log(String id, String line) {
-        logs.record(loop.now(), new Event.Log(id, line, nodes.get(id).attribution(), nodes.get(id).takeAnnounced()));
+        SimulatedNode node = nodes.get(id);
+        logs.record(loop.now(), new Event.Log(id, line, node.attribution(), node.takeAnnounced()));
     }
 
-    @Override
-    public SimulatedNode launch(String id, Node.Output output) {
-        SimulatedNode node = prepared.containsKey(id) ? prepared.remove(id).connect(output) : create(id, output);
-        nodes.put(id, node);
-        node.onWakeUp(() -> budget.noteWakeUp(id));
-        node.afterTurn(() -> {
-            if (!node.isDying()) { // an invariant need not hold in the middle of a step
-                invariants.afterTurn(loop.now(), id, node);
-            }
-        });
-        killSwitch.ifPresent(asked -> node.onKillPoint(place -> asked.kills(id, place)));
-        node.start();
-        return node;
-    }
+    // ---- random numbers ----
 
-    /** Adds to a result what only the simulator knows of its nodes. */
-    public RunResult complete(RunResult run) {
-        RunResult checked =
-                invariants
-                        .violation()
-                        .or(() -> handlers.violation().filter(_ -> run.failure().isEmpty()))
-                        .map(run::failedBy)
-                        .or(() -> handlers.warning().map(run::with))
-                        .orElse(run);
-        Stream<Code> races = nodes.values().stream().flatMap(node -> node.unseenRaces().stream()).limit(1);
-        List<Finding> ofDisks = options.losesPower() ? powerLossCoverage.findings() : List.of();
-        return checked.with(Stream.concat(races.map(Finding::of), ofDisks.stream()).toArray(Finding[]::new));
-    }
-
-    /** Leaves a start out. The later ones get the same random numbers as if it had happened. */
+    /** Leaves out one start of a node. Later starts get the same random numbers as if it had happened. */
     public void skip(String id) {
-        nextDice(id);
+        diceForNextStart(id);
     }
 
-    /** A node that starts again draws other numbers than before. */
-    private Dice nextDice(String id) {
-        return firstDice.containsKey(id) ? firstDice.remove(id) : drawDice(id);
+    /** Returns the generator for a node's next start. After a restart, a node draws other numbers than before. */
+    private Dice diceForNextStart(String id) {
+        return firstStartDice.containsKey(id) ? firstStartDice.remove(id) : newDice(id);
     }
 
-    private Dice drawDice(String id) {
-        Dice own = Dice.of(~options.seed(), id + " " + starts.merge(id, 1, Integer::sum));
-        own.avoid(dice);
-        dice.add(own);
-        return own;
+    private Dice newDice(String id) {
+        int startNumber = diceCounts.merge(id, 1, Integer::sum);
+        Dice dice = Dice.of(~options.seed(), id + " " + startNumber);
+        dice.avoid(allDice); // or two nodes might draw the same "unique" ids
+        allDice.add(dice);
+        return dice;
+    }
+
+    /** Gives each generator a new seed of its own, at the fork of a scenario. */
+    private void reseedAllDice(long seed) {
+        for (int i = 0; i < allDice.size(); i++) {
+            allDice.get(i).reseed(seed ^ i);
+        }
+    }
+
+    // ---- the result ----
+
+    /** Returns the result with what only the simulator knows of its nodes. */
+    public RunResult complete(RunResult run) {
+        return withMonitorResults(run).with(coverageNotes());
+    }
+
+    /** Adds the first of these that exists: a broken invariant, a failed handler, or a warning about a handler. */
+    private RunResult withMonitorResults(RunResult run) {
+        if (invariants.violation().isPresent()) {
+            return run.failedBy(invariants.violation().get());
+        }
+        Optional<Violation> failedHandler = handlers.violation();
+        if (failedHandler.isPresent() && run.failure().isEmpty()) {
+            return run.failedBy(failedHandler.get());
+        }
+        return handlers.warning().map(run::with).orElse(run);
+    }
+
+    /** Returns notes on the data races and the effects of power failures that the run could not have shown. */
+    private Finding[] coverageNotes() {
+        List<Finding> notes = new ArrayList<>();
+        Optional<Code> unseenRaces = nodes.values().stream().flatMap(node -> node.unseenRaces().stream()).findFirst();
+        unseenRaces.ifPresent(code -> notes.add(Finding.of(code)));
+        if (options.losesPower()) {
+            notes.addAll(powerLossCoverage.findings());
+        }
+        return notes.toArray(Finding[]::new);
     }
 }

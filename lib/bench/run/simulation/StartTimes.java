@@ -7,33 +7,40 @@ import bench.rules.Rule;
 import bench.run.TestOptions;
 
 /**
- * When each simulated node starts and gets {@code init}. Real nodes start at different times, so their timers do not
- * run in lockstep. The last one starts at a fixed time, so a scenario's steps keep their meaning with another seed.
+ * Decides when each simulated node starts and gets {@code init}.
+ *
+ * <p>Real nodes start at different times, so their timers do not run in lockstep. Simulated nodes therefore start at
+ * random times, too. Only the last node always starts at the same time, so that the times of a scenario's steps keep
+ * their meaning with another seed.
  */
 public final class StartTimes {
 
     /** Upstream Maelstrom's nodes answer init up to about a second apart. */
     private static final long SPREAD_NANOS = 1_000_000_000;
 
-    /** Less than a message takes, so that what nodes do at their start, or on equal timers, races. */
+    /** Less than a message takes, so that what nodes do at their start, or on equal timers, happens concurrently. */
     private static final long NARROW_SPREAD_NANOS = DeliveryCost.NORMAL_NANOS / 3;
 
     private StartTimes() {}
 
-    /** When the last node starts. Clients begin once all have answered. */
-    public static long lastNanos(TestOptions test) {
-        return test.follows(Rule.STAGGER_STARTS) ? SPREAD_NANOS : 0;
+    /** Returns when the last node starts. Clients begin once all nodes have answered {@code init}. */
+    public static long lastNanos(TestOptions options) {
+        return options.follows(Rule.STAGGER_STARTS) ? SPREAD_NANOS : 0;
     }
 
-    /** The time of each node of a test with staggered starts. The distance of two nodes depends on no other one. */
-    public static Map<String, Long> draw(TestOptions test) {
-        long spreadNanos = test.rules().stress().startsNodesTogether() ? NARROW_SPREAD_NANOS : SPREAD_NANOS;
-        Map<String, Long> times = new LinkedHashMap<>();
-        for (String node : test.settings().nodes()) {
-            times.put(node, Fates.Dice.of(test.seed(), "start of " + node).nextLong(spreadNanos));
+    /**
+     * Returns the start time of each node, for a run with staggered starts. Each node has a generator of its own, so
+     * the time between two nodes stays the same when a third node is removed from the run.
+     */
+    public static Map<String, Long> draw(TestOptions options) {
+        long spreadNanos = options.rules().stress().startsNodesTogether() ? NARROW_SPREAD_NANOS : SPREAD_NANOS;
+        Map<String, Long> startNanos = new LinkedHashMap<>();
+        for (String node : options.settings().nodes()) {
+            startNanos.put(node, Fates.Dice.of(options.seed(), "start of " + node).nextLong(spreadNanos));
         }
-        long shiftNanos = lastNanos(test) - Collections.max(times.values());
-        times.replaceAll((_, nanos) -> nanos + shiftNanos);
-        return times;
+
+        long shiftNanos = lastNanos(options) - Collections.max(startNanos.values());
+        startNanos.replaceAll((_, nanos) -> nanos + shiftNanos);
+        return startNanos;
     }
 }

@@ -22,8 +22,17 @@ import bench.run.monitor.InvariantChecker;
 import bench.run.result.RunResult;
 import tools.jackson.databind.node.ObjectNode;
 
-/** A simulation whose caller takes the place of the workload and the nemesis. Time stands still between two calls. */
+/**
+ * A simulation that its caller drives step by step, in place of a workload and a nemesis. The test kit's clusters are
+ * built on it.
+ *
+ * <p>Virtual time passes only in {@link #start}, {@link #advance} and {@link #await}. Each step throws an {@link
+ * AssertionError} once an invariant is broken, and a {@link BrokenException} once a node has broken the run.
+ */
 public final class SteppedRun implements AutoCloseable {
+
+    /** The fields of a message that are left out of an operation's value in the history. */
+    private static final List<String> PROTOCOL_FIELDS = List.of("type", "msg_id", "in_reply_to");
 
     private final NodeDisks disks = NodeDisks.temporary();
     private final SimulatedLauncher launcher;
@@ -31,11 +40,14 @@ public final class SteppedRun implements AutoCloseable {
     private final Journal journal;
     private final Testbed bed;
     private final Deque<Client> idleClients = new ArrayDeque<>();
-    private final Set<String> killed = new HashSet<>();
-    private int processes;
+    private final Set<String> killedNodes = new HashSet<>();
+    private int nextProcess;
 
-    /** A client in the network, with its process in the history. */
+    /** A client in the network, with the number of its current process in the history. */
     private record Client(RpcClient rpc, int process) {}
+
+    /** A request that a client has sent to a node. */
+    private record Request(Client client, String node, String type, ObjectNode body) {}
 
     /** A node has crashed, is stuck, or floods the network, so the simulation cannot go on. */
     public static final class BrokenException extends RuntimeException {
@@ -44,17 +56,22 @@ public final class SteppedRun implements AutoCloseable {
         }
     }
 
-    /** @param patience how long a node may compute, or wait for anything but input, before it counts as stuck */
+    /**
+     * Creates a simulation whose nodes have not started yet.
+     *
+     * @param events gets all events of the run
+     * @param stuckTimeout how long a node may compute, or wait for anything but input, before it counts as stuck
+     */
     public SteppedRun(
             TestOptions options,
             NodeFactory nodes,
             Journal events,
-            Duration patience,
+            Duration stuckTimeout,
             List<Supplier<InvariantChecker.Condition>> invariants) {
-        launcher = new SimulatedLauncher(options, nodes, disks::of, events, patience, invariants);
+        launcher = new SimulatedLauncher(options, nodes, disks::of, events, stuckTimeout, invariants);
         loop = launcher.loop;
         journal = Journal.all(List.of(events, launcher.budget, launcher.invariants));
-        bed = new Testbed(options, loop, launcher, launcher.wallClocks, true, journal);
+        bed = new Testbed(options, loop, launcher, launcher.wallClocks, /* isSimulated= */ true, journal);
         idleClients.push(newClient());
     }
 
@@ -66,99 +83,117 @@ public final class SteppedRun implements AutoCloseable {
         });
     }
 
+    /** Lets this much virtual time pass. */
     public void advance(Duration time) {
         runUntilStopped(() -> loop.after(time.toNanos(), loop::stop));
     }
 
-    /** Sends a request from a client that has no other one under way. No time passes. */
+    // ---- requests ----
+
+    /** Sends a request from a client that has no other request in flight. No time passes. */
     public CompletableFuture<RpcClient.Answer> send(String node, ObjectNode body, Duration timeout) {
         String type = body.path("type").asString();
         CompletableFuture<RpcClient.Answer> result = new CompletableFuture<>();
         runNow(() -> {
             Client client = idleClients.isEmpty() ? newClient() : idleClients.pop();
-            record(client, node, Op.Type.INVOKE, type, body, null);
-            client.rpc.call(
-                    node,
-                    body,
-                    timeout.toMillis(),
-                    answer -> {
-                        switch (answer) {
-                            case RpcClient.Reply reply -> record(client, node, Op.Type.OK, type, reply.body(), null);
-                            case RpcClient.Failure(int code, String text, _) ->
-                                    record(client, node, Op.Type.INFO, type, body, new OpError.Reply(code, text));
-                            case RpcClient.Silence _ ->
-                                    record(client, node, Op.Type.INFO, type, body, new OpError.Timeout());
-                        }
-                        // As in Jepsen, a process does not go on after an unknown outcome.
-                        idleClients.push(
-                                answer instanceof RpcClient.Reply ? client : new Client(client.rpc, processes++));
-                        result.complete(answer);
-                    });
+            call(new Request(client, node, type, body), timeout, result);
         });
         return result;
     }
 
-    /** Runs until a request has its answer, or has timed out. */
+    /** Lets time pass until a request has its answer, or has timed out. */
     public RpcClient.Answer await(CompletableFuture<RpcClient.Answer> answer) {
         runUntilStopped(() -> answer.thenRun(loop::stop));
         return answer.resultNow();
     }
 
+    private void call(Request request, Duration timeout, CompletableFuture<RpcClient.Answer> result) {
+        Consumer<RpcClient.Answer> onAnswer =
+                answer -> {
+                    recordAnswer(request, answer);
+                    makeIdle(request.client(), answer);
+                    result.complete(answer);
+                };
+        record(request, Op.Type.INVOKE, request.body(), /* error= */ null);
+        request.client().rpc().call(request.node(), request.body(), timeout.toMillis(), onAnswer);
+    }
+
     private Client newClient() {
-        return new Client(bed.newClient(), processes++);
+        return new Client(bed.newClient(), nextProcess++);
     }
 
-    private void record(Client client, String node, Op.Type type, String f, ObjectNode body, OpError error) {
-        String fields = body.deepCopy().remove(List.of("type", "msg_id", "in_reply_to")).toString();
-        Op op = bed.recorder.add(loop.now(), type, client.process, f, fields, error, List.of());
-        journal.record(loop.now(), new Event.Operation(op, node, client.rpc.id()));
+    /** Frees a client for the next request. As in Jepsen, it goes on as a new process after an unknown outcome. */
+    private void makeIdle(Client client, RpcClient.Answer answer) {
+        boolean isOutcomeKnown = answer instanceof RpcClient.Reply;
+        idleClients.push(isOutcomeKnown ? client : new Client(client.rpc(), nextProcess++));
     }
 
-    /** Holds back the messages of a link until {@link #release}. */
+    private void recordAnswer(Request request, RpcClient.Answer answer) {
+        switch (answer) {
+            case RpcClient.Reply reply -> record(request, Op.Type.OK, reply.body(), /* error= */ null);
+            case RpcClient.Failure(int code, String text, _) ->
+                    record(request, Op.Type.INFO, request.body(), new OpError.Reply(code, text));
+            case RpcClient.Silence _ -> record(request, Op.Type.INFO, request.body(), new OpError.Timeout());
+        }
+    }
+
+    /** Records the beginning or the end of an operation in the history and the journal. */
+    private void record(Request request, Op.Type opType, ObjectNode body, OpError error) {
+        Client client = request.client();
+        String value = body.deepCopy().remove(PROTOCOL_FIELDS).toString();
+        Op op = bed.recorder.add(loop.now(), opType, client.process(), request.type(), value, error, List.of());
+        journal.record(loop.now(), new Event.Operation(op, request.node(), client.rpc().id()));
+    }
+
+    // ---- faults ----
+
+    /** Holds back the messages from {@code src} to {@code dest}, until {@link #release}. */
     public void hold(String src, String dest) {
         runNow(() -> {
             if (!bed.network.isHeld(src, dest)) {
                 bed.network.hold(src, dest);
-                bed.noteFault(holdFault(src, dest, true));
+                noteFaultBegins(FaultType.HOLD, holdName(src, dest), FaultTarget.ALL);
             }
         });
     }
 
+    /** Ends a {@link #hold}, so that the held messages can be delivered. */
     public void release(String src, String dest) {
         if (!bed.network.isHeld(src, dest)) {
             throw new IllegalStateException("the messages from " + src + " to " + dest + " are not held");
         }
         runNow(() -> {
-            bed.noteFault(holdFault(src, dest, false));
+            noteFaultEnds(FaultType.HOLD, holdName(src, dest));
             bed.network.release(src, dest);
         });
     }
 
-    /** Each link is a fault of its own, because it ends by itself. The name must be a keyword of EDN. */
-    private static Event.Fault holdFault(String src, String dest, boolean begins) {
-        return new Event.Fault(FaultType.HOLD, "hold-" + src + "->" + dest, begins, FaultTarget.ALL);
+    /** Names the fault of one held link, because each link is released separately. It must be a valid EDN keyword. */
+    private static String holdName(String src, String dest) {
+        return "hold-" + src + "->" + dest;
     }
 
     /** Drops the messages of this type between servers, until {@link #stopDropping}. */
     public void drop(String type) {
         runNow(() -> {
             if (!bed.network.isDropping()) {
-                bed.noteFault(new Event.Fault(FaultType.DROP, true, FaultTarget.ALL));
+                noteFaultBegins(FaultType.DROP, FaultType.DROP.toString(), FaultTarget.ALL);
             }
             bed.network.drop(type);
         });
     }
 
+    /** Ends {@link #drop} for all types of message. */
     public void stopDropping() {
         if (bed.network.isDropping()) {
             runNow(() -> {
                 bed.network.stopDropping();
-                bed.noteFault(new Event.Fault(FaultType.DROP, false, FaultTarget.ALL));
+                noteFaultEnds(FaultType.DROP, FaultType.DROP.toString());
             });
         }
     }
 
-    /** Replaces the current partition. An empty one heals the network. */
+    /** Replaces the current partition. An empty partition heals the network. */
     public void partition(Partition partition) {
         runNow(() -> {
             bed.faults.end(FaultType.PARTITION);
@@ -168,37 +203,52 @@ public final class SteppedRun implements AutoCloseable {
         });
     }
 
+    /** Kills a node, unless it is already down. */
     public void kill(String node) {
         runNow(() -> {
-            if (killed.add(node)) {
+            boolean wasRunning = killedNodes.add(node);
+            if (wasRunning) {
                 bed.cluster.kill(node);
-                bed.noteFault(new Event.Fault(FaultType.KILL, true, FaultTarget.of(node)));
+                noteFaultBegins(FaultType.KILL, FaultType.KILL.toString(), FaultTarget.of(node));
             }
         });
     }
 
-    /** Starts a node again. If it is running, it is killed first. */
+    /** Starts a node again. If the node is running, it is killed first. */
     public void restart(String node) {
         kill(node);
         runNow(() -> {
-            killed.remove(node);
+            killedNodes.remove(node);
             bed.restart(node);
-            if (killed.isEmpty()) {
-                bed.noteFault(new Event.Fault(FaultType.KILL, false, FaultTarget.ALL));
+            if (killedNodes.isEmpty()) { // in a history, a kill ends only for all nodes together
+                noteFaultEnds(FaultType.KILL, FaultType.KILL.toString());
             }
         });
     }
 
-    /** What has happened so far. */
+    private void noteFaultBegins(FaultType type, String name, FaultTarget target) {
+        bed.noteFault(new Event.Fault(type, name, /* begins= */ true, target));
+    }
+
+    private void noteFaultEnds(FaultType type, String name) {
+        bed.noteFault(new Event.Fault(type, name, /* begins= */ false, FaultTarget.ALL));
+    }
+
+    // ---- results ----
+
+    /** Returns the result of what has happened so far. */
     public RunResult result() {
         return bed.result();
     }
 
-    /** How an invariant was broken. No time passes after that. */
+    /** Returns the violation of the first invariant that was broken, if any. */
     public Optional<Violation> brokenInvariant() {
         return launcher.invariants.violation();
     }
 
+    // ---- the event loop ----
+
+    /** Runs an action on the event loop, without letting time pass. */
     private void runNow(Runnable action) {
         runUntilStopped(() -> {
             action.run();
@@ -206,27 +256,31 @@ public final class SteppedRun implements AutoCloseable {
         });
     }
 
+    /** Runs the event loop under the simulator's watchdog, from this event until some event stops the loop. */
     private void runUntilStopped(Runnable firstEvent) {
         if (bed.failure().isEmpty()) {
-            Simulator.watch(
-                    launcher,
-                    TestRun.Observer.NOBODY,
-                    Executors.callable(() -> {
+            Runnable simulation =
+                    () -> {
                         loop.soon(firstEvent);
                         bed.runLoop();
-                    }),
-                    failure -> bed.abandon(launcher.budget.diagnose(failure)));
+                    };
+            Simulator.watch(launcher, TestRun.Observer.NOBODY, Executors.callable(simulation), this::abandon);
         }
-        brokenInvariant()
-                .ifPresent(broken -> {
-                    throw new AssertionError(String.join("\n", broken.proof().lines(Violation.Clients.BY_PROCESS)));
-                });
-        bed.failure()
-                .ifPresent(failure -> {
-                    throw new BrokenException(failure);
-                });
+
+        Optional<Violation> violation = brokenInvariant();
+        if (violation.isPresent()) {
+            throw new AssertionError(String.join("\n", violation.get().proof().lines(Violation.Clients.BY_PROCESS)));
+        }
+        if (bed.failure().isPresent()) {
+            throw new BrokenException(bed.failure().get());
+        }
     }
 
+    private RunResult abandon(NodeFailure failure) {
+        return bed.abandon(launcher.budget.diagnose(failure));
+    }
+
+    /** Kills all nodes, and deletes their disks. */
     @Override
     public void close() {
         try (disks) {
