@@ -5,22 +5,27 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.history.format.LineWriter;
 
-/** What a run writes down while it goes on: what nodes log. */
+/** Stores what nodes log during a run: {@link NodeLogs} writes the files, and {@link LogLimit} bounds their size. */
 public final class RunLogs {
 
     private RunLogs() {}
 
-    /** Writes what nodes log to {@code node-logs/}, each line with its time in the history. */
+    /**
+     * Writes each node's log to a file in the run's folder {@code node-logs/}. Each line begins with the run's time, as
+     * in {@code 1.234 s}. If a file cannot be written, the test goes on, because that is not the node's fault.
+     */
     public static final class NodeLogs implements Journal, AutoCloseable {
 
+        /** Milliseconds are written as seconds with three decimal places. */
+        private static final int DECIMAL_PLACES = 3;
+
         private final Store store;
-        private final Map<String, LineWriter> writers = new LinkedHashMap<>();
-        private boolean closed;
+        private final Map<String, LineWriter> writersByNode = new LinkedHashMap<>();
+        private boolean isClosed;
 
-        /** The time of the last line. Many nodes log every message, so the next line often has the same. */
-        private long millis = -1;
-
-        private String time;
+        // The last line's time and its text. Many nodes log every message, so the next line often has the same time.
+        private long cachedMillis = -1;
+        private String cachedTimestamp;
 
         public NodeLogs(Store store) {
             this.store = store;
@@ -28,34 +33,40 @@ public final class RunLogs {
 
         @Override
         public synchronized void record(long nanos, Event event) {
-            if (!closed && event instanceof Event.Log(String node, String line, _, _)) {
-                long nowMillis = TimeUnit.NANOSECONDS.toMillis(nanos);
-                if (nowMillis != millis) {
-                    millis = nowMillis;
-                    time = BigDecimal.valueOf(millis, 3) + " s  ";
-                }
-                write(node, line);
+            if (isClosed || !(event instanceof Event.Log log)) {
+                return;
             }
-        }
-
-        /** Writes a line. If that fails, the test goes on, because it is not the node's fault. */
-        private void write(String node, String text) {
             try {
-                if (!writers.containsKey(node)) {
-                    writers.put(node, new LineWriter(Files.newOutputStream(Store.nodeLog(store.folder(), node))));
-                }
-                LineWriter writer = writers.get(node);
-                writer.line().append(time).append(text);
+                LineWriter writer = writerOf(log.node());
+                writer.line().append(timestamp(nanos)).append(log.line());
                 writer.endLine();
             } catch (IOException e) {
                 store.note(e);
             }
         }
 
+        /** Returns the writer of a node's file, which is created at the node's first line. */
+        private LineWriter writerOf(String node) throws IOException {
+            if (!writersByNode.containsKey(node)) {
+                Path file = Store.nodeLog(store.folder(), node);
+                writersByNode.put(node, new LineWriter(Files.newOutputStream(file)));
+            }
+            return writersByNode.get(node);
+        }
+
+        private String timestamp(long nanos) {
+            long millis = TimeUnit.NANOSECONDS.toMillis(nanos);
+            if (millis != cachedMillis) {
+                cachedMillis = millis;
+                cachedTimestamp = BigDecimal.valueOf(millis, DECIMAL_PLACES) + " s  ";
+            }
+            return cachedTimestamp;
+        }
+
         @Override
         public synchronized void close() {
-            closed = true;
-            for (LineWriter writer : writers.values()) {
+            isClosed = true;
+            for (LineWriter writer : writersByNode.values()) {
                 try {
                     writer.close();
                 } catch (IOException e) {
@@ -65,39 +76,44 @@ public final class RunLogs {
         }
     }
 
-    /** Passes everything on, but limits what a node logs: a node that floods its log must not fill the disk. */
+    /**
+     * Passes events on to another journal, but drops a node's log lines once the node has logged too much. A node that
+     * floods its log must not fill the disk.
+     */
     public static final class LogLimit implements Journal {
 
-        private static final long MEGA = 1_000_000;
+        private static final long CHARACTERS_PER_MEGABYTE = 1_000_000;
 
         /** What a line costs in the files besides its text. Empty lines can fill a disk, too. */
-        private static final int LINE_CHARACTERS = 80;
+        private static final int LINE_OVERHEAD_CHARACTERS = 80;
 
         private final Journal journal;
-        private final long maxCharacters;
-        private final Map<String, Long> lengths = new ConcurrentHashMap<>();
+        private final int megabytesPerNode;
 
-        public LogLimit(Journal journal, int megabytes) {
-            this.maxCharacters = megabytes * MEGA;
+        /** Concurrent, because the log lines of processes come from other threads. */
+        private final Map<String, Long> charactersByNode = new ConcurrentHashMap<>();
+
+        public LogLimit(Journal journal, int megabytesPerNode) {
             this.journal = journal;
+            this.megabytesPerNode = megabytesPerNode;
         }
 
         @Override
         public void record(long nanos, Event event) {
-            if (!(event instanceof Event.Log(String node, String line, _, _))) {
+            if (!(event instanceof Event.Log log)) {
                 journal.record(nanos, event);
                 return;
             }
-            long length = LINE_CHARACTERS + line.length();
-            long all = lengths.merge(node, length, Long::sum);
-            if (all <= maxCharacters) {
+            long maxCharacters = megabytesPerNode * CHARACTERS_PER_MEGABYTE;
+            long lineCharacters = LINE_OVERHEAD_CHARACTERS + log.line().length();
+            long totalAfter = charactersByNode.merge(log.node(), lineCharacters, Long::sum);
+            long totalBefore = totalAfter - lineCharacters;
+
+            if (totalAfter <= maxCharacters) {
                 journal.record(nanos, event);
-            } else if (all - length <= maxCharacters) {
-                journal.record(
-                        nanos,
-                        new Event.Log(
-                                node,
-                                "(the node logged more than " + maxCharacters / MEGA + " MB; the rest is left out)"));
+            } else if (totalBefore <= maxCharacters) { // the first line that is dropped
+                String notice = "(the node logged more than " + megabytesPerNode + " MB; the rest is left out)";
+                journal.record(nanos, new Event.Log(log.node(), notice));
             }
         }
     }

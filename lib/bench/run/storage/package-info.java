@@ -1,2 +1,5 @@
-/** Writes a run's folder in {@code store/}, with Jepsen's layout, and the nodes' logs. */
+/**
+ * The files of a run. {@link Store} writes a run's folder in {@code store/} with Jepsen's layout, {@link RunLogs} adds
+ * the nodes' logs, and {@link OwnedRun} decides whether the bench may delete the folder again.
+ */
 package bench.run.storage;
