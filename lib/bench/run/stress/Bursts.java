@@ -3,27 +3,33 @@ package bench.run.stress;
 import module java.base;
 import bench.run.client.Stagger;
 
-/** Lets operations begin in bursts: several in the same nanosecond, then a longer pause, at the same mean rate. */
+/**
+ * Lets the clients' operations begin in bursts: several in the same nanosecond, and then a longer pause. Requests
+ * overlap much more often that way, although the mean rate stays the same.
+ */
 final class Bursts implements Stagger {
 
     private final RandomGenerator random;
-    private final long meanNanos;
-    private final int meanSize;
+    private final long meanPauseNanos;
+    private final int meanBurstSize;
     private long dueNanos;
 
-    /** How much too early this burst has begun. The pause after it is that much longer. */
+    /** How much too early the current burst has begun. The pause after it is that much longer, to keep the rate. */
     private long aheadNanos;
 
+    /** Whether the next burst may begin early. Two bursts in a row must not. */
     private boolean mayHurry;
 
     /**
-     * @param meanNanos 0 for no pauses
-     * @param meanSize  the number of operations in a burst
+     * Creates the schedule for one phase of a run.
+     *
+     * @param meanPauseNanos the mean time per operation; 0 for no pauses
+     * @param meanBurstSize the mean number of operations in a burst
      */
-    Bursts(RandomGenerator random, long meanNanos, int meanSize) {
+    Bursts(RandomGenerator random, long meanPauseNanos, int meanBurstSize) {
         this.random = random;
-        this.meanNanos = meanNanos;
-        this.meanSize = meanSize;
+        this.meanPauseNanos = meanPauseNanos;
+        this.meanBurstSize = meanBurstSize;
     }
 
     @Override
@@ -34,26 +40,31 @@ final class Bursts implements Stagger {
     @Override
     public void noteOperation(long nanos) {
         dueNanos = nanos;
-        if (meanNanos > 0 && random.nextInt(meanSize) == 0) {
-            dueNanos += random.nextLong(2 * meanNanos) * meanSize + aheadNanos;
+        if (meanPauseNanos <= 0) {
+            return;
+        }
+        boolean endsBurst = random.nextInt(meanBurstSize) == 0;
+        if (endsBurst) {
+            long pauseNanos = random.nextLong(2 * meanPauseNanos) * meanBurstSize;
+            dueNanos += pauseNanos + aheadNanos;
             mayHurry = aheadNanos == 0;
             aheadNanos = 0;
         }
     }
 
-    /** Accepts unless the last burst was early, too. */
+    /** Moves the next burst to this earlier time, unless the last burst was early, too. */
     @Override
     public boolean hurry(long nanos) {
-        boolean hurries = mayHurry && nanos < dueNanos;
-        if (hurries) {
-            aheadNanos = dueNanos - nanos;
-            dueNanos = nanos;
-            mayHurry = false;
+        if (!mayHurry || nanos >= dueNanos) {
+            return false;
         }
-        return hurries;
+        aheadNanos = dueNanos - nanos;
+        dueNanos = nanos;
+        mayHurry = false;
+        return true;
     }
 
-    /** If the faults ended with the last burst, its messages would still get through. */
+    /** Returns true. Otherwise the faults would end with the last burst, whose messages would then get through. */
     @Override
     public boolean lastsUntilLimit() {
         return true;

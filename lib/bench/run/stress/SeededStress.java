@@ -21,66 +21,81 @@ import bench.workload.generator.Requests;
 
 /**
  * What {@code --stress} changes in a run. It asks nothing of a node that Maelstrom does not ask, but makes rare
- * interleavings common. Every choice follows from the test's seed.
+ * interleavings common. Every choice follows from the run's seed, so released seeds depend on all numbers here.
  */
-record SeededStress(TestOptions test) implements Stress {
+record SeededStress(TestOptions options) implements Stress {
 
-    /** The work of all rounds together. */
-    private static final long WORK_SECONDS = 8;
+    /** A short test gets as many rounds as fit into this time of client work. */
+    private static final long TOTAL_WORK_SECONDS = 8;
 
-    /** No official test lasts longer. */
-    private static final long LONG_SECONDS = 30;
+    private static final long LONGEST_OFFICIAL_TEST_SECONDS = 30;
 
-    private static final List<Delays> DELAYS =
-            List.of(Delays.NONE, new Delays(0.1, 0), new Delays(0, 0.25), new Delays(0.1, 0.25));
+    /** The probability that a single message is late, in a round that has late messages. */
+    private static final double LATE_MESSAGE_PROBABILITY = 0.1;
+
+    /** The probability that a link delays all its messages, in a round that has slow links. */
+    private static final double SLOW_LINK_PROBABILITY = 0.25;
+
+    /** Each round draws one of these, because a bug may need an order of messages that only one of them produces. */
+    private static final List<Delays> DELAY_MIXES =
+            List.of(
+                    Delays.NONE,
+                    new Delays(LATE_MESSAGE_PROBABILITY, 0),
+                    new Delays(0, SLOW_LINK_PROBABILITY),
+                    new Delays(LATE_MESSAGE_PROBABILITY, SLOW_LINK_PROBABILITY));
 
     /** The mean number of operations in a burst. */
-    private static final int BURST = 12;
+    private static final int BURST_SIZE = 12;
 
-    /** Where nodes can serve only for moments, the pauses between larger bursts would miss half of those. */
-    private static final int SMALL_BURST = 3;
+    /** For runs in which nodes can serve only for moments. Larger bursts, with longer pauses, would miss half. */
+    private static final int SMALL_BURST_SIZE = 3;
 
-    private static final int RUNS_PER_SINGLE_USE = 16;
+    /** One run in this many has single-use keys. They are rare, because most bugs need nodes that share a key. */
+    private static final int RUNS_PER_SINGLE_USE_RUN = 16;
 
+    /** The workload's setup is delayed by a multiple of this. */
     private static final long SETUP_STEP_NANOS = 100_000_000;
+
     private static final int MAX_SETUP_STEPS = 3;
 
-    /** In half of the runs: stalls cost time, and separate events that would otherwise happen at the same moment. */
+    /** True in half of the runs: stalls cost time, and separate events that would otherwise be simultaneous. */
     @Override
     public boolean stallsThreads() {
-        return Dice.of(test.seed(), "stalls").nextBoolean();
+        return Dice.of(options.seed(), "stalls").nextBoolean();
     }
 
-    /** In half of the runs: some bugs need timers that fire together, and others timers that do not. */
+    /** True in half of the runs: some bugs need timers that fire together, and others need timers that do not. */
     @Override
     public boolean startsNodesTogether() {
-        return Dice.of(test.seed(), "starts").nextBoolean();
+        return Dice.of(options.seed(), "starts").nextBoolean();
     }
 
-    /** Maelstrom's seq-kv may do the same, but rarely. */
+    /** Always true. Maelstrom's seq-kv may return such stale values, too, but rarely does. */
     @Override
     public boolean lagsSeqKv() {
         return true;
     }
 
-    /**
-     * Up to 300 ms after {@code init}, as when Maelstrom waits for a slow node. The first operation follows at once, so
-     * a plan's first step gives the delay. That repeats a run exactly, and lets the shrinker remove the delay.
-     */
+    /** Sends the setup up to 300 ms after {@code init}, as when Maelstrom waits for a slow node. */
     @Override
     public void scheduleSetup(EventLoop loop, Runnable setup) {
-        long startNanos = StartTimes.lastNanos(test);
-        long steps =
-                !test.hasPlan()
-                        ? new SplittableRandom(test.seed()).nextInt(MAX_SETUP_STEPS + 1)
-                        : (test.plan().beginNanos() - startNanos) / SETUP_STEP_NANOS;
+        long startNanos = StartTimes.lastNanos(options);
+        long steps;
+        if (options.hasPlan()) {
+            // The first operation follows the setup at once, so the time of the plan's first step gives the delay.
+            // That repeats a run exactly, and lets the shrinker remove the delay.
+            steps = (options.plan().beginNanos() - startNanos) / SETUP_STEP_NANOS;
+        } else {
+            steps = new SplittableRandom(options.seed()).nextInt(MAX_SETUP_STEPS + 1);
+        }
         loop.at(startNanos + Math.clamp(steps, 0, MAX_SETUP_STEPS) * SETUP_STEP_NANOS, setup);
     }
 
-    /** In few runs, because most bugs need nodes that share a key. A search picks some such seeds on purpose. */
+    /** True in few runs. A search picks some seeds on purpose for which it is true. */
     @Override
     public boolean hasSingleUseKeys() {
-        return test.allowsSingleUseKeys() && Dice.of(test.seed(), "single use").nextInt(RUNS_PER_SINGLE_USE) == 0;
+        return options.allowsSingleUseKeys()
+                && Dice.of(options.seed(), "single use").nextInt(RUNS_PER_SINGLE_USE_RUN) == 0;
     }
 
     @Override
@@ -88,65 +103,76 @@ record SeededStress(TestOptions test) implements Stress {
         if (hasSingleUseKeys()) {
             return requests.singleUseKeys().orElseThrow();
         }
-        return test.get(TestOption.CHAOS) ? requests.chaos() : requests.brief();
+        return options.get(TestOption.CHAOS) ? requests.chaos() : requests.brief();
     }
 
     @Override
     public Stagger stagger(RandomGenerator random, long meanPauseNanos) {
-        boolean hasBriefChances = test.get(TestOption.CHAOS) && test.get(TestOption.AIM);
-        return new Bursts(random, meanPauseNanos, hasBriefChances ? SMALL_BURST : BURST);
+        boolean nodesServeOnlyBriefly = options.get(TestOption.CHAOS) && options.get(TestOption.AIM);
+        return new Bursts(random, meanPauseNanos, nodesServeOnlyBriefly ? SMALL_BURST_SIZE : BURST_SIZE);
     }
 
     /**
-     * A burst begins early when a timer makes a node send, so requests arrive while the node waits for the reply. With
-     * single-use keys it begins just before, so the timer sends the first of two writes in the same millisecond.
+     * Begins a burst early when a timer makes a node send, so that requests arrive while the node waits for the reply.
+     * With single-use keys, the burst begins just before the timer fires. The timer then sends only the first of two
+     * writes that the node gets in the same millisecond.
      */
     @Override
     public Journal watchNetwork(EventLoop loop, Journal journal, Runnable hurry) {
-        Consumer<Event.Send> onTimer = hasSingleUseKeys() ? new TimerPredictor(loop, hurry) : _ -> hurry.run();
-        return Journal.all(List.of(journal, new TimerSendDetector(onTimer)));
+        Consumer<Event.Send> onTimerSend = hasSingleUseKeys() ? new TimerPredictor(loop, hurry) : _ -> hurry.run();
+        return Journal.all(List.of(journal, new TimerSendDetector(onTimerSend)));
     }
 
-    /** On two nodes, half of Maelstrom's partitions separate nothing. */
+    /** Always true, because on two nodes, half of Maelstrom's partitions separate nothing. */
     @Override
     public boolean redrawsEmptyPartitions() {
         return true;
     }
 
-    /**
-     * Messages of other links overtake a late one. A bug may need an order that only one of these mixes produces. A
-     * slow link keeps its messages in order, so there is none where a random latency would reorder them.
-     */
+    /** Makes single messages or whole links late, so that messages on other links overtake them. */
     @Override
     public Delays messageDelays(RandomGenerator random) {
-        Delays delays = DELAYS.get(random.nextInt(DELAYS.size()));
-        return test.settings().latency().distribution() == Latency.Distribution.CONSTANT
-                ? delays
-                : new Delays(delays.messages(), 0);
+        Delays delays = DELAY_MIXES.get(random.nextInt(DELAY_MIXES.size()));
+        if (options.settings().latency().distribution() == Latency.Distribution.CONSTANT) {
+            return delays;
+        }
+        // No slow links: they keep their messages in order, which a random latency would otherwise reorder.
+        return new Delays(delays.messages(), 0);
     }
 
-    /** Where final reads decide: starting the nodes takes longer than simulating a second of their work. */
+    /**
+     * Adds rounds to a short test whose verdict depends on final reads. That is cheaper than further runs, because
+     * starting the nodes takes longer than simulating a second of their work.
+     */
     @Override
     public int extraRounds(Workload workload) {
-        boolean hasRounds = workload.checkers().expects().contains(Expectation.ROUNDS);
-        return hasRounds ? (int) Math.max(0, WORK_SECONDS / test.timeLimitSeconds() - 1) : 0;
+        if (!workload.checkers().expects().contains(Expectation.ROUNDS)) {
+            return 0;
+        }
+        long rounds = TOTAL_WORK_SECONDS / options.timeLimitSeconds();
+        return (int) Math.max(0, rounds - 1);
     }
 
-    /** Their lengths vary, so that a node with a timer of one second is not always done in time. */
+    /** Returns 0.5 to 1.5 times the limit, so that a node with a timer of one second is not always done in time. */
     @Override
     public long extraRoundNanos(RandomGenerator random, long limitNanos) {
         return limitNanos / 2 + random.nextLong(limitNanos);
     }
 
-    /** After a very long partition, a node with exponential backoff needs as long again. A replay keeps its times. */
+    /**
+     * Waits as long again after a very long run, because a node with exponential backoff needs that after a very long
+     * partition. A replay keeps its own times, and nodes that are allowed to lag get their time after the final reads.
+     */
     @Override
     public long recoveryNanos() {
-        return !test.hasPlan() && !test.follows(Rule.TOLERATE_LAG) && test.timeLimitSeconds() > LONG_SECONDS
-                ? TimeUnit.SECONDS.toNanos(test.timeLimitSeconds())
-                : Faults.RECOVERY_NANOS;
+        boolean isVeryLong = options.timeLimitSeconds() > LONGEST_OFFICIAL_TEST_SECONDS;
+        if (isVeryLong && !options.hasPlan() && !options.follows(Rule.TOLERATE_LAG)) {
+            return TimeUnit.SECONDS.toNanos(options.timeLimitSeconds());
+        }
+        return Faults.RECOVERY_NANOS;
     }
 
-    /** The node that lacks the most values of a set is read last, because only the last read counts. */
+    /** Reads last from the node that lacks the most values of a set, because the checker counts only the last read. */
     @Override
     public Supplier<Generator> finalGenerator(FinalPhase phase) {
         return phase.strict();

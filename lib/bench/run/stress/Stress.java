@@ -20,8 +20,8 @@ public interface Stress {
 
     Stress NONE = new Stress() {};
 
-    static Stress of(TestOptions test) {
-        return test.stress() ? new SeededStress(test) : NONE;
+    static Stress of(TestOptions options) {
+        return options.stress() ? new SeededStress(options) : NONE;
     }
 
     // ---- nodes and services ----
@@ -31,7 +31,7 @@ public interface Stress {
         return false;
     }
 
-    /** Whether staggered starts are only microseconds apart. */
+    /** Whether simulated nodes start only microseconds apart, instead of up to a second. */
     default boolean startsNodesTogether() {
         return false;
     }
@@ -48,21 +48,25 @@ public interface Stress {
 
     // ---- clients ----
 
-    /** Whether clients follow {@link Requests#singleUseKeys}. */
+    /** Whether clients write each key only a few times, so that no later write can hide a lost one. */
     default boolean hasSingleUseKeys() {
         return false;
     }
 
+    /** Chooses which of the workload's generators makes the clients' operations. */
     default Generator.Factory generator(Requests requests) {
         return requests.official();
     }
 
-    /** When the operations of one phase begin. */
+    /** Returns what decides when the operations of one phase begin. */
     default Stagger stagger(RandomGenerator random, long meanPauseNanos) {
         return new Stagger.Uniform(random, meanPauseNanos);
     }
 
-    /** The journal for the network. It may call {@code hurry} to let the next operations begin early. */
+    /**
+     * Returns the journal that the network should write to, which passes all events on to {@code journal}. It may call
+     * {@code hurry} to let the clients' next operations begin early.
+     */
     default Journal watchNetwork(EventLoop loop, Journal journal, Runnable hurry) {
         return journal;
     }
@@ -74,28 +78,29 @@ public interface Stress {
         return false;
     }
 
-    /** Which messages are late during one round of work. */
+    /** Chooses which messages are late during one round of work. */
     default Delays messageDelays(RandomGenerator random) {
         return Delays.NONE;
     }
 
     // ---- phases ----
 
-    /** How many rounds of work, recovery and final operations come before the last one. */
+    /** Returns how many rounds come before the last one. A round is client work, recovery, and final operations. */
     default int extraRounds(Workload workload) {
         return 0;
     }
 
-    /** How long clients work in such a round. */
+    /** Returns how long clients work in an extra round, given the test's time limit. */
     default long extraRoundNanos(RandomGenerator random, long limitNanos) {
         return limitNanos;
     }
 
-    /** The quiet period between the last fault and the final operations. */
+    /** Returns the length of the quiet period between the last fault and the final operations. */
     default long recoveryNanos() {
         return Faults.RECOVERY_NANOS;
     }
 
+    /** Chooses the final operations, such as the last read of each client. */
     default Supplier<Generator> finalGenerator(FinalPhase phase) {
         return phase.official();
     }

@@ -6,26 +6,30 @@ import bench.history.Journal;
 import bench.net.Message;
 
 /**
- * Notices when a timer makes a node send to another server. Simulated work takes no time, so any other message leaves
- * in the nanosecond in which its cause has arrived.
+ * Reports each message that a timer makes a node send to another node or a service.
+ *
+ * <p>Simulated work takes no time. So a message that a handler sends leaves in the same nanosecond in which the
+ * handler's message has arrived, and a message that leaves at any other time must come from a timer.
  */
 final class TimerSendDetector implements Journal {
 
-    private final Consumer<Event.Send> listener;
-    private final Map<String, Long> lastArrivalNanos = new HashMap<>();
+    private final Consumer<Event.Send> onTimerSend;
+    private final Map<String, Long> lastArrivalNanosByReceiver = new HashMap<>();
 
-    TimerSendDetector(Consumer<Event.Send> listener) {
-        this.listener = listener;
+    TimerSendDetector(Consumer<Event.Send> onTimerSend) {
+        this.onTimerSend = onTimerSend;
     }
 
     @Override
     public void record(long nanos, Event event) {
         if (event instanceof Event.Recv recv) {
-            lastArrivalNanos.put(recv.dest(), nanos);
-        } else if (event instanceof Event.Send send
-                && Message.isBetweenServers(send.src(), send.dest())
-                && lastArrivalNanos.getOrDefault(send.src(), nanos) < nanos) {
-            listener.accept(send);
+            lastArrivalNanosByReceiver.put(recv.dest(), nanos);
+        } else if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
+            // A node that has not received anything yet is still starting, so its messages do not count.
+            Long lastArrivalNanos = lastArrivalNanosByReceiver.get(send.src());
+            if (lastArrivalNanos != null && lastArrivalNanos < nanos) {
+                onTimerSend.accept(send);
+            }
         }
     }
 }
