@@ -8,127 +8,163 @@ import bench.net.nemesis.Fates;
 import bench.net.nemesis.Fates.Mishap;
 import bench.net.nemesis.Fingerprint;
 import bench.net.nemesis.MessageFault;
-import bench.net.nemesis.MessageFault.Kind;
 import bench.run.simulation.StartTimes;
 
 /**
- * Makes the {@link MessageFault}s of a plan happen. The network records a message before it asks for its fate, so this
- * journal can still decide that.
+ * Injects the {@link MessageFault}s of a plan into a run: it loses, duplicates or delays single messages.
+ *
+ * <p>The shrinker records these faults in a failing run (the original run), and replays them with fewer operations.
+ * Removing an operation changes the number of each later message on its link. So a message fault names its message by a
+ * {@link Fingerprint}, such as "the first gossip from n0 to n1 that operation 7 has caused". This class recognizes that
+ * message when it is sent, and tells {@link Fates} what to do with it. That is early enough, because the network
+ * records a message in the journal before it asks for the message's fate.
  */
 final class CausalNemesis implements Journal {
-    /** A timer that is at most this much later than in the original run counts as the same. */
-    private static final long TIMER_SHIFT_NANOS = 500_000_000;
 
-    /** A message may be this much later than its latency, as under stress. So a timer may be as much earlier. */
+    /** A timer that fires at most this much later than a timer of the original run counts as the same timer. */
+    private static final long MAX_TIMER_SHIFT_NANOS = 500_000_000;
+
+    /**
+     * Under stress, a message may arrive this much later than its latency says. Without that delay, a timer that the
+     * message starts fires this much earlier than in the original run.
+     */
     private static final long MAX_LATENESS_NANOS = 20_000_000;
 
     private final Fates fates;
     private final Fingerprinter fingerprinter;
     private final Map<Fingerprint, MessageFault> messageFaults = new HashMap<>();
+    private final Map<List<String>, Link> linksBySrcAndDest = new HashMap<>();
 
-    /** By link and type, the timers of the original run whose messages have mishaps, and that have not come yet. */
-    private final Map<List<String>, NavigableSet<Long>> awaitedTimers = new HashMap<>();
+    /** When timers sent messages with a fault in the original run. A time is removed once this run has reached it. */
+    private final Map<Channel, NavigableSet<Long>> awaitedTimers = new HashMap<>();
 
-    /** By link, type and time of a timer of this run, the timer of the original run that it stands for. */
-    private final Map<List<Object>, Optional<Long>> matchedTimers = new HashMap<>();
+    /** For each timer of this run, the time of the original run's timer that it stands for; empty if there is none. */
+    private final Map<TimerFiring, Optional<Long>> matchedTimers = new HashMap<>();
 
-    private final Map<List<String>, Link> links = new HashMap<>();
     private final boolean hasFixedLatency;
+
+    /** When the last node starts. */
     private final long startNanos;
+
+    /** The least time that a message spends in flight. */
     private final long minTransitNanos;
+
+    /** The longest time for which a message is kept in flight so that it arrives when it did in the original run. */
     private final long maxTransitNanos;
 
-    private static final class Link {
-        private long messages;
+    /** The messages of one type from one sender to one receiver. */
+    private record Channel(String src, String dest, String type) {
 
-        /** When the last message arrives that later ones must wait for. */
+        static Channel of(Fingerprint message) {
+            return new Channel(message.src(), message.dest(), message.type());
+        }
+    }
+
+    private record TimerFiring(Channel channel, long nanos) {}
+
+    private static final class Link {
+        private long sentMessages;
+
+        /** When the last delayed message arrives that later messages must not overtake. */
         private long blockedUntilNanos;
     }
 
-    CausalNemesis(TestOptions test, Fates fates) {
+    CausalNemesis(TestOptions options, Fates fates) {
         this.fates = fates;
-        this.fingerprinter = new Fingerprinter(test);
-        this.hasFixedLatency = test.hasFixedLatency();
-        this.startNanos = StartTimes.lastNanos(test);
-        boolean isConstant = test.latency().distribution() == Fates.Latency.Distribution.CONSTANT;
-        this.minTransitNanos =
-                DeliveryCost.NORMAL_NANOS
-                        + (isConstant ? TimeUnit.MILLISECONDS.toNanos(test.latency().meanMillis()) : 0);
-        List<MessageFault> all = test.plan().causalMishaps();
-        this.maxTransitNanos =
-                all.stream()
-                        .mapToLong(MessageFault::transitNanos)
-                        .reduce(minTransitNanos + MAX_LATENESS_NANOS, Math::max);
-        for (MessageFault messageFault : all) {
-            messageFaults.put(messageFault.message(), messageFault);
-            if (messageFault.message().cause() instanceof Fingerprint.Timer(long nanos)) {
-                awaitedTimers.computeIfAbsent(kindOf(messageFault.message()), _ -> new TreeSet<>()).add(nanos);
+        this.fingerprinter = new Fingerprinter(options);
+        this.hasFixedLatency = options.hasFixedLatency();
+        this.startNanos = StartTimes.lastNanos(options);
+        this.minTransitNanos = DeliveryCost.NORMAL_NANOS + minLatencyNanos(options.latency());
+
+        long longestNanos = minTransitNanos + MAX_LATENESS_NANOS;
+        for (MessageFault fault : options.plan().causalMishaps()) {
+            longestNanos = Math.max(longestNanos, fault.transitNanos());
+            messageFaults.put(fault.message(), fault);
+            if (fault.message().cause() instanceof Fingerprint.Timer(long nanos)) {
+                awaitedTimers.computeIfAbsent(Channel.of(fault.message()), _ -> new TreeSet<>()).add(nanos);
             }
         }
+        this.maxTransitNanos = longestNanos;
+    }
+
+    private static long minLatencyNanos(Fates.Latency latency) {
+        boolean isConstant = latency.distribution() == Fates.Latency.Distribution.CONSTANT;
+        return isConstant ? TimeUnit.MILLISECONDS.toNanos(latency.meanMillis()) : 0;
     }
 
     @Override
     public void record(long nanos, Event event) {
-        fingerprinter.next(nanos, event).ifPresent(message -> decide(nanos, message));
+        fingerprinter.next(nanos, event).ifPresent(message -> decideFate(nanos, message));
     }
 
-    private void decide(long nanos, Fingerprint message) {
-        Link link = links.computeIfAbsent(List.of(message.src(), message.dest()), _ -> new Link());
-        long number = ++link.messages;
-        if (nanos < startNanos) {
-            return; // the numbered mishaps of a scenario could not repeat this one
+    private void decideFate(long sentNanos, Fingerprint message) {
+        Link link = linksBySrcAndDest.computeIfAbsent(List.of(message.src(), message.dest()), _ -> new Link());
+        long number = ++link.sentMessages;
+        if (sentNanos < startNanos) {
+            return; // a scenario, which names messages by their numbers, could not repeat such an early fault
         }
-        MessageFault messageFault = inOriginalRun(message).map(messageFaults::get).orElse(null);
-        Kind kind = messageFault == null ? null : messageFault.kind();
-        if (kind == Kind.LOSS) {
-            fates.force(new Mishap.Loss(message.src(), message.dest(), number));
-        } else if (kind == Kind.DUPLICATION) {
-            fates.force(new Mishap.Duplication(message.src(), message.dest(), number));
-        } else if (kind == Kind.REORDERING) {
-            delay(message, number, arrival(nanos, messageFault));
-        } else {
-            long earliestNanos = nanos + minTransitNanos;
-            long untilNanos =
-                    Math.max(link.blockedUntilNanos + 1, kind == null ? earliestNanos : arrival(nanos, messageFault));
-            if (untilNanos > earliestNanos || kind != null && !hasFixedLatency) {
-                link.blockedUntilNanos = untilNanos;
-                delay(message, number, untilNanos);
+
+        long earliestNanos = sentNanos + minTransitNanos;
+        long unblockedNanos = link.blockedUntilNanos + 1;
+        Optional<MessageFault> planned = inOriginalRun(message).map(messageFaults::get);
+        if (planned.isEmpty()) {
+            if (unblockedNanos > earliestNanos) { // the message must wait behind a delayed one
+                link.blockedUntilNanos = unblockedNanos;
+                delay(message, number, unblockedNanos);
+            }
+            return;
+        }
+
+        MessageFault fault = planned.get();
+        switch (fault.kind()) {
+            case LOSS -> fates.force(new Mishap.Loss(message.src(), message.dest(), number));
+            case DUPLICATION -> fates.force(new Mishap.Duplication(message.src(), message.dest(), number));
+            case REORDERING -> delay(message, number, arrivalNanos(sentNanos, fault));
+            case DELAY -> {
+                long untilNanos = Math.max(unblockedNanos, arrivalNanos(sentNanos, fault));
+                boolean arrivesThenAnyway = hasFixedLatency && untilNanos <= earliestNanos;
+                if (!arrivesThenAnyway) {
+                    link.blockedUntilNanos = untilNanos;
+                    delay(message, number, untilNanos);
+                }
             }
         }
     }
 
-    /** A message arrives when it did in the original run, unless it would have to be too slow or too quick. */
-    private long arrival(long sentNanos, MessageFault delay) {
+    /**
+     * Returns when a delayed message should arrive: at the same time as in the original run. If the message would have
+     * to be too slow or too fast for that, it spends as long in flight as it did in the original run.
+     */
+    private long arrivalNanos(long sentNanos, MessageFault delay) {
         long transitNanos = delay.nanos() - sentNanos;
-        return transitNanos >= minTransitNanos && transitNanos <= maxTransitNanos
-                ? delay.nanos()
-                : sentNanos + delay.transitNanos();
+        boolean canKeepArrivalTime = transitNanos >= minTransitNanos && transitNanos <= maxTransitNanos;
+        return canKeepArrivalTime ? delay.nanos() : sentNanos + delay.transitNanos();
     }
 
     private void delay(Fingerprint message, long number, long untilNanos) {
         fates.force(new Mishap.Delay(message.src(), message.dest(), number, untilNanos));
     }
 
+    /**
+     * Returns the fingerprint that a message had in the original run. It differs only if a timer has caused the
+     * message, because timers shift between runs. Empty if that timer matches no timer with a message fault.
+     */
     private Optional<Fingerprint> inOriginalRun(Fingerprint message) {
         if (!(message.cause() instanceof Fingerprint.Timer(long nanos))) {
             return Optional.of(message);
         }
-        return matchedTimers
-                .computeIfAbsent(
-                        List.of(kindOf(message), nanos),
-                        _ -> takeNearest(awaitedTimers.getOrDefault(kindOf(message), new TreeSet<>()), nanos))
-                .map(original -> message.with(new Fingerprint.Timer(original)));
+        TimerFiring firing = new TimerFiring(Channel.of(message), nanos);
+        Optional<Long> originalNanos = matchedTimers.computeIfAbsent(firing, this::takeNearestAwaitedTimer);
+        return originalNanos.map(original -> message.with(new Fingerprint.Timer(original)));
     }
 
-    private static Optional<Long> takeNearest(NavigableSet<Long> timers, long nanos) {
-        Optional<Long> nearest =
-                timers.subSet(nanos - TIMER_SHIFT_NANOS, nanos + MAX_LATENESS_NANOS).stream()
-                        .min(Comparator.comparingLong(original -> Math.abs(original - nanos)));
-        nearest.ifPresent(taken -> timers.headSet(taken, true).clear());
+    /** Returns the time of the awaited timer that matches best, and stops waiting for that timer and earlier ones. */
+    private Optional<Long> takeNearestAwaitedTimer(TimerFiring firing) {
+        NavigableSet<Long> awaited = awaitedTimers.getOrDefault(firing.channel(), new TreeSet<>());
+        long nanos = firing.nanos();
+        Set<Long> candidates = awaited.subSet(nanos - MAX_TIMER_SHIFT_NANOS, nanos + MAX_LATENESS_NANOS);
+        Optional<Long> nearest = candidates.stream().min(Comparator.comparingLong(time -> Math.abs(time - nanos)));
+        nearest.ifPresent(taken -> awaited.headSet(taken, /* inclusive= */ true).clear());
         return nearest;
-    }
-
-    private static List<String> kindOf(Fingerprint message) {
-        return List.of(message.src(), message.dest(), message.type());
     }
 }

@@ -9,72 +9,93 @@ import bench.net.nemesis.Fingerprint;
 import bench.net.nemesis.Fingerprint.Cause;
 
 /**
- * Gives the messages of a replay their fingerprints. A reply has the cause of its request. Any other message has that
- * of the message which its sender has received at the same moment, or else comes from a timer.
+ * Computes the {@link Fingerprint} of each message while a plan is replayed. A fingerprint identifies a message by its
+ * root cause, which is a client's operation or a timer. The first of these rules that applies gives the cause:
+ *
+ * <ol>
+ *   <li>A reply has the same cause as its request.
+ *   <li>A client's message is caused by the client's current operation.
+ *   <li>A message has the same cause as the message that its sender has received at the same virtual time.
+ *   <li>Any other message is caused by a timer.
+ * </ol>
  */
 public final class Fingerprinter {
-    /** Reading the clock takes a process a little virtual time, so its timers are not exact. */
+
+    /** The times of timers are rounded down to this, because reading the clock takes a process some virtual time. */
     private static final long TIMER_PRECISION_NANOS = 1_000_000;
 
+    /** Occurrences count from 1, so a fingerprint with this number can stand for all of them. */
+    private static final int ANY_OCCURRENCE = 0;
+
     private final ToIntFunction<Op> callIndex;
-    private final Map<String, Cause> byClient = new HashMap<>();
-    private final Map<Long, Cause> byMessage = new HashMap<>();
-    private final Map<List<String>, Cause> byRequest = new HashMap<>();
-    private final Map<String, Turn> turns = new HashMap<>();
-    private final Map<Fingerprint, Integer> counts = new HashMap<>();
+    private final Map<String, Cause> causesByClient = new HashMap<>();
+    private final Map<Long, Cause> causesByMessageId = new HashMap<>();
+    private final Map<Request, Cause> causesByRequest = new HashMap<>();
+    private final Map<String, Arrival> lastArrivalsByReceiver = new HashMap<>();
 
-    private record Turn(long nanos, Cause cause) {}
+    /** How many messages had the same link, type and cause so far. */
+    private final Map<Fingerprint, Integer> occurrences = new HashMap<>();
 
-    /** @param test has a plan */
-    public Fingerprinter(TestOptions test) {
-        this.callIndex = test.plan().callIndexer(test.settings());
+    private record Request(String src, String dest, String msgId) {}
+
+    private record Arrival(long nanos, Cause cause) {}
+
+    /** Creates a fingerprinter for one run of these options, which must have a plan. */
+    public Fingerprinter(TestOptions options) {
+        this.callIndex = options.plan().callIndexer(options.settings());
     }
 
     /** Takes the next event of the run. Returns a fingerprint if it sends a message between nodes or services. */
     public Optional<Fingerprint> next(long nanos, Event event) {
         switch (event) {
             case Event.Operation(Op op, _, String client) when op.isInvoke() ->
-                    byClient.put(client, new Fingerprint.Operation(callIndex.applyAsInt(op)));
-            case Event.Recv(long id, _, String dest) -> turns.put(dest, new Turn(nanos, byMessage.get(id)));
+                    causesByClient.put(client, new Fingerprint.Operation(callIndex.applyAsInt(op)));
+            case Event.Recv(long id, _, String dest) ->
+                    lastArrivalsByReceiver.put(dest, new Arrival(nanos, causesByMessageId.get(id)));
             case Event.Send send -> {
-                return send(nanos, send);
+                return noteSend(nanos, send);
             }
             default -> {}
         }
         return Optional.empty();
     }
 
-    /** The index of the call that a client performs; empty for the bench's own clients. */
+    /** Returns the index in the plan of a client's latest call. Empty for the bench's own clients, as for init. */
     public OptionalInt callOf(String client) {
-        return byClient.get(client) instanceof Fingerprint.Operation(int call)
-                ? OptionalInt.of(call)
-                : OptionalInt.empty();
+        if (causesByClient.get(client) instanceof Fingerprint.Operation(int call)) {
+            return OptionalInt.of(call);
+        }
+        return OptionalInt.empty();
     }
 
-    private Optional<Fingerprint> send(long nanos, Event.Send send) {
+    private Optional<Fingerprint> noteSend(long nanos, Event.Send send) {
         Header header = Header.of(send.body());
-        Cause cause =
-                Objects.requireNonNullElseGet(
-                        byRequest.get(List.of(send.dest(), send.src(), header.inReplyTo())),
-                        () -> causeOfTurn(nanos, send.src()));
-        byMessage.put(send.id(), cause);
+        Cause cause = causeOf(nanos, send, header);
+        causesByMessageId.put(send.id(), cause);
         if (!header.msgId().isEmpty()) {
-            byRequest.put(List.of(send.src(), send.dest(), header.msgId()), cause);
+            causesByRequest.put(new Request(send.src(), send.dest(), header.msgId()), cause);
         }
         if (!Message.isBetweenServers(send.src(), send.dest())) {
             return Optional.empty();
         }
-        String type = header.type();
-        int occurrence = counts.merge(new Fingerprint(send.src(), send.dest(), type, cause, 0), 1, Integer::sum);
-        return Optional.of(new Fingerprint(send.src(), send.dest(), type, cause, occurrence));
+
+        Fingerprint unnumbered = new Fingerprint(send.src(), send.dest(), header.type(), cause, ANY_OCCURRENCE);
+        int occurrence = occurrences.merge(unnumbered, 1, Integer::sum);
+        return Optional.of(new Fingerprint(send.src(), send.dest(), header.type(), cause, occurrence));
     }
 
-    private Cause causeOfTurn(long nanos, String sender) {
-        if (byClient.containsKey(sender)) {
-            return byClient.get(sender);
+    private Cause causeOf(long nanos, Event.Send send, Header header) {
+        Cause ofRequest = causesByRequest.get(new Request(send.dest(), send.src(), header.inReplyTo()));
+        if (ofRequest != null) {
+            return ofRequest;
         }
-        return turns.get(sender) instanceof Turn turn && turn.nanos == nanos
-                ? turn.cause
-                : new Fingerprint.Timer(nanos - nanos % TIMER_PRECISION_NANOS);
+        if (causesByClient.containsKey(send.src())) {
+            return causesByClient.get(send.src());
+        }
+        Arrival lastArrival = lastArrivalsByReceiver.get(send.src());
+        if (lastArrival != null && lastArrival.nanos() == nanos) {
+            return lastArrival.cause();
+        }
+        return new Fingerprint.Timer(nanos - nanos % TIMER_PRECISION_NANOS);
     }
 }

@@ -10,129 +10,172 @@ import bench.net.Service;
 import bench.node.threads.stall.ExactStall;
 import bench.rules.Rule;
 import bench.workload.OperationType;
+import bench.workload.Settings;
+import bench.workload.Workload;
 import bench.workload.Workloads;
 
-/** Refuses invalid {@link TestOptions} with a {@link UsageException}. Simple rules are in {@link TestOption}. */
+/**
+ * Refuses invalid {@link TestOptions} with a {@link UsageException}. This class has the rules that involve several
+ * options, and the longer rules for single values. Simple rules, such as ranges, are declared in {@link TestOption}.
+ */
 final class OptionsChecker {
 
     static final int MAX_NODES = 1000;
     private static final int MAX_CLIENTS = 100_000;
 
-    /** Such names are safe as names of folders and log files. Names that begin with c are clients'. */
+    /** Such names are safe as names of folders and log files. Names that begin with c are reserved for clients. */
     private static final Pattern NODE_NAME = Pattern.compile("(?!c)[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
 
+    /** Describes {@link #isNodeName} at the end of an error message. */
     static final String NODE_NAME_RULE =
             "of letters, digits, ., - and _; a name that begins with c is a client's, and "
                     + String.join(", ", Service.NAMES)
                     + " are services";
 
+    /** The name of a workload that a scenario defines itself. It becomes the name of a folder in {@code store/}. */
+    private static final Pattern CUSTOM_WORKLOAD_NAME = Pattern.compile("\\w[\\w.-]{0,63}");
+
+    /** A file and a line number, such as {@code main.go:38}. */
+    private static final Pattern SOURCE_LINE = Pattern.compile(".+\\.\\w+:[1-9]\\d{0,8}");
+
     private OptionsChecker() {}
 
-    static void check(TestOptions test) {
-        require(test.has(TestOption.WORKLOAD), "Missing required option: '--workload=NAME'");
-        TestOption.all().stream().filter(test::has).forEach(option -> check(test, option));
-        require(test.stress() || !test.has(TestOption.STALL_AT), "--stall-at needs --stress");
-        require(test.stress() || !test.has(TestOption.CHAOS), "--chaos needs --stress");
-        if (test.has(TestOption.AIM) && !test.hasPlan()) {
-            checkAim(test);
+    /** Throws a {@link UsageException} for the first rule that the options break. */
+    static void check(TestOptions options) {
+        require(options.has(TestOption.WORKLOAD), "Missing required option: '--workload=NAME'");
+        for (TestOption<?> option : TestOption.all()) {
+            if (options.has(option)) {
+                checkValue(options, option);
+            }
         }
-        require(
-                !test.has(TestOption.ALLOW_STARVATION) || test.follows(Rule.RECOVERY_PHASE),
-                "--allow-starvation needs version 5 of the simulator or later, as with --seed 1v5");
-        test.hotNode()
-                .ifPresent(node -> {
-                    require(test.has(TestOption.WRITES), "--hot-node needs --writes");
-                    requireOneOf(
-                            "--hot-node", node, test.settings().nodes().subList(0, test.settings().nodesWithClients()));
-                });
-        Stream.of(TestOption.STRESS, TestOption.WITHOUT)
-                .filter(test::has)
-                .forEach(option -> require(!test.isQuietRun(), "--quiet-run cannot be combined with " + option));
-        require(
-                test.settings().concurrency() <= MAX_CLIENTS,
-                "--concurrency",
-                test.get(TestOption.CONCURRENCY),
-                "There can be at most " + MAX_CLIENTS + " workers");
-        require(
-                !test.isQuietRun() || test.settings().concurrency() >= test.get(TestOption.NODE_COUNT),
-                "--quiet-run needs a client for each node, as with --concurrency 1n");
-        String workload = test.workload();
-        if (Workloads.names().contains(workload)) {
-            checkOperations(test);
+        checkStressOptions(options);
+        checkAllowStarvation(options);
+        options.hotNode().ifPresent(node -> checkHotNode(options, node));
+        checkQuietRun(options);
+        checkClients(options);
+        if (Workloads.names().contains(options.workload())) {
+            checkBuiltInWorkload(options);
         } else {
-            require(
-                    test.hasPlan() && test.plan().hasOwnRequests() && workload.matches("\\w[\\w.-]{0,63}"),
-                    "--workload",
-                    workload,
-                    UsageException.oneOf(workload, Workloads.names())
-                            + ". A scenario can test one of your own: maelstrom help scenario");
+            checkCustomWorkload(options);
         }
     }
 
-    private static <T> void check(TestOptions test, TestOption<T> option) {
-        option.type.check().accept(option.flag, test.get(option));
+    private static <T> void checkValue(TestOptions options, TestOption<T> option) {
+        option.type.check().accept(option.flag, options.get(option));
     }
 
-    private static void checkAim(TestOptions test) {
-        require(test.stress(), "--aim needs --stress");
-        require(!test.has(TestOption.WRITES), "--aim cannot be combined with --writes");
-        require(test.follows(Rule.AIMED_FAULTS), "--aim needs version 3 of the simulator or later, as with --seed 1v5");
-        require(test.canAim(), "--aim needs --nemesis partition or kill");
+    /** Checks the options that modify {@code --stress}. */
+    private static void checkStressOptions(TestOptions options) {
+        if (!options.stress()) {
+            require(!options.has(TestOption.STALL_AT), "--stall-at needs --stress");
+            require(!options.has(TestOption.CHAOS), "--chaos needs --stress");
+        }
+        if (options.has(TestOption.AIM) && !options.hasPlan()) {
+            require(options.stress(), "--aim needs --stress");
+            require(!options.has(TestOption.WRITES), "--aim cannot be combined with --writes");
+            require(
+                    options.follows(Rule.AIMED_FAULTS),
+                    "--aim needs version 3 of the simulator or later, as with --seed 1v5");
+            require(options.canAim(), "--aim needs --nemesis partition or kill");
+        }
     }
 
-    private static void checkOperations(TestOptions test) {
+    private static void checkAllowStarvation(TestOptions options) {
+        if (options.has(TestOption.ALLOW_STARVATION)) {
+            require(
+                    options.follows(Rule.RECOVERY_PHASE),
+                    "--allow-starvation needs version 5 of the simulator or later, as with --seed 1v5");
+        }
+    }
+
+    private static void checkHotNode(TestOptions options, String node) {
+        require(options.has(TestOption.WRITES), "--hot-node needs --writes");
+        Settings settings = options.settings();
+        List<String> nodesWithClients = settings.nodes().subList(0, settings.nodesWithClients());
+        requireOneOf("--hot-node", node, nodesWithClients);
+    }
+
+    private static void checkQuietRun(TestOptions options) {
+        if (options.isQuietRun()) {
+            for (TestOption<?> option : List.of(TestOption.STRESS, TestOption.WITHOUT)) {
+                require(!options.has(option), "--quiet-run cannot be combined with " + option);
+            }
+        }
+    }
+
+    private static void checkClients(TestOptions options) {
+        int clients = options.settings().concurrency();
+        String limit = "There can be at most " + MAX_CLIENTS + " workers";
+        require(clients <= MAX_CLIENTS, "--concurrency", options.get(TestOption.CONCURRENCY), limit);
+        if (options.isQuietRun()) {
+            boolean hasClientPerNode = clients >= options.get(TestOption.NODE_COUNT);
+            require(hasClientPerNode, "--quiet-run needs a client for each node, as with --concurrency 1n");
+        }
+    }
+
+    /** Checks that the workload accepts the settings, and that {@code --without} names only some of its operations. */
+    private static void checkBuiltInWorkload(TestOptions options) {
         try {
-            List<String> kinds =
-                    Workloads.create(test.workload(), test.settings()).operations().stream()
-                            .map(OperationType::name)
-                            .toList();
-            Set<String> without = test.without();
-            without.forEach(kind -> requireOneOf("--without", kind, kinds));
-            require(!without.containsAll(kinds), "--without", String.join(",", without), "No operation would be left");
+            Workload workload = Workloads.create(options.workload(), options.settings());
+            List<String> operations = workload.operations().stream().map(OperationType::name).toList();
+            Set<String> skipped = options.without();
+            skipped.forEach(operation -> requireOneOf("--without", operation, operations));
+            boolean leavesAnOperation = !skipped.containsAll(operations);
+            require(leavesAnOperation, "--without", String.join(",", skipped), "No operation would be left");
         } catch (IllegalArgumentException e) { // the settings do not fit the workload
             throw new UsageException(e.getMessage());
         }
     }
 
+    /** Allows a workload that the bench does not know only in a scenario that spells out its own requests. */
+    private static void checkCustomWorkload(TestOptions options) {
+        String name = options.workload();
+        boolean hasOwnRequests = options.hasPlan() && options.plan().hasOwnRequests();
+        String advice =
+                UsageException.oneOf(name, Workloads.names())
+                        + ". A scenario can test one of your own: maelstrom help scenario";
+        require(hasOwnRequests && CUSTOM_WORKLOAD_NAME.matcher(name).matches(), "--workload", name, advice);
+    }
+
+    /** Checks the value of {@code --nodes}. */
     static void checkNodes(String flag, List<String> nodes) {
-        require(
-                !nodes.isEmpty()
-                        && nodes.size() <= MAX_NODES
-                        && nodes.stream().allMatch(OptionsChecker::isNodeName)
-                        && Set.copyOf(nodes).size() == nodes.size(),
-                flag,
-                String.join(",", nodes),
-                "Must be different names with commas between them, " + NODE_NAME_RULE);
+        boolean hasValidCount = !nodes.isEmpty() && nodes.size() <= MAX_NODES;
+        boolean hasValidNames = nodes.stream().allMatch(OptionsChecker::isNodeName);
+        boolean areDistinct = Set.copyOf(nodes).size() == nodes.size();
+        String rule = "Must be different names with commas between them, " + NODE_NAME_RULE;
+        require(hasValidCount && hasValidNames && areDistinct, flag, String.join(",", nodes), rule);
     }
 
     static boolean isNodeName(String name) {
         return NODE_NAME.matcher(name).matches() && !Service.NAMES.contains(name);
     }
 
+    /** Checks the value of {@code --consistency-models}. Somebody who asks for eventual consistency gets a hint. */
     static void checkModels(String flag, List<String> models) {
         require(!models.isEmpty(), flag, "", "Must name a model");
         for (String model : models) {
             if (!ConsistencyModels.isKnown(model)) {
-                require(
-                        !model.matches("(?i).*eventual.*"),
-                        flag,
-                        model,
-                        "There is no such model. Use "
-                                + "read-uncommitted: for txn-rw-register, sim also checks that all nodes agree in the end");
+                boolean meansEventualConsistency = model.matches("(?i).*eventual.*");
+                String hint =
+                        "There is no such model. Use read-uncommitted: "
+                                + "for txn-rw-register, sim also checks that all nodes agree in the end";
+                require(!meansEventualConsistency, flag, model, hint);
                 requireOneOf(flag, model, ConsistencyModels.names());
             }
         }
     }
 
-    static void checkSourceLines(String flag, List<String> lines) {
-        lines.forEach(line ->
-                require(
-                        ExactStall.lineOf(line).matches(".+\\.\\w+:[1-9]\\d{0,8}"),
-                        flag,
-                        line,
-                        "Name a line of a source file, such as main.go:38"));
-        require(
-                lines.stream().map(line -> ExactStall.parse(line).isPresent()).distinct().count() <= 1,
-                flag + " takes either lines or single stalls, but not both");
+    /**
+     * Checks the values of {@code --stall-at}. Either all are lines, such as {@code Node.java:12}, or all are single
+     * stalls, such as {@code Node.java:12@n0/3+2ms}.
+     */
+    static void checkSourceLines(String flag, List<String> values) {
+        for (String value : values) {
+            boolean namesLine = SOURCE_LINE.matcher(ExactStall.lineOf(value)).matches();
+            require(namesLine, flag, value, "Name a line of a source file, such as main.go:38");
+        }
+        long singleStalls = values.stream().filter(value -> ExactStall.parse(value).isPresent()).count();
+        boolean haveSameForm = singleStalls == 0 || singleStalls == values.size();
+        require(haveSameForm, flag + " takes either lines or single stalls, but not both");
     }
 }

@@ -6,10 +6,19 @@ import bench.rules.Rule;
 import bench.rules.SimVersion;
 import bench.run.stress.Stress;
 
-/** What a run is. {@link #of} resolves the modes among its options, so that the code of a run need not know them. */
+/**
+ * How a run behaves, as derived from its options and its version of the simulator.
+ *
+ * <p>One option may change a run in many places: {@code --allow-slow}, for example, turns on six rules. {@link #of}
+ * resolves all that in one place, so other code asks for a single {@link Rule}, and never for an option or a version.
+ *
+ * @param driver what chooses the clients' requests
+ * @param stress what {@code --stress} changes; {@link Stress#NONE} without that option
+ * @param named the rules that the run follows
+ */
 public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
 
-    private static final Set<Rule> OF_ALLOW_SLOW =
+    private static final Set<Rule> ADDED_BY_ALLOW_SLOW =
             EnumSet.of(
                     Rule.DRAIN_LONG_INBOXES,
                     Rule.TOLERATE_FAILED_REQUESTS,
@@ -18,7 +27,7 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
                     Rule.CHECK_HANDLERS,
                     Rule.SHRINK_SIZES);
 
-    private static final Set<Rule> OF_SAFETY =
+    private static final Set<Rule> ONLY_IF_SAFETY_IS_REQUIRED =
             EnumSet.of(
                     Rule.AUDIT_COMMITS,
                     Rule.TOLERATE_NO_PROGRESS,
@@ -26,10 +35,12 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
                     Rule.SINGLE_USE_KEYS,
                     Rule.READS_PROVE_KEYS);
 
-    private static final Set<Rule> RELY_ON_RECOVERY =
+    /** These rules tolerate failed requests during the run, because the recovery phase repeats the requests later. */
+    private static final Set<Rule> RELYING_ON_RECOVERY =
             EnumSet.of(Rule.TOLERATE_FAILED_REQUESTS, Rule.TOLERATE_STARVATION);
 
-    private static final List<TestOption<?>> OWN_KEYS_OR_FAULTS =
+    /** A test with one of these options chooses its own keys or faults, and so never gets single-use keys. */
+    private static final List<TestOption<?>> KEY_AND_FAULT_OPTIONS =
             List.of(TestOption.KEY_COUNT, TestOption.MAX_WRITES_PER_KEY, TestOption.WRITES, TestOption.NEMESIS);
 
     /** What chooses the requests of the clients. */
@@ -46,8 +57,15 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
 
     static RunRules of(TestOptions options) {
         Set<Rule> rules = SimVersion.rulesOf(options.get(TestOption.SIM_VERSION));
+        addRulesOfOptions(rules, options);
+        removeInapplicableRules(rules, options);
+        rules.removeAll(options.waived());
+        return new RunRules(driverOf(options), Stress.of(options), rules);
+    }
+
+    private static void addRulesOfOptions(Set<Rule> rules, TestOptions options) {
         if (options.get(TestOption.ALLOW_SLOW)) {
-            rules.addAll(OF_ALLOW_SLOW);
+            rules.addAll(ADDED_BY_ALLOW_SLOW);
         }
         if (options.get(TestOption.ALLOW_STARVATION)) {
             rules.add(Rule.TOLERATE_STARVATION);
@@ -55,36 +73,47 @@ public record RunRules(Driver driver, Stress stress, Set<Rule> named) {
         if (options.has(TestOption.POWER_LOSS)) {
             rules.add(Rule.SPARE_SOME_FILE_NAMES);
         }
-        if (!options.required().contains(Requirement.LIVENESS) && Collections.disjoint(rules, RELY_ON_RECOVERY)) {
+    }
+
+    /** Removes the rules that the simulator's version has, but that are meant for other kinds of test. */
+    private static void removeInapplicableRules(Set<Rule> rules, TestOptions options) {
+        Set<Requirement> required = options.required();
+        boolean requiresLiveness = required.contains(Requirement.LIVENESS);
+
+        if (!requiresLiveness && Collections.disjoint(rules, RELYING_ON_RECOVERY)) {
             rules.remove(Rule.RECOVERY_PHASE);
         }
-        if (options.required().isEmpty()) { // such a test keeps upstream Maelstrom's verdict
+        if (required.isEmpty()) { // such a test keeps upstream Maelstrom's verdict
             rules.remove(Rule.CHECK_CONCURRENT_MODIFICATION);
             rules.remove(Rule.PROVOKE_RACES_IN_LARGER_RUNS);
         }
-        if (!options.required().contains(Requirement.SAFETY)) {
-            rules.removeAll(OF_SAFETY);
+        if (!required.contains(Requirement.SAFETY)) {
+            rules.removeAll(ONLY_IF_SAFETY_IS_REQUIRED);
         }
-        if (!options.stress() || !rules.contains(Rule.AUDIT_COMMITS)) { // an official run keeps upstream's clients
+
+        // An official run, which has no stress, keeps upstream's clients.
+        boolean auditsCommitsUnderStress = options.stress() && rules.contains(Rule.AUDIT_COMMITS);
+        if (!auditsCommitsUnderStress) {
             rules.remove(Rule.READ_ONLY_FINAL_POLLS);
         }
-        if (!options.get(TestOption.CHAOS) || options.required().contains(Requirement.LIVENESS)) {
+        boolean isChaosWithoutLiveness = options.get(TestOption.CHAOS) && !requiresLiveness;
+        if (!isChaosWithoutLiveness) {
             rules.remove(Rule.TOLERATE_NO_PROGRESS);
         }
-        if (!options.hasPlan() && !options.get(TestOption.AIM)) {
+        boolean hasTargetedFaults = options.hasPlan() || options.get(TestOption.AIM);
+        if (!hasTargetedFaults) {
             rules.remove(Rule.EXCUSE_HINDERED_REQUESTS);
         }
-        if (OWN_KEYS_OR_FAULTS.stream().anyMatch(options::has)) {
+        if (KEY_AND_FAULT_OPTIONS.stream().anyMatch(options::has)) {
             rules.remove(Rule.SINGLE_USE_KEYS);
         }
-        rules.removeAll(options.waived());
-        return new RunRules(driverOf(options), Stress.of(options), rules);
     }
 
     private static Driver driverOf(TestOptions options) {
         if (options.hasPlan()) {
             return Driver.PLAN;
-        } else if (options.isQuietRun()) {
+        }
+        if (options.isQuietRun()) {
             return Driver.MODEL;
         }
         return options.has(TestOption.WRITES) ? Driver.WRITES : Driver.GENERATOR;

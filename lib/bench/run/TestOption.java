@@ -18,11 +18,17 @@ import bench.workload.Broadcast.Topology;
 
 /**
  * An option that defines a test, with its type, default and help. Names and defaults are those of upstream Maelstrom.
- * The command line, its help, and the readers of files and JSON all take their options from the constants here.
+ * The command line, its help, and the readers of files and JSON all take their options from the constants here. {@link
+ * TestOptions} holds their values for one test.
+ *
+ * <p>In a help text, <code>{}</code> stands for the default, {@code %n} is a line break, and a leading {@code +} marks
+ * what upstream Maelstrom lacks. "(sim)" and "(sim, live)" name the engines that support an option.
+ *
+ * @param <T> the type of the option's value
  */
 public final class TestOption<T> {
 
-    /** The constructor adds each constant. */
+    /** All options, in the order of their declaration. The constructor adds them, so this field must come first. */
     private static final List<TestOption<?>> ALL = new ArrayList<>();
 
     public static final TestOption<String> WORKLOAD =
@@ -30,13 +36,12 @@ public final class TestOption<T> {
                     "--workload",
                     "NAME",
                     TEXT,
-                    null,
-                    "What clients ask for, such as broadcast.%nWithout it, a script named like a challenge gets the options "
-                            + "of that challenge, and any other script those in its '// test:' line.");
+                    "What clients ask for, such as broadcast.%nWithout it, a script named like a challenge gets the "
+                            + "options of that challenge, and any other script those in its '// test:' line.");
 
     /** A short way to set {@link #NODES} to n0, n1, and so on. */
     public static final TestOption<Integer> NODE_COUNT =
-            new TestOption<>("--node-count", "NUM", INT, null, "How many nodes to run. Overrides --nodes.");
+            new TestOption<>("--node-count", "NUM", INT, "How many nodes to run. Overrides --nodes.");
 
     public static final TestOption<List<String>> NODES =
             new TestOption<>(
@@ -51,7 +56,7 @@ public final class TestOption<T> {
                     "--concurrency",
                     "NUMBER",
                     OptionType.of(Concurrency::parse, Object::toString)
-                            .where(each -> each.count() > 0, "Must be at least 1"),
+                            .where(clients -> clients.count() > 0, "Must be at least 1"),
                     new Concurrency(1, true),
                     "How many clients run at once; 2n means two per node. Default: {}.");
 
@@ -68,7 +73,8 @@ public final class TestOption<T> {
                     "--rate",
                     "RATE",
                     DOUBLE.where(
-                            rate -> rate == 0 || rate >= 1e-6 && rate <= 1e6, "Must be 0, or from 0.000001 to 1000000"),
+                            rate -> rate == 0 || (rate >= 1e-6 && rate <= 1e6),
+                            "Must be 0, or from 0.000001 to 1000000"),
                     5.0,
                     "Requests per second, roughly. Default: {}.");
 
@@ -110,7 +116,6 @@ public final class TestOption<T> {
                     "--availability",
                     "EXPECTED",
                     OptionType.FRACTION,
-                    null,
                     "The fraction of requests that must succeed: a number from 0 to 1, or total.");
 
     public static final TestOption<List<String>> CONSISTENCY_MODELS =
@@ -130,7 +135,7 @@ public final class TestOption<T> {
                     "The topology to offer to the nodes in the broadcast workload. Default: {}.");
 
     public static final TestOption<Integer> KEY_COUNT =
-            new TestOption<>("--key-count", "INT", range(INT, 1, 1_000_000), null, "How many keys to use at a time.");
+            new TestOption<>("--key-count", "INT", range(INT, 1, 1_000_000), "How many keys to use at a time.");
 
     public static final TestOption<Integer> MAX_TXN_LENGTH =
             new TestOption<>(
@@ -153,7 +158,6 @@ public final class TestOption<T> {
                     "--max-msgs-per-op",
                     "N",
                     LIMIT,
-                    null,
                     "+ The test fails unless the messages among nodes and services, per request of a client, stay "
                             + "below this limit.");
 
@@ -162,7 +166,6 @@ public final class TestOption<T> {
                     "--max-median",
                     "MILLIS",
                     LIMIT,
-                    null,
                     "+ The test fails unless the median time until all reads show a value (its stable latency) "
                             + "stays below this many ms.");
 
@@ -171,7 +174,6 @@ public final class TestOption<T> {
                     "--max-latency",
                     "MILLIS",
                     LIMIT,
-                    null,
                     "+ The test fails unless the longest time until all reads show a value stays below this many ms.");
 
     public static final TestOption<Set<Requirement>> REQUIRE =
@@ -181,8 +183,9 @@ public final class TestOption<T> {
                     OptionType.REQUIREMENTS,
                     Set.of(),
                     "+ Comma-separated requirements whose violation fails the test, as at a level: liveness (nodes "
-                            + "answer, and recover from faults), safety (no write is lost or invented), majority (a majority "
-                            + "serves during a partition), no-services. Without this option, a violation is a warning.");
+                            + "answer, and recover from faults), safety (no write is lost or invented), majority (a "
+                            + "majority serves during a partition), no-services. Without this option, a violation is "
+                            + "a warning.");
 
     /** The only value of {@link #INVARIANTS}. */
     public static final String RAFT = "raft";
@@ -192,48 +195,36 @@ public final class TestOption<T> {
                     "--invariants",
                     "raft",
                     TEXT.checkedBy((flag, name) -> requireOneOf(flag, name, List.of(RAFT))),
-                    null,
                     "+ Also checks Raft's rules on the messages between nodes, in every run. See: maelstrom help "
                             + "raft");
 
     public static final TestOption<Boolean> STRESS =
-            new TestOption<>(
+            newSwitch(
                     "--stress",
-                    "",
-                    OptionType.SWITCH,
-                    false,
                     "+ Makes bugs more likely to show (sim). Clients send requests in bursts, often just after a "
                             + "node's timer fires; some messages are up to 20 ms late; the topology may arrive late; "
-                            + "goroutines may stall at a lock or a map; the service seq-kv often returns stale values; and "
-                            + "every partition blocks at least one link.");
+                            + "goroutines may stall at a lock or a map; the service seq-kv often returns stale "
+                            + "values; and every partition blocks at least one link.");
 
     public static final TestOption<Boolean> CHAOS =
-            new TestOption<>(
+            newSwitch(
                     "--chaos",
-                    "",
-                    OptionType.SWITCH,
-                    false,
                     "+ With --stress, one fault follows another without a pause, several nodes may be down at once, "
-                            + "and the clients of lin-kv write each value only once. Its recovery phase has no latency.");
+                            + "and the clients of lin-kv write each value only once. Its recovery phase has no "
+                            + "latency.");
 
     public static final TestOption<Boolean> POWER_LOSS =
-            new TestOption<>(
+            newSwitch(
                     "--power-loss",
-                    "",
-                    OptionType.SWITCH,
-                    false,
                     "+ Each kill is a power failure: a file may lose what was appended since its last sync (sim).");
 
     public static final TestOption<Boolean> AIM =
-            new TestOption<>(
+            newSwitch(
                     "--aim",
-                    "",
-                    OptionType.SWITCH,
-                    false,
                     "+ Targeted faults. With --stress, partitions and kills begin right after a node has sent or "
                             + "received a message, and in-process Java can be killed inside a handler. With --chaos, "
-                            + "single messages and whole links are also delayed, including those of services, for up to "
-                            + "twice the --nemesis-interval.");
+                            + "single messages and whole links are also delayed, including those of services, for up "
+                            + "to twice the --nemesis-interval.");
 
     public static final TestOption<Integer> ADDED_CLIENTS =
             new TestOption<>(
@@ -249,7 +240,6 @@ public final class TestOption<T> {
                     "--writes",
                     "N",
                     range(INT, 1, 1_000_000),
-                    null,
                     "+ Clients mostly write, until this many operations that write are acknowledged or the time "
                             + "limit is reached. They use --key-count keys in all, by default one (sim, live).");
 
@@ -258,7 +248,6 @@ public final class TestOption<T> {
                     "--hot-node",
                     "NODE",
                     TEXT,
-                    null,
                     "+ With --writes, this node gets all writes, and each partition isolates it.");
 
     public static final TestOption<Integer> SERVICE_LATENCY =
@@ -270,29 +259,20 @@ public final class TestOption<T> {
                     "+ Services such as lin-kv answer this many ms later (sim, live).");
 
     public static final TestOption<Boolean> ALLOW_SLOW =
-            new TestOption<>(
+            newSwitch(
                     "--allow-slow",
-                    "",
-                    OptionType.SWITCH,
-                    false,
                     "+ Nodes may time out, refuse and lag, for as long as they make progress (sim, live). On sim, an "
                             + "exception that leaves a request unanswered fails the test.");
 
     public static final TestOption<Boolean> ALLOW_STARVATION =
-            new TestOption<>(
+            newSwitch(
                     "--allow-starvation",
-                    "",
-                    OptionType.SWITCH,
-                    false,
                     "+ A kind of request need not succeed during the run. Instead, the failed requests are repeated "
                             + "once all faults have ended, and each must then be served (sim, live).");
 
     public static final TestOption<Boolean> QUIET_RUN =
-            new TestOption<>(
+            newSwitch(
                     "--quiet-run",
-                    "",
-                    OptionType.SWITCH,
-                    false,
                     "+ Runs only the quiet run, with which each level begins: no faults, one request at a time, and "
                             + "each reply is compared with that of a correct server (sim, live).");
 
@@ -303,10 +283,10 @@ public final class TestOption<T> {
                     OptionType.REPEATED.checkedBy(OptionsChecker::checkSourceLines),
                     List.of(),
                     "+ With --stress, goroutines may also stall at this line of a Go program, which shows what a "
-                            + "data race there can do. FILE is relative to the folder of the package main. The threads of a "
-                            + "Java program stall only at such lines, and FILE has no folder. For Java, "
-                            + "Node.java:12@n0/3+2ms is a single stall of 2 ms, before the third action of n0 on that line. "
-                            + "The option can be repeated.");
+                            + "data race there can do. FILE is relative to the folder of the package main. The "
+                            + "threads of a Java program stall only at such lines, and FILE has no folder. For Java, "
+                            + "Node.java:12@n0/3+2ms is a single stall of 2 ms, before the third action of n0 on "
+                            + "that line. The option can be repeated.");
 
     public static final TestOption<Set<String>> WITHOUT =
             new TestOption<>(
@@ -333,7 +313,6 @@ public final class TestOption<T> {
                     "--seed",
                     "N",
                     LONG,
-                    null,
                     "+ Repeats a run (sim).%nThe same N gives the same requests and faults. 17v2 is seed 17 of "
                             + "--sim-version 2. With --test-count, each further run uses the next seed.");
 
@@ -341,47 +320,59 @@ public final class TestOption<T> {
     public static final List<TestOption<?>> OF_LARGER_RUNS =
             List.of(ADDED_CLIENTS, WRITES, SERVICE_LATENCY, ALLOW_SLOW);
 
-    /** These only ask for more, so a level that passes with them counts. */
+    /** The options that a user may add to a level. They only make its test stricter, so a pass still counts. */
     public static final List<TestOption<?>> ADDED_TO_LEVELS = List.of(INVARIANTS, POWER_LOSS);
 
+    /** The option's name on the command line, such as {@code --rate}. */
     public final String flag;
 
-    /** What the help calls the value. */
+    /** What the help calls the value, such as {@code SECONDS}. Empty for a switch. */
     public final String label;
 
-    /** The help, as a format string. */
+    /** The help text with the default filled in, as a format string. */
     public final String description;
 
     final OptionType<T> type;
 
-    /** Null if there is none. */
+    /** Null if the option has no default. */
     final T defaultValue;
 
-    /** @param help has {@code {}} in place of the default */
+    /** Creates an option that has no default. */
+    private TestOption(String flag, String label, OptionType<T> type, String help) {
+        this(flag, label, type, null, help);
+    }
+
     private TestOption(String flag, String label, OptionType<T> type, T defaultValue, String help) {
         this.flag = flag;
         this.label = label;
         this.description =
-                !help.contains("{}") ? help : help.replace("{}", type.writer().apply(defaultValue).getFirst());
+                help.contains("{}") ? help.replace("{}", type.writer().apply(defaultValue).getFirst()) : help;
         this.type = type;
         this.defaultValue = defaultValue;
         ALL.add(this);
     }
 
-    /** All options, in the order of the help. */
+    /** Creates an option that takes no value, and is off by default. */
+    private static TestOption<Boolean> newSwitch(String flag, String help) {
+        return new TestOption<>(flag, "", OptionType.SWITCH, false, help);
+    }
+
+    /** Returns all options, in the order of the help. */
     public static List<TestOption<?>> all() {
         return Collections.unmodifiableList(ALL);
     }
 
+    /** Returns the option with this long or short name, such as {@code --workload} or {@code -w}. */
     public static Optional<TestOption<?>> named(String name) {
         return ALL.stream().filter(option -> option.names().contains(name)).findFirst();
     }
 
-    /** The usual name comes first. */
+    /** Returns the option's names on the command line, the most common one first. */
     public List<String> names() {
         return this == WORKLOAD ? List.of("-w", flag) : List.of(flag);
     }
 
+    /** Whether the option takes no value. */
     public boolean isSwitch() {
         return type == OptionType.SWITCH;
     }

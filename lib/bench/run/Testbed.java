@@ -17,9 +17,12 @@ import bench.history.Op;
 import bench.net.Cluster;
 import bench.net.DeliveryCost;
 import bench.net.EventLoop;
+import bench.net.Exit;
+import bench.net.Message;
 import bench.net.Network;
 import bench.net.Node;
 import bench.net.Service;
+import bench.net.StdoutLine;
 import bench.net.nemesis.AimedFaults;
 import bench.net.nemesis.Fates;
 import bench.net.nemesis.FaultTiming;
@@ -47,25 +50,36 @@ import bench.workload.generator.FinalPhase;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The parts of one run, connected: nodes, network, services, clients, the nemesis, and the checkers that follow them. A
- * {@link TestRun} or a {@link bench.run.simulation.SteppedRun} decides what happens on it. A node that breaks the run stops its event loop.
+ * Creates and connects the parts of one run: nodes, network, services, clients, the nemesis, and the checkers that
+ * follow the run's events.
+ *
+ * <p>The testbed offers the steps of a test, and a {@link TestRun} or a {@link bench.run.simulation.SteppedRun} decides
+ * their order. Everything happens on one event loop, so a step that takes time does not block: it calls {@code next}
+ * when it is done. A node breaks the run if it crashes or does not start, for example. That stops the loop, and {@link
+ * #failure} says why.
  */
 public final class Testbed {
 
-    /** How often it looks for crashed nodes. */
-    private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** How often the testbed looks for crashed nodes. */
+    private static final long CRASH_CHECK_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** Ctrl-C reaches nodes and bench at the same time. After this delay even a slow bench knows that it is ending. */
-    private static final long CRASH_NANOS = TimeUnit.SECONDS.toNanos(2);
+    /**
+     * How long a run goes on after a crash. Ctrl-C reaches the nodes and the bench at the same time, and must not be
+     * reported as a crash. After this delay, even a slow bench knows that it is being interrupted.
+     */
+    private static final long CRASH_GRACE_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** If events are this late, the bench may distort a latency quantile noticeably. */
-    private static final long LATE_MILLIS = 5;
+    /** If 1 % of the events are this late, the bench may distort a latency quantile noticeably. */
+    private static final long NOTABLE_LATENESS_MILLIS = 5;
 
     final TestOptions options;
     final Workload workload;
     final Stress stress;
     final EventLoop loop;
+
+    /** The random numbers for requests and faults. */
     final RandomGenerator random;
+
     final Fates fates;
     final DeliveryCost deliveryCost;
     public final Network network;
@@ -79,34 +93,47 @@ public final class Testbed {
 
     private final Node.Launcher launcher;
     private final boolean isSimulated;
-    private final Journal journal;
     private final Fates.Dice serviceDice;
     private final Map<String, Service> services;
     private final Introduction introduction;
+    private final PlannedKills plannedKills;
     private final Conduct conduct = new Conduct();
-    private final SafetyChecker safety;
-    private final ServiceUseChecker serviceUse = new ServiceUseChecker();
     private final RaftCheck raft;
     private final ClosingChecks closing;
-    private final List<Finding> deafNodes = new ArrayList<>();
-    private final List<Finding> notes = new ArrayList<>();
-    private final Set<String> crashed = new HashSet<>();
 
-    private final PlannedKills plannedKills;
-    private Optional<AimedFaults> aimed = Optional.empty();
-    private long lastClient = -1;
+    // These parts follow the events of the run; see recordEvent.
+    private final Journal observers;
+    private final Journal causalNemesis;
+    private final SafetyChecker safety;
+    private final ServiceUseChecker serviceUse = new ServiceUseChecker();
+    private final StartupRequests startupRequests = new StartupRequests();
+    private Optional<AimedFaults> aimedFaults = Optional.empty();
+
+    /** A finding for each node whose output is ignored, because it has printed something invalid. */
+    private final List<Finding> deafNodes = new ArrayList<>();
+
+    private final List<Finding> notes = new ArrayList<>();
+    private final Set<String> crashedNodes = new HashSet<>();
+    private long nextClientNumber;
     private boolean hasTimeouts = true;
 
-    /** Taken after the clients' last operation, so later messages count only if nodes are allowed to lag. */
+    /** The message counts after the clients' last operation. Later messages count only if nodes are allowed to lag. */
     private Network.Stats stats = Network.Stats.NONE;
 
-    private boolean isOver;
-    private boolean isCalm;
-    private NodeFailure broken;
+    /** Whether the closing checks have begun to question the nodes. A crash then no longer breaks the run. */
+    private boolean isTestOver;
+
+    private boolean isInRecoveryPhase;
+
+    /** How a node has broken the run; null if none has. */
+    private NodeFailure failure;
 
     /**
-     * @param wallClocks  those that the launcher's nodes read
-     * @param isSimulated whether time is virtual; then the audit counts, too, which Maelstrom does not have
+     * Connects the parts, but starts no node yet.
+     *
+     * @param wallClocks the clocks that the launcher's nodes read
+     * @param isSimulated whether time is virtual. The closing audit, which upstream Maelstrom lacks, then always counts
+     * @param observer gets all events of the run
      */
     public Testbed(
             TestOptions options,
@@ -115,145 +142,81 @@ public final class Testbed {
             WallClocks wallClocks,
             boolean isSimulated,
             Journal observer) {
-        this.raft = new RaftCheck(options, isSimulated);
-        Journal journal = raft.besides(observer);
-        SplittableRandom seeds = new SplittableRandom(options.seed());
         this.options = options;
-        this.workload = options.newWorkload();
         this.loop = loop;
         this.launcher = launcher;
         this.isSimulated = isSimulated;
-        this.random = seeds.split();
+        this.raft = new RaftCheck(options, isSimulated);
+        this.observers = raft.besides(observer);
+        this.workload = options.newWorkload();
         this.stress = options.rules().stress();
+
+        // Released seeds depend on the order of these three draws.
+        SplittableRandom seeds = new SplittableRandom(options.seed());
+        this.random = seeds.split();
         this.fates = new Fates(options.latency(), seeds.nextLong());
+        this.serviceDice = new Fates.Dice(seeds.nextLong());
+
         fates.delayServices(options.get(TestOption.SERVICE_LATENCY));
-        this.deliveryCost =
-                new DeliveryCost(
-                        isSimulated ? DeliveryCost.NORMAL_NANOS : 0,
-                        workload.requests().finalPhase().map(FinalPhase::beginsWith).orElse(_ -> false));
-        if (options.follows(Rule.DRAIN_LONG_INBOXES)) {
-            deliveryCost.drainLongInboxes();
-        }
+        this.deliveryCost = newDeliveryCost();
         this.safety = workload.checkers().safety();
-        Journal causalNemesis =
-                options.hasPlan() && !options.plan().causalMishaps().isEmpty()
-                        ? new CausalNemesis(options, fates)
-                        : Journal.NOBODY;
+        boolean hasMessageFaults = options.hasPlan() && !options.plan().causalMishaps().isEmpty();
+        this.causalNemesis = hasMessageFaults ? new CausalNemesis(options, fates) : Journal.NOBODY;
         RecoveryPhase recovery = new RecoveryPhase(loop, options, workload, this::newClient, isSimulated);
         this.closing =
-                new ClosingChecks(options, workload, loop, this::newClient, this::endTest, recovery, this::calmDown);
-        StartupRequests startupRequests = new StartupRequests();
-        Journal ofClosing = closing.journal();
-        this.journal =
-                (nanos, event) -> {
-                    journal.record(nanos, event);
-                    causalNemesis.record(nanos, event);
-                    if (aimed.isPresent()) {
-                        aimed.get().record(nanos, event);
-                    }
-                    deliveryCost.record(nanos, event);
-                    if (!isCalm) { // a repeated request must not make up for what a client has missed
-                        safety.record(nanos, event);
-                    }
-                    serviceUse.record(nanos, event);
-                    startupRequests.record(nanos, event);
-                    ofClosing.record(nanos, event);
-                };
-        this.network =
-                new Network(loop, fates, deliveryCost, stress.watchNetwork(loop, this.journal, this::hurryClients));
-        if (options.follows(Rule.INIT_BEFORE_DELAYED)) {
-            network.putInitFirst();
-        }
-        if (isSimulated && options.follows(Rule.SERVICE_JITTER)) {
-            network.addServiceJitter(options.seed());
-        }
-        this.cluster =
-                new Cluster(
-                        loop,
-                        network,
-                        conduct.overhear(launcher, loop),
-                        journal,
-                        deafNodes::add,
-                        this::abort,
-                        options.required().isEmpty());
-        this.serviceDice = new Fates.Dice(seeds.nextLong());
+                new ClosingChecks(
+                        options, workload, loop, this::newClient, this::endTest, recovery, this::prepareRecoveryPhase);
+
+        this.network = newNetwork();
+        this.cluster = newCluster();
         this.services = Service.all(serviceDice, stress.lagsSeqKv());
         services.forEach(this::addService);
+
         this.introduction =
                 new Introduction(
                         nodes(), workload, cluster, network, this::newClient, conduct, startupRequests, this::abort);
-        this.interpreter =
-                new Interpreter(
-                        loop,
-                        workload,
-                        options.settings(),
-                        recorder,
-                        random,
-                        this::newClient,
-                        conduct,
-                        this.journal,
-                        recovery::note);
-        this.faults =
-                new Faults(
-                        loop,
-                        nodes(),
-                        network,
-                        fates,
-                        cluster,
-                        wallClocks,
-                        this::restart,
-                        random,
-                        stress.redrawsEmptyPartitions(),
-                        this::noteFault);
+        this.interpreter = newInterpreter(recovery);
+
+        this.faults = newFaults(wallClocks);
         this.plannedKills = new PlannedKills(loop, target -> faults.begin(FaultType.KILL, target));
-        boolean splitsMoves = options.follows(Rule.KILL_INSIDE_MOVE);
-        killSwitch()
-                .ifPresent(asked ->
-                        launcher.connect((id, place) ->
-                                (splitsMoves || !place.equals(KillPoint.INSIDE_MOVE)) && asked.kills(id, place)));
+        killSwitch().ifPresent(this::connect);
     }
 
-    /** Only the runs that can kill inside a step pay for following each one. */
-    private Optional<Node.KillSwitch> killSwitch() {
-        if (options.hasPlan()) {
-            return options.plan().killsInsideSteps() ? Optional.of(plannedKills) : Optional.empty();
-        } else if (options.get(TestOption.AIM) && options.nemesis().contains(FaultType.KILL)) {
-            return Optional.of((id, place) -> aimed.isPresent() && aimed.get().kills(id, place));
-        }
-        return Optional.empty();
-    }
-
-    /** Processes in real time. In a debugger, they may stand still, and its own output on stdout is no message. */
+    /**
+     * Returns a testbed whose nodes are processes that run in real time.
+     *
+     * @param disks gives the folder of each node
+     * @param isDebugged whether the nodes run in a debugger. They may then stand still for any time, and the debugger's
+     *     own output on stdout goes to the log
+     */
     public static Testbed live(
             TestOptions options, LaunchSpec launch, Function<String, Path> disks, Journal journal, boolean isDebugged) {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Wall());
         BiConsumer<String, String> log = (node, line) -> journal.record(loop.now(), new Event.Log(node, line));
         Node.Launcher processes = ProcessNode.launcher(loop, launch, disks, log);
-        Node.Launcher debugged =
-                (id, output) ->
-                        processes.launch(
-                                id,
-                                line -> {
-                                    if (line.mistake() == null || line.text().startsWith("{")) {
-                                        output.hear(line);
-                                    } else {
-                                        log.accept(id, line.text());
-                                    }
-                                });
-        Testbed bed = new Testbed(options, loop, isDebugged ? debugged : processes, new WallClocks(), false, journal);
+        Node.Launcher launcher = isDebugged ? withDebuggerOutputLogged(processes, log) : processes;
+
+        Testbed bed = new Testbed(options, loop, launcher, new WallClocks(), /* isSimulated= */ false, journal);
         return isDebugged ? bed.withoutTimeouts() : bed;
     }
 
-    /** Whether a run with these options begins with a partition that separates no nodes. It draws as the run would. */
-    public static boolean beginsWithEmptyPartition(TestOptions options) {
-        if (options.get(TestOption.NEMESIS).indexOf(FaultType.PARTITION) != 0
-                || options.stress()
-                || options.has(TestOption.WRITES)) {
-            return false;
-        }
-        RandomGenerator random = new SplittableRandom(options.seed()).split();
-        options.newWorkload().requests().official().create(random);
-        return Faults.drawPartition(options.get(TestOption.NODES), random).isEmpty();
+    private static Node.Launcher withDebuggerOutputLogged(Node.Launcher launcher, BiConsumer<String, String> log) {
+        return (node, output) -> {
+            Node.Output filtered =
+                    line -> {
+                        if (isDebuggerOutput(line)) {
+                            log.accept(node, line.text());
+                        } else {
+                            output.hear(line);
+                        }
+                    };
+            return launcher.launch(node, filtered);
+        };
+    }
+
+    /** Whether a line is no message, and does not look like an attempt at one either. */
+    private static boolean isDebuggerOutput(StdoutLine line) {
+        return line.mistake() != null && !line.text().startsWith("{");
     }
 
     /** Lets clients wait for ever. */
@@ -262,57 +225,222 @@ public final class Testbed {
         return this;
     }
 
+    // ---- connecting the parts ----
+
+    private DeliveryCost newDeliveryCost() {
+        long nanosPerMessage = isSimulated ? DeliveryCost.NORMAL_NANOS : 0;
+        Predicate<Op> beginsFinalPhase =
+                workload.requests().finalPhase().map(FinalPhase::beginsWith).orElse(_ -> false);
+        DeliveryCost cost = new DeliveryCost(nanosPerMessage, beginsFinalPhase);
+        if (options.follows(Rule.DRAIN_LONG_INBOXES)) {
+            cost.drainLongInboxes();
+        }
+        return cost;
+    }
+
+    private Network newNetwork() {
+        Journal journal = stress.watchNetwork(loop, this::recordEvent, this::hurryClients);
+        Network created = new Network(loop, fates, deliveryCost, journal);
+        if (options.follows(Rule.INIT_BEFORE_DELAYED)) {
+            created.putInitFirst();
+        }
+        if (isSimulated && options.follows(Rule.SERVICE_JITTER)) {
+            created.addServiceJitter(options.seed());
+        }
+        return created;
+    }
+
+    private Cluster newCluster() {
+        Node.Launcher overheard = conduct.overhear(launcher, loop);
+        boolean trustsSrc = options.required().isEmpty(); // as upstream Maelstrom does
+        return new Cluster(loop, network, overheard, observers, deafNodes::add, this::abort, trustsSrc);
+    }
+
+    private Interpreter newInterpreter(RecoveryPhase recovery) {
+        return new Interpreter(
+                loop,
+                workload,
+                options.settings(),
+                recorder,
+                random,
+                this::newClient,
+                conduct,
+                this::recordEvent,
+                recovery::note);
+    }
+
+    private Faults newFaults(WallClocks wallClocks) {
+        boolean redraws = stress.redrawsEmptyPartitions();
+        return new Faults(
+                loop, nodes(), network, fates, cluster, wallClocks, this::restart, random, redraws, this::noteFault);
+    }
+
+    private void addService(String name, Service service) {
+        network.add(name, request -> serve(name, service, request));
+    }
+
+    private void serve(String name, Service service, Message request) {
+        ObjectNode reply = service.handle(request.claimedSrc(), request.body().json());
+        if (reply == null) {
+            String example = name + ": " + request.text();
+            conduct.note(request.src(), Code.UNKNOWN_REQUEST, request.body().type(), loop.now(), example);
+        } else if (network.knows(request.claimedSrc())) {
+            reply.set("in_reply_to", request.body().json().path("msg_id"));
+            network.answer(request, reply);
+        }
+    }
+
+    /**
+     * Returns what decides whether a node is killed in the middle of a step, such as between a reply and a write. Empty
+     * if the run has no such kills, so that it does not pay for a question at each kill point.
+     */
+    private Optional<Node.KillSwitch> killSwitch() {
+        if (options.hasPlan()) {
+            return options.plan().killsInsideSteps() ? Optional.of(plannedKills) : Optional.empty();
+        }
+        if (options.get(TestOption.AIM) && options.nemesis().contains(FaultType.KILL)) {
+            return Optional.of((node, place) -> aimedFaults.isPresent() && aimedFaults.get().kills(node, place));
+        }
+        return Optional.empty();
+    }
+
+    private void connect(Node.KillSwitch killSwitch) {
+        boolean killsInsideMoves = options.follows(Rule.KILL_INSIDE_MOVE);
+        launcher.connect((node, place) -> {
+            boolean isKillPoint = killsInsideMoves || !place.equals(KillPoint.INSIDE_MOVE);
+            return isKillPoint && killSwitch.kills(node, place);
+        });
+    }
+
+    /** Passes an event on to all parts that follow the run. */
+    private void recordEvent(long nanos, Event event) {
+        observers.record(nanos, event);
+        causalNemesis.record(nanos, event);
+        if (aimedFaults.isPresent()) {
+            aimedFaults.get().record(nanos, event);
+        }
+        deliveryCost.record(nanos, event);
+        if (!isInRecoveryPhase) { // a repeated request must not make up for what a client has missed
+            safety.record(nanos, event);
+        }
+        serviceUse.record(nanos, event);
+        startupRequests.record(nanos, event);
+        closing.journal().record(nanos, event);
+    }
+
+    // ---- nodes and clients ----
+
+    List<String> nodes() {
+        return options.settings().nodes();
+    }
+
     /** Launches the nodes, and sends them {@code init} and the workload's setup. */
     public void startNodes(Runnable next) {
         Executor beforeSetup = workload.setup().isEmpty() ? Runnable::run : setup -> stress.scheduleSetup(loop, setup);
-        if (!isSimulated || !options.follows(Rule.STAGGER_STARTS)) {
+        if (isSimulated && options.follows(Rule.STAGGER_STARTS)) {
+            startNodesStaggered(beforeSetup, next);
+        } else {
             nodes().forEach(this::launch);
-            introduction.ofAll((_, init) -> init.run(), beforeSetup, next);
-            return;
+            introduction.ofAll((_, sendInit) -> sendInit.run(), beforeSetup, next);
         }
+    }
+
+    private void startNodesStaggered(Executor beforeSetup, Runnable next) {
         Map<String, Long> startNanos = StartTimes.draw(options);
         nodes().forEach(network::awaitStart);
         startNanos.forEach((node, nanos) -> tryToStart(node, () -> launcher.prepare(node, nanos)));
-        introduction.ofAll(
-                (node, init) ->
-                        loop.at(
-                                startNanos.get(node),
-                                () -> {
-                                    launch(node);
-                                    init.run();
-                                    network.noteStart(node);
-                                }),
-                beforeSetup,
-                next);
+        introduction.ofAll((node, sendInit) -> launchAt(startNanos.get(node), node, sendInit), beforeSetup, next);
     }
 
-    /** Lets the nemesis draw faults while clients work. */
+    private void launchAt(long nanos, String node, Runnable sendInit) {
+        Runnable start =
+                () -> {
+                    launch(node);
+                    sendInit.run();
+                    network.noteStart(node);
+                };
+        loop.at(nanos, start);
+    }
+
+    /** Launches a node that was killed, and sends it {@code init} again. */
+    public void restart(String node) {
+        launch(node);
+        introduction.of(node);
+    }
+
+    private void launch(String node) {
+        tryToStart(node, () -> cluster.start(node));
+    }
+
+    /** Runs {@code start}, and aborts the run if the node's program cannot be started. */
+    private void tryToStart(String node, Runnable start) {
+        try {
+            start.run();
+        } catch (UncheckedIOException e) {
+            String reason = String.valueOf(e.getCause().getMessage());
+            boolean isFileMissing = reason.contains("No such file");
+            NodeError.Type type = isFileMissing ? NodeError.Type.NO_INTERPRETER : NodeError.Type.NOT_STARTED;
+            abort(node, type.with(reason));
+        }
+    }
+
+    /** Gives the nodes time to exit by themselves, and to write what they have kept so far. */
+    void letNodesEnd(Duration timeout) {
+        List<String> stillRunning = cluster.letEnd(timeout);
+        for (String node : stillRunning) {
+            notes.add(Finding.of(Code.NODE_NOT_ENDED).at(node, loop.now()).with("seconds", timeout.toSeconds()));
+        }
+    }
+
+    public void killAll() {
+        cluster.killAll();
+        launcher.discardPrepared();
+    }
+
+    /** Adds a client to the network. Clients are named c0, c1, and so on. */
+    public RpcClient newClient() {
+        String id = "c" + nextClientNumber++;
+        return new RpcClient(loop, network, cluster, id, conduct, !hasTimeouts);
+    }
+
+    private void hurryClients() {
+        interpreter.hurry();
+    }
+
+    // ---- faults ----
+
+    /** Whether a run with these options would begin with a partition that separates no nodes. */
+    public static boolean beginsWithEmptyPartition(TestOptions options) {
+        boolean beginsWithPartition = options.get(TestOption.NEMESIS).indexOf(FaultType.PARTITION) == 0;
+        if (!beginsWithPartition || options.stress() || options.has(TestOption.WRITES)) {
+            return false;
+        }
+        // Draws the same numbers as the run would: first for the generator, and then for the partition.
+        RandomGenerator random = new SplittableRandom(options.seed()).split();
+        options.newWorkload().requests().official().create(random);
+        return Faults.drawPartition(options.get(TestOption.NODES), random).isEmpty();
+    }
+
+    /** Lets the nemesis inject random faults for as long as the clients work. */
     void drawFaults(long workNanos) {
         long intervalNanos = (long) (options.nemesisIntervalSeconds() * 1e9);
         boolean isChaotic = options.get(TestOption.CHAOS);
-        Set<FaultType> timed = options.nemesis();
-        if (options.get(TestOption.AIM)) {
-            aimed =
-                    Optional.of(
-                            new AimedFaults(
-                                    loop,
-                                    nodes(),
-                                    faults,
-                                    fates,
-                                    AimedFaults.AIMABLE.stream().filter(timed::contains).toList(),
-                                    FaultTiming.of(loop.now(), workNanos, intervalNanos, isChaotic),
-                                    random));
-            timed.removeAll(AimedFaults.AIMABLE);
+        Set<FaultType> timedTypes = options.nemesis();
+        if (options.get(TestOption.AIM)) { // aimed faults follow the nodes' messages instead of the clock
+            List<FaultType> aimedTypes = AimedFaults.AIMABLE.stream().filter(timedTypes::contains).toList();
+            FaultTiming timing = FaultTiming.of(loop.now(), workNanos, intervalNanos, isChaotic);
+            aimedFaults = Optional.of(new AimedFaults(loop, nodes(), faults, fates, aimedTypes, timing, random));
+            timedTypes.removeAll(AimedFaults.AIMABLE);
         }
-        faults.alternate(timed, intervalNanos, workNanos, isChaotic);
+        faults.alternate(timedTypes, intervalNanos, workNanos, isChaotic);
     }
 
-    /** Schedules the faults of a scenario, and the moment from which it goes on with another seed. */
+    /** Schedules the faults of a scenario, and its fork: the moment from which the run goes on with another seed. */
     void scheduleFaults(Plan plan) {
         plan.mishaps().forEach(fates::force);
         for (Plan.FaultChange change : plan.faults()) {
             if (!change.begins()) {
-                loop.at(change.nanos(), () -> endPlanned(change.fault()));
+                loop.at(change.nanos(), () -> endPlannedFault(change.fault()));
             } else if (change.target() instanceof KillPoint point) {
                 plannedKills.add(change.nanos(), point);
             } else if (plan.reaches(change.nanos())) {
@@ -320,103 +448,164 @@ public final class Testbed {
             }
         }
         if (plan.fork() != null) {
-            loop.at(
-                    plan.fork().nanos(),
-                    () -> {
-                        plannedKills.cancel();
-                        faults.stop(FaultType.OF_NEMESIS);
-                        fates.fork(plan.fork().seed());
-                        serviceDice.reseed(plan.fork().seed());
-                    });
+            loop.at(plan.fork().nanos(), () -> fork(plan.fork().seed()));
         }
     }
 
-    private void endPlanned(FaultType fault) {
+    /** Stops all faults, and lets the network and the services draw from another seed. */
+    private void fork(long seed) {
+        plannedKills.cancel();
+        faults.stop(FaultType.OF_NEMESIS);
+        fates.fork(seed);
+        serviceDice.reseed(seed);
+    }
+
+    /** Ends a fault of a scenario. A node that has not reached its kill point is killed now, so that it can restart. */
+    private void endPlannedFault(FaultType fault) {
         if (fault == FaultType.KILL) {
             List<KillPoint> missed = plannedKills.killOverdue();
             if (!missed.isEmpty() && notes.stream().noneMatch(note -> note.is(Code.KILL_POINT_MISSED))) {
-                notes.add(
-                        Finding.of(Code.KILL_POINT_MISSED)
-                                .at(missed.getFirst().node(), loop.now())
-                                .with("point", missed.getFirst().write()));
+                KillPoint point = missed.getFirst();
+                notes.add(Finding.of(Code.KILL_POINT_MISSED).at(point.node(), loop.now()).with("point", point.write()));
             }
         }
         faults.end(fault);
     }
 
-    /** Waits a moment, which reveals a node that dies after its last reply. */
-    void awaitLateCrashes(Runnable next) {
-        stats = network.stats();
-        loop.after(
-                WATCH_NANOS,
-                () -> {
-                    abortIfCrashed();
-                    if (broken == null) {
-                        next.run();
-                    }
-                });
+    /** Records in the history and the journal that a fault begins or ends. */
+    public void noteFault(Event.Fault fault) {
+        String name = (fault.begins() ? "start-" : "stop-") + fault.name();
+        recorder.add(loop.now(), Op.Type.INFO, Op.NEMESIS, name, fault.target().value(), /* error= */ null, List.of());
+        recordEvent(loop.now(), fault);
     }
 
-    void runClosingChecks(Runnable next) {
-        closing.run(
-                recorder.history(),
-                () -> {
-                    if (options.follows(Rule.TOLERATE_LAG)) { // catching up is then part of a node's work
-                        stats = network.stats();
-                    } else if (isCalm) {
-                        stats = stats.followedBy(network.stats());
-                    }
-                    next.run();
-                });
-    }
+    // ---- the event loop, and nodes that break the run ----
 
-    /**
-     * Prepares the recovery phase. From now on, a scenario's lines for single messages do nothing. Upstream's test
-     * would have ended by now, so a reply to a client that has left no longer makes a node deaf.
-     */
-    private void calmDown(Runnable next) {
-        isCalm = true;
-        fates.stopForcing();
-        if (options.get(TestOption.CHAOS)) { // its latency is a fault, too, under which nothing may get done
-            fates.slowDown(0);
-        }
-        network.silenceDeparted();
-        loop.at(Math.max(loop.now(), network.lastLateNanos()), next);
-    }
-
-    /** Runs the event loop until it is stopped, unless a node has broken the run. */
+    /** Runs the event loop until it is stopped. Does nothing if a node has already broken the run. */
     public void runLoop() {
-        if (broken == null) {
+        if (failure == null) {
             loop.run();
-            if (!isOver) {
+            if (!isTestOver) {
                 abortIfCrashed();
             }
         }
     }
 
-    /** What nodes do from now on is not part of the test, except for their replies to the bench's questions. */
-    private void endTest(String nextPhase) {
-        isOver = true;
-        phase = nextPhase;
-        services.values().forEach(Service::stopLagging); // or a stale read would look like a diverged replica
+    /** Checks now, and then periodically, for nodes that have exited by themselves. Such a crash aborts the run. */
+    public void watch(Runnable afterEachCheck) {
+        if (!isTestOver && !cluster.crashes().isEmpty()) {
+            cluster.crashes().forEach(this::noteCrash);
+            loop.after(CRASH_GRACE_NANOS, this::abortIfCrashed);
+        }
+        afterEachCheck.run();
+        loop.after(CRASH_CHECK_INTERVAL_NANOS, () -> watch(afterEachCheck));
     }
 
-    /** The partial result of a test that will never end because a node is stuck. */
+    private void abortIfCrashed() {
+        for (Map.Entry<String, NodeError> crash : cluster.crashes().entrySet()) {
+            noteCrash(crash.getKey(), crash.getValue());
+            abort(crash.getKey(), crash.getValue());
+        }
+    }
+
+    /** Records a crash in the journal when it is first noticed, which may be some time before the run is aborted. */
+    private void noteCrash(String node, NodeError reason) {
+        boolean isNew = crashedNodes.add(node);
+        if (isNew) {
+            recordEvent(loop.now(), new Event.NodeChange(node, Event.State.CRASHED, reason.toString()));
+        }
+    }
+
+    /** Ends the run early, because the rest of it would say nothing about the nodes. Only the first reason counts. */
+    private void abort(String nodeId, NodeError reason) {
+        if (failure == null) {
+            Node node = cluster.node(nodeId);
+            Optional<Exit> exit = node == null ? Optional.empty() : node.exit();
+            failure = new NodeFailure(nodeId, reason, exit);
+            stats = network.stats();
+            loop.stop();
+        }
+    }
+
+    /** Gives up on a run that will never end because a node is stuck, and returns the partial result. */
     public RunResult abandon(NodeFailure stuck) {
         noteCrash(stuck.node(), stuck.mistake());
-        broken = stuck;
+        failure = stuck;
         stats = network.stats();
         return result();
     }
 
-    /** Why the test cannot go on, if a node has broken it. */
+    /** Returns why the run cannot go on, if a node has broken it. */
     public Optional<NodeFailure> failure() {
-        return Optional.ofNullable(broken);
+        return Optional.ofNullable(failure);
     }
 
+    // ---- after the last operation ----
+
+    /** Waits a moment, which reveals a node that dies after its last reply. */
+    void awaitLateCrashes(Runnable next) {
+        stats = network.stats();
+        Runnable check =
+                () -> {
+                    abortIfCrashed();
+                    if (failure == null) {
+                        next.run();
+                    }
+                };
+        loop.after(CRASH_CHECK_INTERVAL_NANOS, check);
+    }
+
+    void runClosingChecks(Runnable next) {
+        Runnable finish =
+                () -> {
+                    countClosingMessages();
+                    next.run();
+                };
+        closing.run(recorder.history(), finish);
+    }
+
+    private void countClosingMessages() {
+        if (options.follows(Rule.TOLERATE_LAG)) { // catching up is then part of a node's work
+            stats = network.stats();
+        } else if (isInRecoveryPhase) { // counted apart, so that they do not raise the messages per operation
+            stats = stats.followedBy(network.stats());
+        }
+    }
+
+    /** Ends the test proper. What nodes do from now on does not count, except for their replies to closing checks. */
+    private void endTest(String nextPhase) {
+        isTestOver = true;
+        phase = nextPhase;
+        services.values().forEach(Service::stopLagging); // or a stale read would look like a diverged replica
+    }
+
+    /** Removes all that still disturbs the network, and calls {@code next} once all delayed messages have arrived. */
+    private void prepareRecoveryPhase(Runnable next) {
+        isInRecoveryPhase = true;
+        fates.stopForcing(); // a scenario's faults for single messages no longer apply
+        if (options.get(TestOption.CHAOS)) { // the latency of chaos is a fault, too, under which nothing may get done
+            fates.slowDown(0);
+        }
+        // Upstream's test would have ended by now, so a reply to a client that has left no longer makes a node deaf.
+        network.silenceDeparted();
+        loop.at(Math.max(loop.now(), network.lastLateNanos()), next);
+    }
+
+    // ---- the result ----
+
+    /** Returns the result of the run so far. */
     public RunResult result() {
+        RunResult result = resultWithoutFailure();
+        if (failure == null) {
+            return raft.complete(result);
+        }
+        // A node that breaks the run in the recovery phase must not hide what was wrong before that phase.
+        boolean wasAlreadyInvalid = isInRecoveryPhase && result.asVariant().ending() == Status.INVALID;
+        return raft.complete(wasAlreadyInvalid ? result : result.brokenBy(failure));
+    }
+
+    private RunResult resultWithoutFailure() {
         History history = recorder.history();
-        Network.Stats traffic = stats;
         RequirementChecker requirements =
                 new RequirementChecker(
                         options,
@@ -426,144 +615,34 @@ public final class Testbed {
                         serviceUse,
                         closing.safetyViolations(),
                         closing.recovery());
+
         boolean auditCounts = isSimulated || options.required().contains(Requirement.SAFETY);
-        Map<String, Verdict> counted = new LinkedHashMap<>(auditCounts ? closing.auditVerdicts() : Map.of());
-        counted.putAll(closing.progressVerdict());
-        Map<String, Verdict> advised = auditCounts ? Map.of() : closing.auditVerdicts();
-        TestOptions test = options; // so that the result does not keep the nodes in memory
-        RunResult checked =
-                new RunResult(
-                        test,
-                        history,
-                        traffic,
-                        Stream.of(deafNodes, conduct.kinds(), closing.notes(), notes, lateness())
-                                .flatMap(List::stream)
-                                .toList(),
-                        Optional.empty(),
-                        () -> Judge.judge(test, history, traffic, counted, requirements),
-                        () -> requirements.advice(advised));
-        // A breakdown in the recovery phase must not hide what was wrong before it.
-        boolean keepsVerdict = broken == null || isCalm && checked.asVariant().ending() == Status.INVALID;
-        return raft.complete(keepsVerdict ? checked : checked.brokenBy(broken));
+        Map<String, Verdict> closingVerdicts = new LinkedHashMap<>(auditCounts ? closing.auditVerdicts() : Map.of());
+        closingVerdicts.putAll(closing.progressVerdict());
+        Map<String, Verdict> closingAdvice = auditCounts ? Map.of() : closing.auditVerdicts();
+
+        // The suppliers use only local variables. A field would keep this testbed and all its nodes in memory.
+        TestOptions runOptions = options;
+        Network.Stats traffic = stats;
+        Supplier<Map<String, Verdict>> verdicts =
+                () -> Judge.judge(runOptions, history, traffic, closingVerdicts, requirements);
+        Supplier<Map<String, Verdict>> advice = () -> requirements.advice(closingAdvice);
+        return new RunResult(runOptions, history, traffic, findings(), Optional.empty(), verdicts, advice);
     }
 
-    /** A note if the machine was too busy for exact latencies. */
-    private List<Finding> lateness() {
-        long late = loop.lateness().quantileMillis(0.99);
-        return broken != null || late < LATE_MILLIS
-                ? List.of()
-                : List.of(
-                        Finding.of(Code.BENCH_LATE)
-                                .with("late", late)
-                                .with("latest", loop.lateness().quantileMillis(1)));
+    private List<Finding> findings() {
+        return Stream.of(deafNodes, conduct.kinds(), closing.notes(), notes, latenessNotes())
+                .flatMap(List::stream)
+                .toList();
     }
 
-    List<String> nodes() {
-        return options.settings().nodes();
-    }
-
-    /** Gives the nodes time to end by themselves, and to write what they have kept so far. */
-    void letNodesEnd(Duration timeout) {
-        cluster.letEnd(timeout)
-                .forEach(node ->
-                        notes.add(
-                                Finding.of(Code.NODE_NOT_ENDED)
-                                        .at(node, loop.now())
-                                        .with("seconds", timeout.toSeconds())));
-    }
-
-    public void killAll() {
-        cluster.killAll();
-        launcher.discardPrepared();
-    }
-
-    private void launch(String node) {
-        tryToStart(node, () -> cluster.start(node));
-    }
-
-    private void tryToStart(String node, Runnable start) {
-        try {
-            start.run();
-        } catch (UncheckedIOException e) {
-            String reason = String.valueOf(e.getCause().getMessage());
-            abort(
-                    node,
-                    (reason.contains("No such file") ? NodeError.Type.NO_INTERPRETER : NodeError.Type.NOT_STARTED)
-                            .with(reason));
+    /** Returns a note if the machine was too busy for exact latencies. */
+    private List<Finding> latenessNotes() {
+        long p99Millis = loop.lateness().quantileMillis(0.99);
+        if (failure != null || p99Millis < NOTABLE_LATENESS_MILLIS) {
+            return List.of();
         }
-    }
-
-    private void addService(String name, Service service) {
-        network.add(
-                name,
-                message -> {
-                    ObjectNode reply = service.handle(message.claimedSrc(), message.body().json());
-                    if (reply == null) {
-                        conduct.note(
-                                message.src(),
-                                Code.UNKNOWN_REQUEST,
-                                message.body().type(),
-                                loop.now(),
-                                name + ": " + message.text());
-                    } else if (network.knows(message.claimedSrc())) {
-                        reply.set("in_reply_to", message.body().json().path("msg_id"));
-                        network.answer(message, reply);
-                    }
-                });
-    }
-
-    /** Keeps checking for nodes that ended by themselves. They break the test, so it need not go on. */
-    public void watch(Runnable afterEachCheck) {
-        if (!isOver && !cluster.crashes().isEmpty()) {
-            cluster.crashes().forEach(this::noteCrash);
-            loop.after(CRASH_NANOS, this::abortIfCrashed);
-        }
-        afterEachCheck.run();
-        loop.after(WATCH_NANOS, () -> watch(afterEachCheck));
-    }
-
-    private void abortIfCrashed() {
-        cluster.crashes()
-                .forEach((node, how) -> {
-                    noteCrash(node, how);
-                    abort(node, how);
-                });
-    }
-
-    /** Notes a crash when it is noticed, which is before the test ends. */
-    private void noteCrash(String node, NodeError how) {
-        if (crashed.add(node)) {
-            journal.record(loop.now(), new Event.NodeChange(node, Event.State.CRASHED, how.toString()));
-        }
-    }
-
-    public RpcClient newClient() {
-        return new RpcClient(loop, network, cluster, "c" + ++lastClient, conduct, !hasTimeouts);
-    }
-
-    /** Ends the test early. What is left of it says nothing about the nodes. */
-    private void abort(String node, NodeError reason) {
-        if (broken == null) {
-            broken =
-                    new NodeFailure(
-                            node, reason, cluster.node(node) == null ? Optional.empty() : cluster.node(node).exit());
-            stats = network.stats();
-            loop.stop();
-        }
-    }
-
-    private void hurryClients() {
-        interpreter.hurry();
-    }
-
-    public void noteFault(Event.Fault fault) {
-        String f = (fault.begins() ? "start-" : "stop-") + fault.name();
-        recorder.add(loop.now(), Op.Type.INFO, Op.NEMESIS, f, fault.target().value(), null, List.of());
-        journal.record(loop.now(), fault);
-    }
-
-    public void restart(String node) {
-        launch(node);
-        introduction.of(node);
+        long maxMillis = loop.lateness().quantileMillis(1);
+        return List.of(Finding.of(Code.BENCH_LATE).with("late", p99Millis).with("latest", maxMillis));
     }
 }
