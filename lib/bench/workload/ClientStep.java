@@ -83,7 +83,7 @@ public sealed interface ClientStep {
         }
 
         /** The field, which must hold an integer of at most 64 bits. */
-        long integer() {
+        public long integer() {
             JsonNode value = body.get(field);
             if (!value.isIntegralNumber() || !value.canConvertToLong()) {
                 throw malformed("the field \"%s\" must be an integer of at most 64 bits".formatted(field));

@@ -1,20 +1,20 @@
 package bench.workload;
 
 import module java.base;
-import bench.base.text.Nouns;
 import bench.check.DurabilityChecker;
 import bench.check.KeyAccess;
 import bench.check.ReadChecker;
 import bench.check.SafetyChecker;
 import bench.check.Verdict;
-import bench.check.Violation;
 import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
 import bench.rules.Rule;
 import bench.workload.Checkers.Expectation;
+import bench.workload.CounterTotal.Range;
 import bench.workload.OperationType.FailsOn;
+import bench.workload.backlog.SumBacklog;
 import bench.workload.generator.FinalPhase;
 import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
@@ -97,74 +97,6 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
                 : new Audits(history -> SumBacklog.in(history, settings), List::of, Optional.empty(), (_, _) -> {});
     }
 
-    /** The whole numbers from low to high, both included. */
-    private record Range(long low, long high) {
-
-        boolean contains(long value) {
-            return low <= value && value <= high;
-        }
-
-        String words() {
-            return low == high ? Long.toString(low) : low + " to " + high;
-        }
-    }
-
-    /**
-     * What the additions add up to.
-     *
-     * @param sum        that of the acknowledged ones
-     * @param acceptable the sums with any of those whose outcome is unknown
-     */
-    record Total(long sum, List<Op> undecided, List<Range> acceptable) {
-
-        static Total of(List<Op> ops) {
-            List<Op> adds = ops.stream().filter(op -> op.f().equals("add")).toList();
-            long sum = adds.stream().filter(Op::isOk).mapToLong(Counter::number).sum();
-            List<Op> undecided = adds.stream().filter(Op::isInfo).toList();
-            List<Range> acceptable = List.of(new Range(sum, sum));
-            Map<Long, Long> counts =
-                    undecided.stream()
-                            .collect(Collectors.groupingBy(Counter::number, TreeMap::new, Collectors.counting()));
-            for (var entry : counts.entrySet()) {
-                acceptable = withUpTo(entry.getValue(), entry.getKey(), acceptable);
-            }
-            return new Total(sum, undecided, acceptable);
-        }
-
-        /** How far a value is from the nearest acceptable sum, up to the largest int. */
-        int distance(long value) {
-            return (int)
-                    acceptable.stream()
-                            .mapToDouble(range -> Math.abs((double) value - Math.clamp(value, range.low, range.high)))
-                            .min()
-                            .orElseThrow();
-        }
-
-        Violation violatedBy(Op read) {
-            return new Violation(
-                    "wrong-total",
-                    List.of(number(read), sum),
-                    List.of(read),
-                    clients -> {
-                        String known =
-                                "%s read %d, but the acknowledged additions add up to %d."
-                                        .formatted(clients.at(read), number(read), sum);
-                        return undecided.isEmpty()
-                                ? List.of(known)
-                                : List.of(
-                                        known,
-                                        "Given %s whose outcome is unknown, such as %d of %s, it can only be %s."
-                                                .formatted(
-                                                        Nouns.count(undecided.size(), "addition"),
-                                                        number(undecided.getFirst()),
-                                                        clients.at(undecided.getFirst()),
-                                                        acceptable.stream()
-                                                                .map(Range::words)
-                                                                .collect(Collectors.joining(" or "))));
-                    });
-        }
-    }
-
     /**
      * Checks the final reads, each round of them with all operations before it, up to the first that is wrong. Reads
      * before the final ones may return anything.
@@ -190,12 +122,12 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
      * @param begin where this round began
      */
     private static Verdict check(List<Op> ops, int begin) {
-        Total total = Total.of(ops);
-        List<Range> ranges = total.acceptable;
+        CounterTotal total = CounterTotal.of(ops);
+        List<Range> ranges = total.acceptable();
         List<Op> reads = ops.stream().skip(begin).filter(op -> op.isFinal() && op.isOk()).toList();
         List<Op> wrong =
                 reads.stream()
-                        .filter(read -> ranges.stream().noneMatch(range -> range.contains(number(read))))
+                        .filter(read -> ranges.stream().noneMatch(range -> range.contains(CounterTotal.number(read))))
                         .toList();
         return Verdict.of(
                 Keyword.map(
@@ -206,36 +138,5 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
                         "acceptable",
                         ranges.stream().map(range -> List.of(range.low(), range.high())).toList()),
                 wrong.isEmpty() ? List.of() : List.of(total.violatedBy(wrong.getFirst())));
-    }
-
-    private static long number(Op op) {
-        return ((Number) op.value()).longValue();
-    }
-
-    /**
-     * The sums with the same delta added up to {@code times} times. The steps 1, 2, 4, … and a remainder, each added or
-     * not, give every number, so even many additions need few steps.
-     */
-    private static List<Range> withUpTo(long times, long delta, List<Range> sums) {
-        List<Range> all = sums;
-        long left = times;
-        for (long together = 1; left > 0; together *= 2) {
-            all = withOrWithout(all, Math.min(together, left) * delta);
-            left -= together;
-        }
-        return all;
-    }
-
-    /** The result is sorted. Ranges that touch are merged, which keeps the list short. */
-    private static List<Range> withOrWithout(List<Range> sums, long delta) {
-        List<Range> union = new ArrayList<>();
-        Stream.concat(sums.stream(), sums.stream().map(range -> new Range(range.low + delta, range.high + delta)))
-                .sorted(Comparator.comparingLong(Range::low))
-                .forEach(next -> {
-                    boolean touches = !union.isEmpty() && next.low <= union.getLast().high + 1;
-                    Range last = touches ? union.removeLast() : next;
-                    union.add(new Range(last.low, Math.max(last.high, next.high)));
-                });
-        return union;
     }
 }

@@ -18,6 +18,8 @@ import bench.rules.Rule;
 import bench.workload.ClientStep.Ask;
 import bench.workload.ClientStep.Done;
 import bench.workload.backlog.Backlog;
+import bench.workload.backlog.CommitBacklog;
+import bench.workload.backlog.LogBacklog;
 import bench.workload.generator.FinalPhase;
 import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
@@ -111,8 +113,8 @@ public final class Kafka implements Workload {
 
     @Override
     public Audits audits() {
-        return new Audits(history -> LogBacklog.in(history, settings), this::beginCommitAudit, Optional.empty(),
-                Audits.renewing("msg"));
+        return new Audits(history -> LogBacklog.in(history, settings, Kafka::poll), this::beginCommitAudit,
+                Optional.empty(), Audits.renewing("msg"));
     }
 
     @Override
@@ -127,7 +129,8 @@ public final class Kafka implements Workload {
     private List<Backlog> beginCommitAudit() {
         List<Backlog> backlogs = new ArrayList<>();
         int keysAtOnce = settings.rules().contains(Rule.PATIENT_AUDITS) ? KEYS_OF_A_LISTING : Integer.MAX_VALUE;
-        commits.beginAudit().forEach((node, keys) -> backlogs.add(new CommitBacklog(commits, node, keys, keysAtOnce)));
+        commits.beginAudit().forEach((node, keys) ->
+                backlogs.add(new CommitBacklog(commits, node, keys, keysAtOnce, Kafka::listCommits)));
         return backlogs;
     }
 

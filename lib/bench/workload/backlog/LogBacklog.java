@@ -1,4 +1,4 @@
-package bench.workload;
+package bench.workload.backlog;
 
 import module java.base;
 import bench.base.text.Times;
@@ -8,15 +8,22 @@ import bench.check.kafka.OpRecords.Message;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Json;
-import bench.workload.backlog.Backlog;
+import bench.workload.ClientStep;
+import bench.workload.Settings;
 
 /**
  * The acknowledged messages that a node's final polls have not returned. Maelstrom's checker is content if any node
  * has ever returned them.
  */
-final class LogBacklog implements Backlog {
+public final class LogBacklog implements Backlog {
+
+    /** Builds a {@code poll} request from these offsets. {@code next} gets the messages of its reply, by key. */
+    public interface PollRequestBuilder {
+        ClientStep.Ask build(Map<String, Long> offsets, Function<Map<String, List<Message>>, ClientStep> next);
+    }
 
     private final String node;
+    private final PollRequestBuilder pollRequests;
 
     /** For each key that lacks any, the sends by their offsets. */
     private final SortedMap<String, NavigableMap<Long, Op>> missing = new TreeMap<>();
@@ -30,13 +37,14 @@ final class LogBacklog implements Backlog {
     /** Whether its final polls began with a seek, as on upstream Maelstrom. */
     private final boolean hasSought;
 
-    private LogBacklog(String node, boolean hasSought) {
+    private LogBacklog(String node, boolean hasSought, PollRequestBuilder pollRequests) {
         this.node = node;
         this.hasSought = hasSought;
+        this.pollRequests = pollRequests;
     }
 
     /** The backlog of each node that has one. The final polls are those that read logs again after the last send. */
-    static List<Backlog> in(History history, Settings settings) {
+    public static List<Backlog> in(History history, Settings settings, PollRequestBuilder pollRequests) {
         Map<String, NavigableMap<Long, Op>> sends = new HashMap<>();
         Map<String, LogBacklog> byNode = new TreeMap<>();
         for (Op op : history.clientOps().filter(end -> end.isOk() || end.isFinal() && !end.isInvoke()).toList()) {
@@ -47,7 +55,7 @@ final class LogBacklog implements Backlog {
                         .forEach((key, offset) -> sends.computeIfAbsent(key, _ -> new TreeMap<>()).put(offset, op));
                 byNode.clear();
             } else if (op.seeksToBeginning() && !byNode.containsKey(node) || op.isFinal() && op.f().equals("assign")) {
-                LogBacklog backlog = new LogBacklog(node, op.seeksToBeginning());
+                LogBacklog backlog = new LogBacklog(node, op.seeksToBeginning(), pollRequests);
                 OpRecords.assignedKeys(op.value()).stream()
                         .filter(sends::containsKey)
                         .forEach(key -> backlog.missing.put(key, new TreeMap<>(sends.get(key))));
@@ -90,7 +98,7 @@ final class LogBacklog implements Backlog {
     public ClientStep.Ask request() {
         Map<String, Long> offsets = new TreeMap<>();
         missing.forEach((key, sends) -> offsets.put(key, sends.firstKey()));
-        return Kafka.poll(
+        return pollRequests.build(
                 offsets,
                 polled -> {
                     int before = size();

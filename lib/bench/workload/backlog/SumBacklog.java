@@ -1,21 +1,23 @@
-package bench.workload;
+package bench.workload.backlog;
 
 import module java.base;
 import bench.base.text.Times;
 import bench.check.Violation;
 import bench.history.History;
 import bench.history.Op;
-import bench.workload.backlog.Backlog;
+import bench.workload.ClientStep;
+import bench.workload.CounterTotal;
+import bench.workload.Settings;
 
 /** The difference between a node's final read of a counter and the sum of the additions. */
-final class SumBacklog implements Backlog {
+public final class SumBacklog implements Backlog {
 
     private final String node;
     private final Op read;
-    private final Counter.Total total;
+    private final CounterTotal total;
     private long value;
 
-    private SumBacklog(String node, Op read, Counter.Total total) {
+    private SumBacklog(String node, Op read, CounterTotal total) {
         this.node = node;
         this.read = read;
         this.total = total;
@@ -23,9 +25,9 @@ final class SumBacklog implements Backlog {
     }
 
     /** The backlog of each node that has one, after the last round of final reads. */
-    static List<Backlog> in(History history, Settings settings) {
+    public static List<Backlog> in(History history, Settings settings) {
         List<Op> ops = history.clientOps().toList();
-        Counter.Total total = Counter.Total.of(ops);
+        CounterTotal total = CounterTotal.of(ops);
         Map<String, Backlog> byNode = new TreeMap<>();
         ops.reversed().stream()
                 .takeWhile(Op::isFinal)
