@@ -9,49 +9,62 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Makes the bodies of one sender from plain trees, so that their receivers need not parse them. It keeps Jackson's
- * generator from one to the next, because setting one up takes as long as writing a usual message.
+ * Turns the JSON trees of one sender into message bodies, with as little writing and parsing as possible.
+ *
+ * <p>It handles only {@linkplain PlainTrees plain} trees, which have no fractions, and no strings that need escapes or
+ * go beyond ASCII. It saves work in three ways:
+ *
+ * <ul>
+ *   <li>Each body carries a copy of its tree, so that the receiver need not parse the text.
+ *   <li>A body that is sent again and again, as in gossip to many peers, is not written or copied each time.
+ *   <li>Jackson's generator is reused, because setting one up takes as long as writing a usual message.
+ * </ul>
  */
 public final class BodyFactory {
 
     private static final ObjectWriter JSON = JsonMapper.shared().writerFor(JsonNode.class).withRootValueSeparator("");
 
-    private final ByteArrayOutputStream text = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
 
-    /** Null while it is in use: a script whose stack overflows may leave it in the middle of a value. */
-    private SequenceWriter idle;
+    /**
+     * The writer to reuse, or null if a new one is needed. It is also null during a write: if the sending script's
+     * stack overflows there, the writer is left in the middle of a value, and must not be used again.
+     */
+    private SequenceWriter idleWriter;
 
-    private String lastText = "";
+    private String lastWrittenText = "";
 
-    /** Null until two consecutive bodies are equal. Gossip then often sends that body to many more peers. */
-    private Repeated repeated;
+    /** The latest body that was written twice in a row, and so is likely to come again. Null if there was none. */
+    private RepeatedBody repeated;
 
-    /** @param tree no sender or receiver has it */
-    private record Repeated(String text, ObjectNode tree) {}
+    /** @param tree a private copy, which no sender or receiver can change */
+    private record RepeatedBody(String text, ObjectNode tree) {}
 
-    /** Empty if the tree is not {@linkplain PlainTrees plain}. */
+    /** Returns a body with the contents of this tree, or empty if the tree is not plain. */
     public Optional<Body> ofPlain(ObjectNode json) {
         if (repeated != null && PlainTrees.haveSameText(repeated.tree, json)) {
             return Optional.of(Body.withSharedTree(repeated.text, repeated.tree));
         }
+
         ObjectNode copy = PlainTrees.copy(json).orElse(null);
         if (copy == null) {
             return Optional.empty();
         }
-        String written = write(copy);
-        if (written.equals(lastText)) {
-            repeated = new Repeated(lastText, copy);
-            return Optional.of(Body.withSharedTree(lastText, copy));
+
+        String text = write(copy);
+        if (text.equals(lastWrittenText)) {
+            repeated = new RepeatedBody(lastWrittenText, copy);
+            return Optional.of(Body.withSharedTree(lastWrittenText, copy));
         }
-        lastText = written;
-        return Optional.of(Body.withSpareTree(written, copy));
+        lastWrittenText = text;
+        return Optional.of(Body.withSpareTree(text, copy));
     }
 
     private String write(ObjectNode json) {
-        SequenceWriter writer = idle != null ? idle : JSON.writeValues(text);
-        idle = null;
-        text.reset();
-        idle = writer.write(json);
-        return text.toString(StandardCharsets.ISO_8859_1);
+        SequenceWriter writer = idleWriter != null ? idleWriter : JSON.writeValues(buffer);
+        idleWriter = null; // stays null if the write throws
+        buffer.reset();
+        idleWriter = writer.write(json);
+        return buffer.toString(StandardCharsets.ISO_8859_1); // the text of a plain tree is ASCII
     }
 }

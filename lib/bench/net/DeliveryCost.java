@@ -10,8 +10,8 @@ import bench.history.Op;
  *
  * <p>The normal cost is too high for bulk traffic. Kafka's final polls ask for whole logs, and some nodes read each
  * message from a store: upstream Maelstrom answers 21,000 such reads in little more than a second. So during the final
- * operations, messages to and from services become cheaper once there were very many of them, or once an operation has
- * failed after many.
+ * operations, this class counts the requests to services. Messages to and from services become cheaper once the count
+ * is very high, or once it is fairly high and a final operation has failed.
  *
  * <p>The cost depends only on the events of the run. A replay has the same events, and therefore the same times.
  */
@@ -20,51 +20,72 @@ public final class DeliveryCost implements Journal {
     /** The normal cost, calibrated on upstream Maelstrom. */
     public static final long NORMAL_NANOS = 300_000;
 
-    /** At the normal cost, these take 2.25 s. The helper gives up on a request after 3.3 s, and a client after 5 s. */
-    private static final int MAX_REQUESTS = 7_500;
+    /**
+     * After this many requests to services, the cost is divided by {@link #CATCH_UP_SPEEDUP}. They take 2.25 s at the
+     * normal cost. The helper gives up on a request after 3.3 s, and a client after 5 s.
+     */
+    private static final int MAX_REQUESTS_AT_NORMAL_COST = 7_500;
 
-    private static final int CATCH_UP_FACTOR = 20;
-
-    /** These take 0.3 s at the normal cost, and a fifth of that on upstream Maelstrom. */
-    private static final int MANY_REQUESTS = 1_000;
-
-    private static final int UPSTREAM_FACTOR = 5;
-
-    /** These take 30 ms at the normal cost, which is less than the usual timeout of a retry. */
-    private static final int LONG_INBOX = 100;
-
-    private final long nanos;
-    private final Predicate<Op> beginsFinalPhase;
-    private boolean drainsLongInboxes;
-    private boolean isInFinalPhase;
-    private boolean isFinal;
-    private long finalRequests;
-    private boolean hasFinalError;
+    /** Makes 21,000 deliveries take about 0.3 s, in place of more than 6 s. */
+    private static final int CATCH_UP_SPEEDUP = 20;
 
     /**
-     * @param nanos            the normal cost; 0 for real processes, which take their own time
+     * After this many requests to services, the cost may be the reason why an operation fails. They take 0.3 s at the
+     * normal cost, and a fifth of that on upstream Maelstrom.
+     */
+    private static final int MANY_REQUESTS = 1_000;
+
+    /** How much faster upstream Maelstrom is at bulk traffic. The cost is divided by this after such a failure. */
+    private static final int UPSTREAM_SPEEDUP = 5;
+
+    /** This many waiting messages take 30 ms at the normal cost, which is less than the usual timeout of a retry. */
+    private static final int LONG_INBOX_MESSAGES = 100;
+
+    private final long normalNanos;
+    private final Predicate<Op> beginsFinalPhase;
+    private boolean drainsLongInboxes;
+
+    /** Whether an operation has matched {@link #beginsFinalPhase}, so that all later ones count as final. */
+    private boolean hasFinalPhaseBegun;
+
+    /** Whether the latest operation is final. One that is not resets the two fields below. */
+    private boolean isLatestOperationFinal;
+
+    private long finalServiceRequests;
+    private boolean hasFinalOperationFailed;
+
+    /**
+     * @param normalNanos      the normal cost; 0 for real processes, which take their own time
      * @param beginsFinalPhase whether all operations from this one on are final, although they are not flagged so
      */
-    public DeliveryCost(long nanos, Predicate<Op> beginsFinalPhase) {
-        this.nanos = nanos;
+    public DeliveryCost(long normalNanos, Predicate<Op> beginsFinalPhase) {
+        this.normalNanos = normalNanos;
         this.beginsFinalPhase = beginsFinalPhase;
     }
 
     @Override
-    public void record(long now, Event event) {
+    public void record(long nanos, Event event) {
         if (event instanceof Event.Operation(Op op, _, _)) {
-            isInFinalPhase |= beginsFinalPhase.test(op);
-            isFinal = isInFinalPhase || op.isFinal();
-            finalRequests = isFinal ? finalRequests : 0;
-            hasFinalError = isFinal && (hasFinalError || op.error() != null);
-        } else if (isFinal && event instanceof Event.Send send && Service.NAMES.contains(send.dest())) {
-            finalRequests++;
+            noteOperation(op);
+        } else if (isLatestOperationFinal && event instanceof Event.Send send && isService(send.dest())) {
+            finalServiceRequests++;
         }
     }
 
-    /** Whether a final operation has failed, and there were so many requests that the services may be to blame. */
+    private void noteOperation(Op op) {
+        hasFinalPhaseBegun |= beginsFinalPhase.test(op);
+        isLatestOperationFinal = hasFinalPhaseBegun || op.isFinal();
+        if (!isLatestOperationFinal) {
+            finalServiceRequests = 0;
+            hasFinalOperationFailed = false;
+        } else if (op.error() != null) {
+            hasFinalOperationFailed = true;
+        }
+    }
+
+    /** Whether a final operation has failed, and there were enough requests to services for the cost to be to blame. */
     public boolean mayHaveCausedFailure() {
-        return hasFinalError && finalRequests > MANY_REQUESTS && nanos > 0;
+        return hasFinalOperationFailed && finalServiceRequests > MANY_REQUESTS && normalNanos > 0;
     }
 
     /**
@@ -75,15 +96,32 @@ public final class DeliveryCost implements Journal {
         drainsLongInboxes = true;
     }
 
-    /** @param waiting how many messages are behind this one in the inbox */
-    long nanos(Message message, int waiting) {
-        return drainsLongInboxes && waiting > LONG_INBOX ? nanos / CATCH_UP_FACTOR : nanos(message);
+    /** Returns the cost of a message behind which this many others wait in the inbox. */
+    long nanos(Message message, int waitingMessages) {
+        if (drainsLongInboxes && waitingMessages > LONG_INBOX_MESSAGES) {
+            return normalNanos / CATCH_UP_SPEEDUP;
+        }
+        return nanos(message);
     }
 
+    /** Returns the cost of a message, regardless of its receiver's inbox. */
     long nanos(Message message) {
-        int factor = finalRequests > MAX_REQUESTS ? CATCH_UP_FACTOR : mayHaveCausedFailure() ? UPSTREAM_FACTOR : 1;
-        return factor > 1 && Stream.of(message.src(), message.dest()).anyMatch(Service.NAMES::contains)
-                ? nanos / factor
-                : nanos;
+        int speedup = serviceSpeedup();
+        if (speedup > 1 && (isService(message.src()) || isService(message.dest()))) {
+            return normalNanos / speedup;
+        }
+        return normalNanos;
+    }
+
+    /** Returns how many times faster than normal the messages to and from services are at the moment. */
+    private int serviceSpeedup() {
+        if (finalServiceRequests > MAX_REQUESTS_AT_NORMAL_COST) {
+            return CATCH_UP_SPEEDUP;
+        }
+        return mayHaveCausedFailure() ? UPSTREAM_SPEEDUP : 1;
+    }
+
+    private static boolean isService(String id) {
+        return Service.NAMES.contains(id);
     }
 }

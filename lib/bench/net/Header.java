@@ -4,75 +4,101 @@ import module java.base;
 import bench.history.format.Json;
 
 /**
- * The fields of a body that belong to the protocol, or to a store. Each is empty if the body lacks it.
+ * The fields of a message body that the bench often needs, read without parsing the whole body. Each is the empty
+ * string if the body lacks it, or has null there.
  *
- * <p>It only scans the body, which in a journal is compact JSON. A parser would take a tenth of the time of a run.
+ * <p>A parser would take a tenth of the time of a run, so this class only scans the text. The text must be compact
+ * JSON, without white space between tokens, as all bodies in a journal are.
+ *
+ * @param code the code of an error
+ * @param key  the key of a request to a key-value store
  */
 public record Header(String type, String msgId, String inReplyTo, String code, String key) {
 
-    /** The fields that say nothing of their own. */
+    /** The names of the protocol's own fields. A body that has no others carries no data. */
     public static final Set<String> NAMES = Set.of("type", "msg_id", "in_reply_to");
 
+    /** Reads the top-level fields of a body such as {@code {"type":"read","msg_id":3}}. */
     public static Header of(String body) {
         String type = "";
         String msgId = "";
         String inReplyTo = "";
         String code = "";
         String key = "";
-        for (int name = 1; name < body.length() - 1; ) {
-            int value = end(body, name) + 1;
-            int end = end(body, value);
-            switch (body.substring(name + 1, value - 2)) {
-                case "type" -> type = text(body, value, end);
-                case "msg_id" -> msgId = text(body, value, end);
-                case "in_reply_to" -> inReplyTo = text(body, value, end);
-                case "code" -> code = text(body, value, end);
-                case "key" -> key = text(body, value, end);
+
+        int closingBrace = body.length() - 1;
+        int nameStart = 1; // after the opening brace
+        while (nameStart < closingBrace) {
+            int colon = nextDelimiter(body, nameStart);
+            int valueStart = colon + 1;
+            int valueEnd = nextDelimiter(body, valueStart);
+            String name = body.substring(nameStart + 1, colon - 1); // without its quotes
+            switch (name) {
+                case "type" -> type = valueText(body, valueStart, valueEnd);
+                case "msg_id" -> msgId = valueText(body, valueStart, valueEnd);
+                case "in_reply_to" -> inReplyTo = valueText(body, valueStart, valueEnd);
+                case "code" -> code = valueText(body, valueStart, valueEnd);
+                case "key" -> key = valueText(body, valueStart, valueEnd);
                 default -> {}
             }
-            name = end + 1;
+            nameStart = valueEnd + 1; // after the comma
         }
         return new Header(type, msgId, inReplyTo, code, key);
     }
 
-    /** The index behind the name or the value that begins here. */
-    private static int end(String body, int start) {
-        boolean isQuoted = false;
-        boolean isEscaped = false;
+    /**
+     * Returns the index of the colon, comma or closing bracket that follows the name or value at {@code start}. It
+     * skips those inside strings, and inside nested arrays and objects.
+     */
+    private static int nextDelimiter(String body, int start) {
+        boolean isInString = false;
+        boolean followsBackslash = false;
         int depth = 0;
-        for (int at = start; true; at++) {
-            char next = body.charAt(at);
-            if (isQuoted) {
-                isQuoted = isEscaped || next != '"';
-                isEscaped = !isEscaped && next == '\\';
+        for (int index = start; true; index++) {
+            char next = body.charAt(index);
+            if (followsBackslash) {
+                followsBackslash = false;
+            } else if (isInString) {
+                followsBackslash = next == '\\';
+                isInString = next != '"';
             } else if (next == '"') {
-                isQuoted = true;
+                isInString = true;
             } else if (next == '{' || next == '[') {
                 depth++;
-            } else if (next == '}' || next == ']' ? depth-- == 0 : depth == 0 && (next == ',' || next == ':')) {
-                return at;
+            } else if (next == '}' || next == ']') {
+                if (depth == 0) {
+                    return index;
+                }
+                depth--;
+            } else if (depth == 0 && (next == ',' || next == ':')) {
+                return index;
             }
         }
     }
 
-    private static String text(String body, int start, int end) {
+    /** Returns a string without its quotes and escapes, null as the empty string, and any other value as its JSON. */
+    private static String valueText(String body, int start, int end) {
         String json = body.substring(start, end);
         if (!json.startsWith("\"")) {
             return json.equals("null") ? "" : json;
         }
-        return json.contains("\\") ? Json.tree(json).asString() : json.substring(1, json.length() - 1);
+        boolean hasEscapes = json.contains("\\");
+        return hasEscapes ? Json.tree(json).asString() : json.substring(1, json.length() - 1);
     }
 
     public boolean isReply() {
         return !inReplyTo.isEmpty();
     }
 
-    /** Scans only the bodies that can be one. */
+    /** Whether this body is a reply. A quick text search spares most other bodies the scan. */
     public static boolean isReply(String body) {
         return mentionsReply(body) && of(body).isReply();
     }
 
-    /** True of every reply, but also if the field is null, or belongs to an inner object. */
+    /**
+     * Whether a field {@code in_reply_to} occurs anywhere in this body. That is true of every reply, but also if the
+     * field is null, or belongs to a nested object.
+     */
     public static boolean mentionsReply(String body) {
         return body.contains("\"in_reply_to\":");
     }
@@ -81,7 +107,7 @@ public record Header(String type, String msgId, String inReplyTo, String code, S
         return type.equals("error");
     }
 
-    /** Scans only the few bodies that can be one. */
+    /** Whether this body is an error. A quick text search spares most other bodies the scan. */
     public static boolean isError(String body) {
         return body.contains("\"error\"") && of(body).isError();
     }

@@ -2,19 +2,34 @@ package bench.net;
 
 import module java.base;
 
-/** Keeps a clock for each server, which stands still while the network holds back a message from it or to it. */
+/**
+ * Keeps a stopwatch for each server, which stands still while the network holds back a message from it or to it.
+ *
+ * <p>A timeout that is measured on such a stopwatch does not blame a node for a delay that the bench has injected. For
+ * example, a node may need a reply from a service before it can answer {@code init}.
+ */
 final class HoldClocks {
 
     private final EventLoop loop;
+
+    /** By server, the reading from the last time that one of its messages was held or released. */
     private final Map<String, Reading> readings = new HashMap<>();
 
-    /** What a clock showed at a time of the run, and how many messages have been held since then. */
-    private record Reading(long shownNanos, long atNanos, int heldMessages) {
+    /**
+     * The state of a stopwatch at one moment.
+     *
+     * @param shownNanos   what the stopwatch showed
+     * @param takenAtNanos the time of the run at that moment
+     * @param heldMessages how many of the server's messages are held from that moment on
+     */
+    private record Reading(long shownNanos, long takenAtNanos, int heldMessages) {
 
         static final Reading START = new Reading(0, 0, 0);
 
+        /** Returns what the stopwatch shows at a later time, if no message is held or released in between. */
         long shownAt(long nanos) {
-            return heldMessages > 0 ? shownNanos : shownNanos + nanos - atNanos;
+            boolean isStopped = heldMessages > 0;
+            return isStopped ? shownNanos : shownNanos + nanos - takenAtNanos;
         }
     }
 
@@ -22,23 +37,30 @@ final class HoldClocks {
         this.loop = loop;
     }
 
+    /** Stops the stopwatches of the message's sender and receiver. */
     void hold(Message message) {
-        count(message, 1);
+        addHeldMessages(message, 1);
     }
 
+    /** Undoes {@link #hold}. A stopwatch runs again once all of its server's messages are released. */
     void release(Message message) {
-        count(message, -1);
+        addHeldMessages(message, -1);
     }
 
-    long nanos(String id) {
-        return readings.getOrDefault(id, Reading.START).shownAt(loop.now());
+    /** Returns what a server's stopwatch shows now. */
+    long nanos(String server) {
+        return lastReading(server).shownAt(loop.now());
     }
 
-    private void count(Message message, int change) {
+    private void addHeldMessages(Message message, int change) {
         long now = loop.now();
-        for (String id : List.of(message.src(), message.dest())) {
-            Reading last = readings.getOrDefault(id, Reading.START);
-            readings.put(id, new Reading(last.shownAt(now), now, last.heldMessages + change));
+        for (String server : List.of(message.src(), message.dest())) {
+            Reading last = lastReading(server);
+            readings.put(server, new Reading(last.shownAt(now), now, last.heldMessages + change));
         }
+    }
+
+    private Reading lastReading(String server) {
+        return readings.getOrDefault(server, Reading.START);
     }
 }

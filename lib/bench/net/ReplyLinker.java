@@ -6,19 +6,28 @@ import bench.history.Cause;
 import bench.history.Event;
 import bench.history.Journal;
 
-/** Passes the events of a run on to a journal, and adds to each reply the number of the request that it answers. */
+/**
+ * Passes the events of a run on to a journal, and adds to each reply the id of the request that it answers.
+ *
+ * <p>Two numbers are involved. A message's <em>id</em> is given by the network, and is unique in the run. Its
+ * {@code msg_id}, which a reply repeats as {@code in_reply_to}, is chosen by the sender, and may be used more than
+ * once: in a retry, for example, or after a restart.
+ */
 public final class ReplyLinker implements Journal {
+
     private final Journal journal;
     private final BodyMemo<Header> headers = new BodyMemo<>(send -> Header.of(send.body()));
 
-    /** The numbers of the requests of servers that a reply could mean, in rising order. Mostly there is one. */
-    private final Map<Call, List<Long>> ofServers = new HashMap<>();
+    /** The ids of the requests that servers have sent, in ascending order. Most lists have a single id. */
+    private final Map<ServerCall, List<Long>> serverRequests = new HashMap<>();
 
-    /** The requests of clients, until they are answered. Any node may do that. */
-    private final Map<ClientCall, Long> ofClients = new HashMap<>();
+    /** The id of each client request that has no reply yet. */
+    private final Map<ClientCall, Long> clientRequests = new HashMap<>();
 
-    private record Call(String asker, String asked, String msgId) {}
+    /** What a reply to a server says about its request. */
+    private record ServerCall(String caller, String callee, String msgId) {}
 
+    /** What a reply to a client says about its request. There is no callee, because any node may send the reply. */
     private record ClientCall(String client, String msgId) {}
 
     public ReplyLinker(Journal journal) {
@@ -30,38 +39,46 @@ public final class ReplyLinker implements Journal {
         journal.record(nanos, event instanceof Event.Send send ? link(send) : event);
     }
 
+    /** Returns a reply with the id of its request, if that is known, and any other message unchanged. */
     private Event.Send link(Event.Send send) {
         Header header = headers.get(send);
-        if (header.isReply() && Message.isClient(send.dest())) {
-            return ofClients.remove(new ClientCall(send.dest(), header.inReplyTo())) instanceof Long request
-                    ? send.answering(request)
-                    : send;
-        } else if (header.isReply()) {
-            return answer(send, new Call(send.dest(), send.src(), header.inReplyTo()));
-        } else if (!header.msgId().isEmpty()) {
-            ask(send, header.msgId());
+        if (header.isReply()) {
+            return Message.isClient(send.dest())
+                    ? linkReplyToClient(send, header.inReplyTo())
+                    : linkReplyToServer(send, header.inReplyTo());
+        }
+        if (!header.msgId().isEmpty()) {
+            rememberRequest(send, header.msgId());
         }
         return send;
     }
 
-    /** A request that a node forwards in its client's name is still the one that the client has sent. */
-    private void ask(Event.Send request, String msgId) {
+    /**
+     * Remembers a request, so that its reply can be linked. A request that a node forwards in its client's name is left
+     * out, because the reply answers the message that the client itself has sent.
+     */
+    private void rememberRequest(Event.Send request, String msgId) {
         if (Message.isClient(request.src())) {
-            ofClients.putIfAbsent(new ClientCall(request.src(), msgId), request.id());
+            clientRequests.putIfAbsent(new ClientCall(request.src(), msgId), request.id());
         } else if (!Message.isClient(request.claimedSrc())) {
-            ofServers
-                    .computeIfAbsent(new Call(request.claimedSrc(), request.dest(), msgId), _ -> new ArrayList<>(1))
-                    .add(request.id());
+            ServerCall call = new ServerCall(request.claimedSrc(), request.dest(), msgId);
+            serverRequests.computeIfAbsent(call, _ -> new ArrayList<>(1)).add(request.id());
         }
     }
 
-    /** Of several requests with one msg_id, a reply answers the one that its sender handles, or else the last. */
-    private Event.Send answer(Event.Send reply, Call call) {
-        List<Long> candidates = ofServers.getOrDefault(call, List.of());
-        if (reply.attribution().owner() instanceof Cause.Arrival(long handled)
-                && Collections.binarySearch(candidates, handled) >= 0) {
-            return reply.answering(handled);
+    private Event.Send linkReplyToClient(Event.Send reply, String inReplyTo) {
+        Long requestId = clientRequests.remove(new ClientCall(reply.dest(), inReplyTo));
+        return requestId == null ? reply : reply.answering(requestId);
+    }
+
+    /** Of several requests with the same {@code msg_id}, chooses the one being handled, or else the latest. */
+    private Event.Send linkReplyToServer(Event.Send reply, String inReplyTo) {
+        ServerCall call = new ServerCall(reply.dest(), reply.src(), inReplyTo);
+        List<Long> requestIds = serverRequests.getOrDefault(call, List.of());
+        if (reply.attribution().owner() instanceof Cause.Arrival(long handledId)
+                && Collections.binarySearch(requestIds, handledId) >= 0) {
+            return reply.answering(handledId);
         }
-        return candidates.isEmpty() ? reply : reply.answering(candidates.getLast());
+        return requestIds.isEmpty() ? reply : reply.answering(requestIds.getLast());
     }
 }

@@ -3,45 +3,51 @@ package bench.net.nemesis;
 import module java.base;
 
 /**
- * The times of aimed faults and late messages in one run.
+ * How often the aimed faults and the message delays of one run begin, and how long they last.
  *
- * @param intervalNanos how long a usual fault lasts, on average
- * @param endNanos      when all faults have ended, and all held messages have arrived
- * @param isChaotic     whether a fault may follow another before that has ended, and messages are held
+ * @param intervalNanos how long a usual fault lasts, on average: {@code --nemesis-interval}
+ * @param endNanos      the end of the fault phase, by which all faults have ended, and all held messages have arrived
+ * @param isChaotic     whether a fault may begin before the previous one has ended, and messages are delayed, too
  */
 public record FaultTiming(long intervalNanos, long endNanos, boolean isChaotic) {
 
-    private static final long MIN_NANOS = 1_000_000;
+    /** The shortest length that is drawn: the time for about three deliveries. */
+    private static final long MIN_LENGTH_NANOS = 1_000_000;
 
-    /** A fault that is meant to be long must begin early. */
-    private static final long MAX_WAIT_NANOS = 1_000_000_000;
+    /** Limits the mean wait for a fault. A fault that is meant to be long must begin early to fit into the run. */
+    private static final long MAX_MEAN_WAIT_NANOS = 1_000_000_000;
 
-    /** Some bugs need several faults within one election, and others need commits between two faults. */
+    /**
+     * Each chaos run draws one of these. Some bugs need several faults within one election, and others need commits
+     * between two faults.
+     */
     private static final List<Integer> CHAOTIC_FAULTS_PER_INTERVAL = List.of(1, 3, 5);
 
-    /** Clients work on for the last tenth of their time, while nodes catch up. */
+    /** The last tenth of the clients' time has no faults, so that they go on working while the nodes catch up. */
+    private static final int FAULT_FREE_DIVISOR = 10;
+
+    /** Returns the timing for a run whose clients begin now, and work for {@code workNanos}. */
     public static FaultTiming of(long nowNanos, long workNanos, long intervalNanos, boolean isChaotic) {
-        return new FaultTiming(intervalNanos, nowNanos + workNanos - workNanos / 10, isChaotic);
+        long faultFreeNanos = workNanos / FAULT_FREE_DIVISOR;
+        return new FaultTiming(intervalNanos, nowNanos + workNanos - faultFreeNanos, isChaotic);
     }
 
-    /** The mean time until the next fault begins, for a whole run. */
-    long drawMeanWait(RandomGenerator random) {
-        return isChaotic
-                ? intervalNanos / oneOf(CHAOTIC_FAULTS_PER_INTERVAL, random)
-                : Math.min(intervalNanos, MAX_WAIT_NANOS);
+    /** Returns the mean time between the beginnings of two faults. It is drawn once for a whole run. */
+    long drawMeanWaitNanos(RandomGenerator random) {
+        if (isChaotic) {
+            return intervalNanos / Draws.oneOf(CHAOTIC_FAULTS_PER_INTERVAL, random);
+        }
+        return Math.min(intervalNanos, MAX_MEAN_WAIT_NANOS);
     }
 
-    /** A length of up to twice the interval. */
-    long drawUsual(RandomGenerator random) {
-        return random.nextLong(MIN_NANOS, 2 * intervalNanos);
+    /** Returns the length of a fault or a delay, uniformly distributed between 1 ms and twice the interval. */
+    long drawUsualNanos(RandomGenerator random) {
+        return random.nextLong(MIN_LENGTH_NANOS, 2 * intervalNanos);
     }
 
-    /** A length from the same range, on a logarithmic scale. */
-    long drawAnyScale(RandomGenerator random) {
-        return (long) (MIN_NANOS * StrictMath.pow(2.0 * intervalNanos / MIN_NANOS, random.nextDouble()));
-    }
-
-    static <T> T oneOf(List<T> choices, RandomGenerator random) {
-        return choices.get(random.nextInt(choices.size()));
+    /** Returns a length between 1 ms and twice the interval, where 1 to 10 ms is as likely as 100 to 1,000 ms. */
+    long drawLogScaleNanos(RandomGenerator random) {
+        double maxToMinRatio = 2.0 * intervalNanos / MIN_LENGTH_NANOS;
+        return (long) (MIN_LENGTH_NANOS * StrictMath.pow(maxToMinRatio, random.nextDouble()));
     }
 }

@@ -3,32 +3,37 @@ package bench.net.nemesis;
 import module java.base;
 
 /**
- * What happened to a message that is known by its {@link Fingerprint}. Only the candidates of the shrinker have these.
- * A scenario numbers its messages instead.
+ * The loss, duplication or delay of one message, which is identified by its {@link Fingerprint}.
  *
- * @param nanos        when the message arrived, if it was delayed, and otherwise when it was sent
- * @param transitNanos how long a delayed message was under way
+ * <p>Only the shrinker's candidate runs use this form, because it still finds its message after operations have been
+ * removed. A scenario file instead names a message by its position on its link, as in {@code lose n0 -> n1 #3}.
+ *
+ * @param nanos        when the message arrived, if it was delayed or reordered, and otherwise when it was sent
+ * @param transitNanos how long a delayed or reordered message was in flight; 0 for the other kinds
  */
 public record MessageFault(Fingerprint message, Kind kind, long nanos, long transitNanos) {
 
+    /** What happens to the message. */
     public enum Kind {
         LOSS,
         DUPLICATION,
-        /** Later messages of its link wait behind it. */
+        /** The message is late, and later messages of its link wait behind it. */
         DELAY,
-        /** Later messages of its link may overtake it. */
+        /** The message is late, and later messages of its link may overtake it. */
         REORDERING
     }
 
-    public MessageFault with(Fingerprint other) {
-        return new MessageFault(other, kind, nanos, transitNanos);
+    /** Returns the same fault for another message. */
+    public MessageFault with(Fingerprint otherMessage) {
+        return new MessageFault(otherMessage, kind, nanos, transitNanos);
     }
 
+    /** Returns this fault for a run whose times have been moved. A timer that caused the message moves, too. */
     public MessageFault retimed(LongUnaryOperator newTime) {
-        Fingerprint moved =
-                message.cause() instanceof Fingerprint.Timer(long due)
-                        ? message.with(new Fingerprint.Timer(newTime.applyAsLong(due)))
-                        : message;
-        return new MessageFault(moved, kind, newTime.applyAsLong(nanos), transitNanos);
+        Fingerprint retimedMessage = message;
+        if (message.cause() instanceof Fingerprint.Timer(long dueNanos)) {
+            retimedMessage = message.with(new Fingerprint.Timer(newTime.applyAsLong(dueNanos)));
+        }
+        return new MessageFault(retimedMessage, kind, newTime.applyAsLong(nanos), transitNanos);
     }
 }
