@@ -5,22 +5,24 @@ import static bench.workload.model.QuietClient.body;
 import module java.base;
 import bench.workload.model.Expected.Kind;
 
-/** An echo, which has no state. */
+/** The model of the workload {@code echo}. It has no state: each reply must repeat the text of its request. */
 public final class EchoModel implements Model {
 
     @Override
     public void exercise(QuietClient client) {
-        int number = 0;
+        int number = 1;
         for (String node : client.turns()) {
-            client.ask(node, body("echo", "echo", "Please echo " + ++number));
+            client.ask(node, body("echo", "echo", "Please echo " + number));
+            number++;
         }
     }
 
     @Override
     public Optional<Expected> expect(Request request) {
-        return request.type().equals("echo") && request.get("echo") instanceof String text
-                ? Optional.of(Expected.value(Kind.READ, "echo", text))
-                : Optional.empty();
+        if (request.type().equals("echo") && request.get("echo") instanceof String text) {
+            return Optional.of(Expected.exactly(Kind.READ, "echo", text));
+        }
+        return Optional.empty();
     }
 
     @Override

@@ -10,20 +10,24 @@ import bench.history.Op;
 import bench.history.OpError;
 import bench.history.format.Json;
 
-/** A request of the quiet run, and the operation with which it has ended. */
+/**
+ * A request of the quiet run together with its outcome: a reply, an error or a timeout.
+ *
+ * @param end the completion of the request's operation in the history
+ */
 public record Exchange(Request request, Op end) {
 
-    /** @param begin the invocation of a {@link RequestExpectation} */
-    public static Exchange of(String node, Op begin, Op end) {
-        return new Exchange(
-                new Request(node, (Map<?, ?>) RequestExpectation.of(begin.value()).body(), begin.time()), end);
+    /** Makes an exchange from an invocation, whose value must be a {@link RequestExpectation}, and its completion. */
+    public static Exchange of(String node, Op invocation, Op completion) {
+        Map<?, ?> body = (Map<?, ?>) RequestExpectation.of(invocation.value()).body();
+        return new Exchange(new Request(node, body, invocation.time()), completion);
     }
 
     String node() {
         return request.node();
     }
 
-    /** Empty if none came in time. */
+    /** Returns the body of the reply, which may be an error. It is an empty map if no reply came in time. */
     Map<?, ?> reply() {
         if (end.error() instanceof OpError.Reply(int code, String text)) {
             return QuietClient.body("error", "code", (long) code, "text", text);
@@ -31,12 +35,15 @@ public record Exchange(Request request, Op end) {
         return end.isOk() ? (Map<?, ?>) end.value() : Map.of();
     }
 
-    /** Two errors are answers, too: that a key is missing, and that it has another value. */
+    /**
+     * Whether the node has given an answer, right or wrong. Two errors count as answers, too: that a key does not
+     * exist, and that a compare-and-set has found another value.
+     */
     public boolean isAnswered() {
         return end.isOk() || hasError(RegisterCall.NO_SUCH_KEY) || hasError(RegisterCall.PRECONDITION_FAILED);
     }
 
-    /** Whether the reply is the error of a follower, or of a node that waits for an election. */
+    /** Whether the node has said that it is unavailable, as a follower does, or a node that waits for an election. */
     public boolean isRefused() {
         return end.error() != null && end.error().isUnavailable();
     }
@@ -45,10 +52,12 @@ public record Exchange(Request request, Op end) {
         return end.error() instanceof OpError.Reply error && error.code() == code;
     }
 
+    /** Returns a text such as {@code n1: add {"delta":3}}. */
     String describeRequest() {
         return node() + ": " + describe(request.body());
     }
 
+    /** Returns a text such as {@code read_ok {"value":3}}, or "nothing" after a timeout. */
     public String describeReply(Clients clients) {
         if (end.error() instanceof OpError.Reply) {
             return describe(clients.errorReply(end));
@@ -56,6 +65,7 @@ public record Exchange(Request request, Op end) {
         return end.error() instanceof OpError.Timeout ? "nothing" : describe(reply());
     }
 
+    /** Returns the type of a message, followed by its other fields, if it has any. */
     private static String describe(Map<?, ?> body) {
         Map<?, ?> fields = new LinkedHashMap<>(body);
         String type = Phrases.plain(fields.remove("type"));

@@ -1,24 +1,32 @@
 package bench.workload.model;
 
 import module java.base;
+import bench.check.Requirement;
+import bench.check.Violation;
 import bench.check.liveness.Coordination;
 
 /**
- * Compares the exchanges of a quiet run with a model, one after another. A read that lags and a refusal are excused
- * for a while: they leave the model as it is, and fail only if their retries do no better.
+ * Compares the requests and replies of a quiet run with a {@link Model}, one after another, up to the first mismatch.
+ *
+ * <p>Not every unexpected reply is a mismatch. A read may lag, and a node may refuse requests during an election. Such
+ * a reply leaves the model as it is, and the client tries again. It becomes a mismatch only if the retries do no better
+ * within {@link QuietClient#MAX_WAIT_NANOS}.
+ *
+ * <p>Where nodes elect a leader, a follower may refuse any request, and the client then asks the next node. The tries
+ * up to the first reply that is not such a refusal form a <em>round</em>. Only the last reply of a round is compared.
  */
 final class ExchangeChecker {
 
-    /** Tries that are this far apart are not consecutive: a retry between them was left out. */
-    private static final long BREAK_NANOS = 2 * QuietClient.MAX_RETRY.toNanos();
+    /** Tries that are this far apart are not consecutive: a retry between them was left out, as by the shrinker. */
+    private static final long MAX_RETRY_GAP_NANOS = 2 * QuietClient.MAX_RETRY.toNanos();
 
     /** What an exchange means for the client. */
     enum Outcome {
 
-        /** A change got the expected reply. */
+        /** A request that may change the state got an acceptable reply. */
         CHANGED,
 
-        /** A read got the expected reply. */
+        /** A read got an acceptable reply. */
         READ,
 
         /** The node may be a follower, so another one may serve the request. */
@@ -34,11 +42,16 @@ final class ExchangeChecker {
     private final Model model;
     private final List<String> nodes;
     private final Coordination coordination;
+
+    /** The accepted requests that may have changed the state, oldest first. */
     private final List<Exchange> changes = new ArrayList<>();
+
     private Optional<Mismatch> mismatch = Optional.empty();
+
+    /** The first reply that was not the expected one, but deserves only a warning. */
     private Optional<Mismatch> firstTolerated = Optional.empty();
 
-    /** Null if the last exchange needs no retry. */
+    /** The tries of the current request. Null if the last request has been accepted. */
     private Tries tries;
 
     private boolean isElectionOver;
@@ -46,37 +59,48 @@ final class ExchangeChecker {
     /** Until this time, a node may still hold a lock for the last change. */
     private long settledNanos;
 
-    private int checked;
+    private int checkedRequests;
 
-    /** The consecutive tries of one request. A round of them ends with a reply that is not a follower's refusal. */
+    /** The consecutive tries of one request. */
     private final class Tries {
 
         private final Exchange first;
-        private final Set<String> refusedInRound = new HashSet<>();
         private Exchange last;
+
+        /** The nodes that have refused the request in the current round. */
+        private final Set<String> refusingNodes = new HashSet<>();
+
+        /** When the first round ended, which is when the client began to wait. Empty until then. */
         private OptionalLong firstRoundEndNanos = OptionalLong.empty();
 
         Tries(Exchange first) {
             this.first = first;
         }
 
+        /** Whether this request is a further try, and not a new request. */
         boolean areContinuedBy(Request request) {
-            return request.body().equals(first.request().body())
-                    && request.nanos() - last.end().time() < BREAK_NANOS
-                    && (request.node().equals(first.node()) || isFromFollower(last));
+            boolean isSameRequest = request.body().equals(first.request().body());
+            boolean followsSoon = request.nanos() - last.end().time() < MAX_RETRY_GAP_NANOS;
+            boolean goesToRightNode = request.node().equals(first.node()) || mayBeFromFollower(last);
+            return isSameRequest && followsSoon && goesToRightNode;
         }
 
-        /** Returns whether the try ends its round. If all nodes have refused, the last one was no follower. */
+        /**
+         * Adds a try, and returns whether it ends its round. A refusal ends the round only if all nodes have refused,
+         * because they cannot all be followers of a working leader.
+         */
         boolean add(Exchange exchange) {
             last = exchange;
-            if (isFromFollower(exchange)) {
-                refusedInRound.add(exchange.node());
-                if (refusedInRound.size() < nodes.size()) {
+            if (mayBeFromFollower(exchange)) {
+                refusingNodes.add(exchange.node());
+                if (refusingNodes.size() < nodes.size()) {
                     return false;
                 }
             }
-            refusedInRound.clear();
-            firstRoundEndNanos = OptionalLong.of(firstRoundEndNanos.orElse(exchange.end().time()));
+            refusingNodes.clear();
+            if (firstRoundEndNanos.isEmpty()) {
+                firstRoundEndNanos = OptionalLong.of(exchange.end().time());
+            }
             return true;
         }
 
@@ -84,8 +108,9 @@ final class ExchangeChecker {
             return last.end().time() - firstRoundEndNanos.orElseThrow();
         }
 
-        Mismatch mismatch(Expected expected) {
-            return new Mismatch(List.copyOf(model.causes(last, changes)), first, last, expected, waitedNanos());
+        Mismatch toMismatch(Expected expected) {
+            List<Exchange> causes = List.copyOf(model.causes(last, changes));
+            return new Mismatch(causes, first, last, expected, waitedNanos());
         }
     }
 
@@ -95,64 +120,84 @@ final class ExchangeChecker {
         this.coordination = coordination;
     }
 
-    /** Takes the next exchange, during which no other request was under way. */
+    /** Checks the next exchange, during which no other request may have been in flight. */
     Outcome check(Exchange exchange) {
         Optional<Expected> expected = model.expect(exchange.request());
         if (expected.isEmpty()) {
             return Outcome.STOP;
         }
-        checked++;
-        if (exchange.request().nanos() < settledNanos && exchange.end().isFail() && !exchange.isAnswered()) {
-            return Outcome.TRY_LATER; // a replay keeps its times, even if the last change was slower than in the run
+        checkedRequests++;
+        if (hasFailedWhileSettling(exchange)) {
+            return Outcome.TRY_LATER;
         }
+
         if (tries == null || !tries.areContinuedBy(exchange.request())) {
             tries = new Tries(exchange);
         }
-        return tries.add(exchange) ? checkRound(exchange, expected.get()) : Outcome.TRY_NEXT_NODE;
+        boolean endsRound = tries.add(exchange);
+        return endsRound ? checkRound(exchange, expected.get()) : Outcome.TRY_NEXT_NODE;
     }
 
+    /**
+     * Whether a request has failed so soon after a change that a lock may be the reason. The quiet run's client waits
+     * long enough. But a replay keeps the original times, even if the change now takes longer.
+     */
+    private boolean hasFailedWhileSettling(Exchange exchange) {
+        return exchange.request().nanos() < settledNanos && exchange.end().isFail() && !exchange.isAnswered();
+    }
+
+    /** Compares the reply that has ended a round with the expected one. */
     private Outcome checkRound(Exchange exchange, Expected expected) {
         if (expected.isMetBy(exchange)) {
             return accept(exchange, expected);
         }
+
         boolean isUsable = !expected.isUnusable(exchange);
         if (isUsable && expected.tolerates().test(exchange.reply())) {
-            firstTolerated = firstTolerated.or(() -> Optional.of(tries.mismatch(expected)));
+            if (firstTolerated.isEmpty()) {
+                firstTolerated = Optional.of(tries.toMismatch(expected));
+            }
             return accept(exchange, expected);
         }
-        boolean mayLag = isUsable && expected.kind() == Expected.Kind.LAGGING_READ && exchange.end().isOk();
-        boolean mayElect = coordination != Coordination.NONE && exchange.isRefused() && !isElectionOver;
-        if ((mayLag || mayElect) && tries.waitedNanos() < QuietClient.MAX_WAIT_NANOS) {
+
+        boolean mayBeStaleRead = isUsable && expected.kind() == Expected.Kind.LAGGING_READ && exchange.end().isOk();
+        boolean mayAwaitElection = coordination != Coordination.NONE && exchange.isRefused() && !isElectionOver;
+        if ((mayBeStaleRead || mayAwaitElection) && tries.waitedNanos() < QuietClient.MAX_WAIT_NANOS) {
             return Outcome.TRY_LATER;
         }
-        mismatch = Optional.of(tries.mismatch(expected));
+        mismatch = Optional.of(tries.toMismatch(expected));
         return Outcome.STOP;
     }
 
+    /** Ends the tries of the current request, and applies it to the model. */
     private Outcome accept(Exchange exchange, Expected expected) {
         Request firstRequest = tries.first.request();
         tries = null;
         isElectionOver |= model.provesElection(expected);
         model.apply(exchange);
+
         if (expected.isChange()) {
             changes.add(exchange);
             settledNanos = exchange.end().time() + QuietClient.settlingTime(coordination).toNanos();
             return Outcome.CHANGED;
         }
-        if (!firstRequest.node().equals(exchange.node())) { // a follower reads through the node that serves for it
+
+        // Models track what each node has read. If a follower has refused the read, the result counts for it, too.
+        boolean isServedByOtherNode = !firstRequest.node().equals(exchange.node());
+        if (isServedByOtherNode) {
             model.apply(new Exchange(firstRequest, exchange.end()));
         }
         return Outcome.READ;
     }
 
-    private boolean isFromFollower(Exchange exchange) {
+    private boolean mayBeFromFollower(Exchange exchange) {
         return coordination == Coordination.CONSENSUS && exchange.isRefused();
     }
 
+    /** Returns the result of all checks so far. */
     QuietRun.Deviations deviations() {
-        return new QuietRun.Deviations(
-                mismatch.map(found -> Map.of(found.requirement(), found.violation())).orElse(Map.of()),
-                firstTolerated.map(Mismatch::warning),
-                checked);
+        Map<Requirement, Violation> violations =
+                mismatch.map(found -> Map.of(found.requirement(), found.violation())).orElse(Map.of());
+        return new QuietRun.Deviations(violations, firstTolerated.map(Mismatch::warning), checkedRequests);
     }
 }

@@ -4,13 +4,16 @@ import module java.base;
 import bench.history.format.Json;
 
 /**
- * The reply that a model expects, by the one field that matters.
+ * The reply that a {@link Model} expects to a request: a reply of the right type, in which one field has an acceptable
+ * value. For example, the reply to a read of a counter must be a {@code read_ok} whose {@code value} is the sum.
  *
- * @param field     null for a bare acknowledgement
- * @param shown     what is expected, as a value of JSON or as a {@link Description}
+ * @param kind      what sort of request the reply belongs to
+ * @param field     the field that matters; null for a bare acknowledgement, and {@code code} for an error
+ * @param shown     what a report shows as the expected value: a JSON value, or a {@link Description}
  * @param accepts   whether a value of the field is right
  * @param tolerates whether a whole reply that is not right deserves only a warning
- * @param form      what the field must be like for Maelstrom's checker to give any verdict; null if anything will do
+ * @param form      what the field must be like for Maelstrom's checker to give any verdict, such as an id that can be
+ *                  sorted. A reply that breaks this is <em>unusable</em>. Null if any form will do
  */
 public record Expected(
         Kind kind,
@@ -20,42 +23,54 @@ public record Expected(
         Predicate<Map<?, ?>> tolerates,
         Expected form) {
 
-    static final Expected ACKNOWLEDGED_CHANGE = value(Kind.CHANGE, null, null);
+    private static final String ERROR_CODE_FIELD = "code";
+    private static final String NO_FIELD = null;
+    private static final Expected ANY_FORM = null;
 
-    /** What sort of request the reply belongs to. */
+    /** A bare acknowledgement of a change, such as {@code write_ok}. */
+    static final Expected ACKNOWLEDGED_CHANGE = exactly(Kind.CHANGE, NO_FIELD, null);
+
+    /** What sort of request a reply belongs to. */
     enum Kind {
 
-        /** It may change the model, and its first reply must be right. */
+        /** A request that may change the state. Its first reply must be right. */
         CHANGE,
 
-        /** Its first reply must be right. */
+        /** A read whose first reply must be right. */
         READ,
 
-        /** Its reply may be out of date for a while. */
+        /** A read whose reply may be out of date for a while, so that the client repeats it. */
         LAGGING_READ
     }
 
-    /** Stands for the many values that are right, as in "any id". */
+    /** Words that stand for many right values, such as "an unused id". */
     record Description(String text) {}
 
-    static Expected value(Kind kind, String field, Object value) {
-        return like(kind, field, value, actual -> Objects.equals(value, actual));
+    /** Expects the field to have exactly this value. */
+    static Expected exactly(Kind kind, String field, Object value) {
+        return matching(kind, field, value, actual -> Objects.equals(value, actual));
     }
 
-    static Expected like(Kind kind, String field, Object shown, Predicate<Object> accepts) {
-        return new Expected(kind, field, shown, accepts, _ -> false, null);
+    /** Expects the field to have any value that the predicate accepts. */
+    static Expected matching(Kind kind, String field, Object shown, Predicate<Object> accepts) {
+        Predicate<Map<?, ?>> toleratesNothing = _ -> false;
+        return new Expected(kind, field, shown, accepts, toleratesNothing, ANY_FORM);
     }
 
+    /** Expects an error with this code. */
     static Expected error(Kind kind, long code) {
-        return value(kind, "code", code);
+        return exactly(kind, ERROR_CODE_FIELD, code);
     }
 
-    Expected warningOf(Predicate<Map<?, ?>> tolerated) {
-        return new Expected(kind, field, shown, accepts, tolerated, form);
+    /** Returns a copy for which these wrong replies deserve only a warning. */
+    Expected tolerating(Predicate<Map<?, ?>> isTolerated) {
+        return new Expected(kind, field, shown, accepts, isTolerated, form);
     }
 
-    Expected inForm(Description description, Predicate<Object> isUsable) {
-        return new Expected(kind, field, shown, accepts, tolerates, like(kind, field, description, isUsable));
+    /** Returns a copy for which a reply is unusable unless the value of its field passes this test. */
+    Expected requiringForm(Description description, Predicate<Object> isUsable) {
+        Expected requiredForm = matching(kind, field, description, isUsable);
+        return new Expected(kind, field, shown, accepts, tolerates, requiredForm);
     }
 
     boolean isChange() {
@@ -64,30 +79,39 @@ public record Expected(
 
     /** Whether the reply has the field, but in a form that Maelstrom cannot check. */
     boolean isUnusable(Exchange exchange) {
-        return form != null && exchange.reply().containsKey(field) && !form.accepts.test(exchange.reply().get(field));
+        if (form == null) {
+            return false;
+        }
+        Map<?, ?> reply = exchange.reply();
+        return reply.containsKey(field) && !form.accepts.test(reply.get(field));
     }
 
+    /** Whether the reply is right. */
     boolean isMetBy(Exchange exchange) {
         Map<?, ?> reply = exchange.reply();
-        return type(exchange).equals(reply.get("type"))
-                && !isUnusable(exchange)
-                && (field == null || reply.containsKey(field) && accepts.test(reply.get(field)));
+        boolean hasRightType = replyType(exchange).equals(reply.get("type"));
+        if (!hasRightType || isUnusable(exchange)) {
+            return false;
+        }
+        if (field == null) {
+            return true;
+        }
+        return reply.containsKey(field) && accepts.test(reply.get(field));
     }
 
+    /** Returns a text such as {@code read_ok {"value":3}}. If the reply is unusable, it describes the form instead. */
     String describe(Exchange exchange) {
         if (isUnusable(exchange)) {
             return form.describe(exchange);
         }
-        return type(exchange)
-                + (field == null
-                        ? ""
-                        : " {\"%s\":%s}"
-                                .formatted(
-                                        field,
-                                        shown instanceof Description(String text) ? " " + text : Json.write(shown)));
+        if (field == null) {
+            return replyType(exchange);
+        }
+        String value = shown instanceof Description(String text) ? " " + text : Json.write(shown);
+        return replyType(exchange) + " {\"%s\":%s}".formatted(field, value);
     }
 
-    private String type(Exchange exchange) {
-        return "code".equals(field) ? "error" : exchange.request().type() + "_ok";
+    private String replyType(Exchange exchange) {
+        return ERROR_CODE_FIELD.equals(field) ? "error" : exchange.request().type() + "_ok";
     }
 }

@@ -1,58 +1,78 @@
 package bench.workload.model;
 
-import static bench.workload.model.QuietClient.body;
+import static bench.workload.model.LogMessages.keysOf;
+import static bench.workload.model.LogMessages.offsetsOf;
+import static bench.workload.model.LogMessages.pairsOf;
 
 import module java.base;
 import bench.workload.model.Expected.Description;
 import bench.workload.model.Expected.Kind;
 
 /**
- * A log and a committed offset for each key. Offsets may have gaps, polls may be short and late, and a commit need be
- * known only to the node that has acknowledged it. A client commits, and polls from, only as far as polls of the same
- * node have reached.
+ * The model of the workload {@code kafka}: a log of messages and a committed offset for each key.
  *
- * <p>Checking ends at a commit or a poll beyond that, at a commit that goes backwards or whose offset has no message,
- * at a request to list another node's commit, and at a message that its key already has.
+ * <p>The protocol leaves a node much freedom. Offsets may have gaps. A poll may lag, and may return only the first few
+ * messages. A commit need be known only to the node that has acknowledged it.
+ *
+ * <p>Correct nodes may also differ on requests that Maelstrom's clients never send, or whose reply the protocol leaves
+ * open. {@link LogScript} sends none of those, but a shrunk or edited scenario may. Checking ends without a failure at:
+ *
+ * <ul>
+ *   <li>a send of a message that its key already has;
+ *   <li>a poll or a commit beyond what polls of the same node have returned;
+ *   <li>a commit that goes backwards, or whose offset has no message;
+ *   <li>a request to list a commit that another node has acknowledged.
+ * </ul>
  */
 public final class LogModel implements Model {
-
-    /** Enough keys that each node of a small cluster owns some, however it divides them. */
-    private static final int MIN_ROUNDS = 6;
-
-    /** So that no message looks like its offset. */
-    private static final long FIRST_MESSAGE = 101;
 
     private final long maxOffset;
     private final boolean listsOnlyNumbers;
     private final Map<String, Log> logs = new HashMap<>();
-    private int sends;
+    private int acknowledgedSends;
 
     /** What is known about one key. */
     private static final class Log {
 
-        final NavigableMap<Long, Long> messages = new TreeMap<>();
+        final NavigableMap<Long, Long> messageByOffset = new TreeMap<>();
 
         /** For each node, the offset after the highest one that its polls have returned. */
-        final Map<String, Long> polledEnds = new HashMap<>();
+        final Map<String, Long> polledEndByNode = new HashMap<>();
 
-        /** Null until the first commit. */
-        Long committed;
+        /** The offset of the latest commit. Null until the first commit. */
+        Long committedOffset;
 
-        String committedAt;
+        /** The node that has acknowledged the latest commit. */
+        String committingNode;
 
         long polledEnd(String node) {
-            return polledEnds.getOrDefault(node, 0L);
+            return polledEndByNode.getOrDefault(node, 0L);
         }
 
-        /** The messages from this offset on, as a poll returns them. */
-        List<List<Long>> from(long offset) {
-            return messages.tailMap(offset).entrySet().stream()
-                    .map(each -> List.of(each.getKey(), each.getValue()))
+        /** Returns the pairs {@code [offset, message]} from this offset on, as a poll returns them. */
+        List<List<Long>> pairsFrom(long offset) {
+            return messageByOffset.tailMap(offset).entrySet().stream()
+                    .map(entry -> List.of(entry.getKey(), entry.getValue()))
                     .toList();
+        }
+
+        /** Whether a send may get this offset: one that is unused, and at least {@code lowest}. */
+        boolean isFreeOffset(Object value, long lowest) {
+            return value instanceof Long offset && offset >= lowest && !messageByOffset.containsKey(offset);
+        }
+
+        /** Whether a client of this node could commit this offset. */
+        boolean mayCommit(String node, long offset) {
+            boolean isPolled = messageByOffset.containsKey(offset) && offset < polledEnd(node);
+            boolean goesBackwards = committedOffset != null && offset < committedOffset; // a node could keep either
+            return isPolled && !goesBackwards;
         }
     }
 
-    /** @param listsOnlyNumbers whether a list of committed offsets must not have null, or anything else */
+    /**
+     * @param maxOffset        the highest offset that Maelstrom's checker can handle
+     * @param listsOnlyNumbers whether a list of committed offsets is unusable if it has null, or any other non-number
+     */
     public LogModel(long maxOffset, boolean listsOnlyNumbers) {
         this.maxOffset = maxOffset;
         this.listsOnlyNumbers = listsOnlyNumbers;
@@ -64,28 +84,7 @@ public final class LogModel implements Model {
 
     @Override
     public void exercise(QuietClient client) {
-        for (int round = 0; round < Math.max(MIN_ROUNDS, client.nodes().size()); round++) {
-            List<String> keys = List.of(Integer.toString(2 * round), Integer.toString(2 * round + 1));
-            String node = client.node(round);
-            Map<String, Object> list = body("list_committed_offsets", "keys", keys.stream().sorted().toList());
-
-            send(client, node, keys.getFirst());
-            pollEverywhere(client, keys, _ -> 0);
-            client.ask(node, list);
-            for (int turn = round; turn < round + 3; turn++) {
-                for (String key : keys) {
-                    send(client, client.node(turn), key);
-                }
-            }
-            pollEverywhere(client, keys, _ -> 0);
-            pollEverywhere(client, keys, log -> log.firstKey() + 1);
-            client.ask(node, body("commit_offsets", "offsets", choose(keys, log -> log.lowerKey(log.lastKey()))));
-            client.ask(node, list);
-            client.ask(node, body("commit_offsets", "offsets", choose(keys.subList(0, 1), NavigableMap::lastKey)));
-            client.ask(node, list);
-            pollEverywhere(client, keys, _ -> 0);
-            pollEverywhere(client, keys, log -> log.lastKey() + 1);
-        }
+        new LogScript(this, client).run();
     }
 
     @Override
@@ -93,226 +92,209 @@ public final class LogModel implements Model {
         return true;
     }
 
-    private void send(QuietClient client, String node, String key) {
-        client.ask(node, body("send", "key", key, "msg", FIRST_MESSAGE + sends));
+    int acknowledgedSends() {
+        return acknowledgedSends;
     }
 
-    /** Polls each node until it has returned all messages. */
-    private void pollEverywhere(QuietClient client, List<String> keys, ToLongFunction<NavigableMap<Long, Long>> start) {
-        for (String node : client.nodes()) {
-            Map<String, Long> from = choose(keys, start);
-            do {
-                Map<?, ?> reply = client.ask(node, body("poll", "offsets", new TreeMap<>(from)));
-                from.replaceAll((key, offset) -> endOf(pairs(reply.get("msgs"), key)).orElse(offset));
-            } while (!messages(from).isEmpty());
-        }
+    /** Returns the offsets of a key's messages. */
+    NavigableSet<Long> usedOffsets(String key) {
+        return log(key).messageByOffset.navigableKeySet();
     }
 
-    private Map<String, Long> choose(List<String> keys, ToLongFunction<NavigableMap<Long, Long>> offset) {
-        Map<String, Long> offsets = new TreeMap<>();
-        keys.forEach(key -> offsets.put(key, offset.applyAsLong(log(key).messages)));
-        return offsets;
+    /** Returns the longest correct result of a poll from these offsets. Keys without messages are left out. */
+    Map<String, List<List<Long>>> fullPollResult(Map<String, Long> from) {
+        Map<String, List<List<Long>>> pairsByKey = new TreeMap<>();
+        from.forEach((key, offset) -> pairsByKey.put(key, log(key).pairsFrom(offset)));
+        pairsByKey.values().removeIf(List::isEmpty);
+        return pairsByKey;
     }
 
     @Override
     public Optional<Expected> expect(Request request) {
-        if (keys(request).isEmpty()) {
+        if (keysOf(request).isEmpty()) {
             return Optional.empty();
         }
         return switch (request.type()) {
             case "send" -> expectSend(request);
             case "poll" -> expectPoll(request);
             case "commit_offsets" -> expectCommit(request);
-            default -> expectList(request);
+            default -> expectList(request); // no other type has keys
         };
     }
 
-    /** Maelstrom's clients never send a message to the same key twice. */
+    /** A new message must get an offset beyond all that were polled, or a client that polls on would skip it. */
     private Optional<Expected> expectSend(Request request) {
-        Log log = log(keys(request).getFirst());
-        if (!(request.get("msg") instanceof Long message) || log.messages.containsValue(message)) {
+        Log log = log(keysOf(request).getFirst());
+        boolean isNewMessage =
+                request.get("msg") instanceof Long message && !log.messageByOffset.containsValue(message);
+        if (!isNewMessage) {
             return Optional.empty();
         }
-        long lowest = log.polledEnds.values().stream().reduce(0L, Math::max);
-        return Optional.of(
-                Expected.like(
-                                Kind.CHANGE,
-                                "offset",
-                                new Description("an unused offset from " + lowest + " on"),
-                                value ->
-                                        value instanceof Long offset
-                                                && offset >= lowest
-                                                && !log.messages.containsKey(offset))
-                        .inForm(
-                                new Description("an offset of at most " + maxOffset),
-                                value -> !(value instanceof Long offset) || offset <= maxOffset));
+
+        long lowest = log.polledEndByNode.values().stream().reduce(0L, Math::max);
+        Description shown = new Description("an unused offset from " + lowest + " on");
+        Expected freeOffset = Expected.matching(Kind.CHANGE, "offset", shown, value -> log.isFreeOffset(value, lowest));
+        Description form = new Description("an offset of at most " + maxOffset);
+        return Optional.of(freeOffset.requiringForm(form, value -> !isTooHigh(value)));
+    }
+
+    private boolean isTooHigh(Object value) {
+        return value instanceof Long offset && offset > maxOffset;
     }
 
     private Optional<Expected> expectPoll(Request request) {
-        Map<String, Long> from = offsets(request);
-        if (from.keySet().stream().anyMatch(key -> from.get(key) > log(key).polledEnd(request.node()))) {
+        Map<String, Long> from = offsetsOf(request);
+        boolean skipsAhead = from.keySet().stream().anyMatch(key -> from.get(key) > log(key).polledEnd(request.node()));
+        if (skipsAhead) {
             return Optional.empty();
         }
-        return Optional.of(
-                Expected.like(
-                        Kind.LAGGING_READ,
-                        "msgs",
-                        messages(from),
-                        polled -> polled instanceof Map && wrongKeys(from, polled).isEmpty()));
+        Predicate<Object> isRight = msgs -> msgs instanceof Map && wronglyPolledKeys(from, msgs).isEmpty();
+        return Optional.of(Expected.matching(Kind.LAGGING_READ, "msgs", fullPollResult(from), isRight));
     }
 
-    /** The longest correct reply to a poll. */
-    private Map<String, List<List<Long>>> messages(Map<String, Long> from) {
-        Map<String, List<List<Long>>> all = new TreeMap<>();
-        from.forEach((key, offset) -> all.put(key, log(key).from(offset)));
-        all.values().removeIf(List::isEmpty);
-        return all;
-    }
-
-    /** A poll must have nothing but the first messages of each log, and must have one if there is any. */
-    private Set<String> wrongKeys(Map<String, Long> from, Object polled) {
-        Map<String, List<List<Long>>> all = messages(from);
-        if (from.keySet().stream().allMatch(key -> pairs(polled, key).isEmpty())) {
-            return all.keySet();
+    /**
+     * Returns the keys for which the result of a poll is wrong. For each key, it must be a prefix of the full result.
+     * It may be empty for some keys, but not for all while there are messages to return.
+     */
+    private Set<String> wronglyPolledKeys(Map<String, Long> from, Object msgs) {
+        Map<String, List<List<Long>>> fullResult = fullPollResult(from);
+        boolean hasReturnedNothing = from.keySet().stream().allMatch(key -> pairsOf(msgs, key).isEmpty());
+        if (hasReturnedNothing) {
+            return fullResult.keySet();
         }
         return from.keySet().stream()
-                .filter(key -> Collections.indexOfSubList(pairs(all, key), pairs(polled, key)) != 0)
+                .filter(key -> !startsWith(pairsOf(fullResult, key), pairsOf(msgs, key)))
                 .collect(Collectors.toSet());
     }
 
-    /** If a commit went backwards, a node could keep either offset. */
+    private static boolean startsWith(List<?> list, List<?> prefix) {
+        return Collections.indexOfSubList(list, prefix) == 0;
+    }
+
     private Optional<Expected> expectCommit(Request request) {
-        boolean isPlausible =
-                offsets(request).entrySet().stream()
-                        .allMatch(commit -> {
-                            Log log = log(commit.getKey());
-                            long offset = commit.getValue();
-                            return log.messages.containsKey(offset)
-                                    && offset < log.polledEnd(request.node())
-                                    && (log.committed == null || offset >= log.committed);
-                        });
-        return isPlausible ? Optional.of(Expected.ACKNOWLEDGED_CHANGE) : Optional.empty();
-    }
-
-    /** Many nodes list 0 or -1 for a key without a commit, which the protocol leaves out. */
-    private Optional<Expected> expectList(Request request) {
-        List<String> keys = keys(request);
-        Map<String, Long> committed = new TreeMap<>();
-        keys.stream().filter(key -> log(key).committed != null).forEach(key -> committed.put(key, log(key).committed));
-        if (committed.keySet().stream().anyMatch(key -> !log(key).committedAt.equals(request.node()))) {
-            return Optional.empty();
+        for (Map.Entry<String, Long> commit : offsetsOf(request).entrySet()) {
+            if (!log(commit.getKey()).mayCommit(request.node(), commit.getValue())) {
+                return Optional.empty();
+            }
         }
+        return Optional.of(Expected.ACKNOWLEDGED_CHANGE);
+    }
+
+    /** The protocol leaves out a key without a commit. Many nodes list 0 or -1 for it, which gets only a warning. */
+    private Optional<Expected> expectList(Request request) {
+        List<String> keys = keysOf(request);
+        Map<String, Long> committed = new TreeMap<>();
+        for (String key : keys) {
+            Log log = log(key);
+            if (log.committedOffset == null) {
+                continue;
+            }
+            if (!log.committingNode.equals(request.node())) {
+                return Optional.empty();
+            }
+            committed.put(key, log.committedOffset);
+        }
+
+        Predicate<Object> isRight = offsets -> listsCommits(offsets, keys, Objects::isNull);
+        Predicate<Map<?, ?>> isTolerated = reply -> listsCommits(reply.get("offsets"), keys, LogModel::mayMeanNoCommit);
+        Description form = new Description("a whole number for each key with a commit, and no other key");
         return Optional.of(
-                Expected.like(
-                                Kind.LAGGING_READ,
-                                "offsets",
-                                committed,
-                                offsets -> hasCommits(offsets, keys, Objects::isNull))
-                        .warningOf(reply ->
-                                hasCommits(
-                                        reply.get("offsets"),
-                                        keys,
-                                        none -> none == null || none instanceof Long offset && offset <= 0))
-                        .inForm(
-                                new Description("a whole number for each key with a commit, and no other key"),
-                                offsets -> !listsOnlyNumbers || hasOnlyNumbers(offsets)));
+                Expected.matching(Kind.LAGGING_READ, "offsets", committed, isRight)
+                        .tolerating(isTolerated)
+                        .requiringForm(form, this::isUsableList));
     }
 
-    private static boolean hasOnlyNumbers(Object offsets) {
-        return !(offsets instanceof Map<?, ?> listed) || listed.values().stream().allMatch(Long.class::isInstance);
+    /**
+     * Whether a reply lists the committed offset of each of these keys.
+     *
+     * @param meansNoCommit accepts what may be listed for a key without a commit; it gets null if nothing is listed
+     */
+    private boolean listsCommits(Object offsets, List<String> keys, Predicate<Object> meansNoCommit) {
+        if (!(offsets instanceof Map<?, ?> listed)) {
+            return false;
+        }
+        for (String key : keys) {
+            Long committed = log(key).committedOffset;
+            boolean isRight =
+                    committed == null ? meansNoCommit.test(listed.get(key)) : committed.equals(listed.get(key));
+            if (!isRight) {
+                return false;
+            }
+        }
+        return true;
     }
 
-    private boolean hasCommits(Object offsets, List<String> keys, Predicate<Object> meansNone) {
-        return offsets instanceof Map<?, ?> listed
-                && keys.stream()
-                        .allMatch(key ->
-                                log(key).committed == null
-                                        ? meansNone.test(listed.get(key))
-                                        : log(key).committed.equals(listed.get(key)));
+    private static boolean mayMeanNoCommit(Object listed) {
+        return listed == null || (listed instanceof Long offset && offset <= 0);
+    }
+
+    private boolean isUsableList(Object offsets) {
+        if (listsOnlyNumbers && offsets instanceof Map<?, ?> listed) {
+            return listed.values().stream().allMatch(Long.class::isInstance);
+        }
+        return true;
     }
 
     @Override
     public void apply(Exchange exchange) {
         Request request = exchange.request();
-        for (String key : keys(request)) {
+        for (String key : keysOf(request)) {
             Log log = log(key);
             switch (request.type()) {
                 case "send" -> {
-                    log.messages.put((Long) exchange.reply().get("offset"), (Long) request.get("msg"));
-                    sends++;
+                    log.messageByOffset.put((Long) exchange.reply().get("offset"), (Long) request.get("msg"));
+                    acknowledgedSends++;
                 }
-                case "poll" ->
-                        endOf(pairs(exchange.reply().get("msgs"), key))
-                                .ifPresent(end -> log.polledEnds.merge(request.node(), end, Math::max));
+                case "poll" -> {
+                    OptionalLong polledEnd = LogMessages.nextOffset(exchange.reply().get("msgs"), key);
+                    polledEnd.ifPresent(end -> log.polledEndByNode.merge(request.node(), end, Math::max));
+                }
                 case "commit_offsets" -> {
-                    log.committed = offsets(request).get(key);
-                    log.committedAt = request.node();
+                    log.committedOffset = offsetsOf(request).get(key);
+                    log.committingNode = request.node();
                 }
                 default -> {}
             }
         }
     }
 
-    /** The changes of the same keys. If a poll has missed a message, then its send is the only send among them. */
+    /**
+     * Returns the changes of the keys that the failed request got wrong. If a poll has missed a message, it narrows
+     * them down to the send of the first such message, and the commits of its key.
+     */
     @Override
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
         if (!failed.request().type().equals("poll")) {
-            return changesOf(keys(failed.request()), changes);
+            return changesOf(keysOf(failed.request()), changes);
         }
-        Map<String, Long> from = offsets(failed.request());
-        Object polled = failed.reply().get("msgs");
-        List<Exchange> related = changesOf(wrongKeys(from, polled), changes);
-        Optional<Exchange> missed = related.stream().filter(change -> isMissed(change, from, polled)).findFirst();
-        if (missed.isEmpty()) {
-            return related;
+        Map<String, Long> from = offsetsOf(failed.request());
+        Object msgs = failed.reply().get("msgs");
+        List<Exchange> related = changesOf(wronglyPolledKeys(from, msgs), changes);
+        for (Exchange change : related) {
+            if (isMissedSend(change, from, msgs)) {
+                return sendAndCommitsOfItsKey(change, related);
+            }
         }
-        return changesOf(keys(missed.get().request()), related).stream()
-                .filter(change -> change == missed.get() || !change.request().type().equals("send"))
+        return related;
+    }
+
+    private static List<Exchange> sendAndCommitsOfItsKey(Exchange send, List<Exchange> changes) {
+        return changesOf(keysOf(send.request()), changes).stream()
+                .filter(change -> change == send || !change.request().type().equals("send"))
                 .toList();
     }
 
+    /** Returns the changes that name any of these keys. */
     private static List<Exchange> changesOf(Collection<String> keys, List<Exchange> changes) {
-        return changes.stream().filter(change -> !Collections.disjoint(keys, keys(change.request()))).toList();
+        return changes.stream().filter(change -> !Collections.disjoint(keys, keysOf(change.request()))).toList();
     }
 
-    private static boolean isMissed(Exchange change, Map<String, Long> from, Object polled) {
-        return change.request().get("key") instanceof String key
-                && change.reply().get("offset") instanceof Long offset
-                && offset >= from.get(key)
-                && !pairs(polled, key).contains(List.of(offset, change.request().get("msg")));
-    }
-
-    /** The keys that a request names; empty if it is malformed, or of an unknown type. */
-    private static List<String> keys(Request request) {
-        Object named =
-                switch (request.type()) {
-                    case "send" -> Collections.singleton(request.get("key"));
-                    case "poll", "commit_offsets" -> offsets(request).keySet();
-                    case "list_committed_offsets" -> request.get("keys");
-                    default -> null;
-                };
-        return named instanceof Collection<?> keys && keys.stream().allMatch(String.class::isInstance)
-                ? keys.stream().map(String.class::cast).toList()
-                : List.of();
-    }
-
-    /** The offsets of a poll or a commit; empty if they are malformed. */
-    private static Map<String, Long> offsets(Request request) {
-        Map<String, Long> offsets = new TreeMap<>();
-        if (request.get("offsets") instanceof Map<?, ?> given
-                && given.values().stream().allMatch(value -> value instanceof Long offset && offset >= 0)) {
-            given.forEach((key, offset) -> offsets.put((String) key, (Long) offset));
+    /** Whether a change is a send whose message a poll from these offsets has asked for, but not returned. */
+    private static boolean isMissedSend(Exchange change, Map<String, Long> from, Object msgs) {
+        if (change.request().get("key") instanceof String key && change.reply().get("offset") instanceof Long offset) {
+            return offset >= from.get(key)
+                    && !pairsOf(msgs, key).contains(List.of(offset, change.request().get("msg")));
         }
-        return offsets;
-    }
-
-    /** The offsets and messages that a poll's reply has for a key. */
-    private static List<?> pairs(Object byKey, String key) {
-        return byKey instanceof Map<?, ?> map && map.get(key) instanceof List<?> pairs ? pairs : List.of();
-    }
-
-    /** The offset after the last of these correct pairs. */
-    private static Optional<Long> endOf(List<?> pairs) {
-        return pairs.isEmpty() ? Optional.empty() : Optional.of((Long) ((List<?>) pairs.getLast()).getFirst() + 1);
+        return false;
     }
 }

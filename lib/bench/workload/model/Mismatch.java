@@ -11,71 +11,91 @@ import bench.history.OpError;
 import bench.history.format.Json;
 
 /**
- * A reply of the quiet run that is not the expected one. The operations of its violation are a few of the causes, then
- * the first try of the request, and then the last try, if there were several.
+ * A reply of the quiet run that is not the expected one. It turns itself into a violation with a text such as this:
  *
- * @param causes      the earlier changes that bear on the request
+ * <pre>{@code
+ * n1 gave a wrong reply to "read", with no fault and no other request in flight.
+ *   n0: add {"delta":3} → add_ok
+ *   n1: read, repeated for 30 s
+ *   expected: read_ok {"value":3}
+ *   got:      read_ok {"value":0}
+ * }</pre>
+ *
+ * @param causes      the earlier changes that help to explain the expected reply, oldest first
+ * @param firstTry    the first try of the request; the same as {@code lastTry} if it was not repeated
  * @param waitedNanos for how long the request was repeated
  */
 record Mismatch(List<Exchange> causes, Exchange firstTry, Exchange lastTry, Expected expected, long waitedNanos) {
 
-    /** With the claim and the three lines of the request, they fit into one explanation. */
+    /** This many changes fit into one explanation, together with the claim and the three lines of the request. */
     private static final int MAX_SHOWN_CHANGES = 3;
 
-    /** A wrong answer breaks safety, and anything else liveness. A reply that Maelstrom cannot use is no answer. */
+    private static final List<Exchange> NO_CAUSES = List.of();
+
+    /**
+     * Returns what the mismatch violates: safety if the node gave a wrong answer, and liveness if it gave none. A reply
+     * that Maelstrom cannot use is no answer.
+     */
     Requirement requirement() {
-        return lastTry.isAnswered() && !expected.isUnusable(lastTry) ? Requirement.SAFETY : Requirement.LIVENESS;
+        boolean isWrongAnswer = lastTry.isAnswered() && !expected.isUnusable(lastTry);
+        return isWrongAnswer ? Requirement.SAFETY : Requirement.LIVENESS;
     }
 
+    /** Returns the violation for a mismatch that fails the run. */
     Violation violation() {
         if (expected.isUnusable(lastTry)) {
-            return violation("unusable-reply", "gave an unusable reply to", List.of());
-        } else if (requirement() == Requirement.SAFETY) {
+            return violation("unusable-reply", "gave an unusable reply to", NO_CAUSES);
+        }
+        if (requirement() == Requirement.SAFETY) {
             return violation("wrong-reply", "gave a wrong reply to", causes);
         }
-        return lastTry.end().error() instanceof OpError.Timeout
-                ? violation(LivenessChecker.NO_ANSWERS, "did not answer", List.of())
-                : violation(LivenessChecker.FAILED_REQUESTS, "failed", List.of());
+        if (lastTry.end().error() instanceof OpError.Timeout) {
+            return violation(LivenessChecker.NO_ANSWERS, "did not answer", NO_CAUSES);
+        }
+        return violation(LivenessChecker.FAILED_REQUESTS, "failed", NO_CAUSES);
     }
 
+    /** Returns the violation for a mismatch that deserves only a warning. */
     Violation warning() {
-        return violation("odd-reply", "deviated from the protocol in its reply to", List.of());
+        return violation("odd-reply", "deviated from the protocol in its reply to", NO_CAUSES);
     }
 
-    private Violation violation(String anomaly, String verb, List<Exchange> before) {
-        int hidden = Math.max(0, before.size() - MAX_SHOWN_CHANGES);
-        List<Exchange> shown = before.subList(hidden, before.size());
-        List<Op> proof =
-                Stream.concat(shown.stream(), Stream.of(firstTry, lastTry)).map(Exchange::end).distinct().toList();
-        return new Violation(
-                anomaly,
-                List.of(),
-                proof,
-                clients -> {
-                    List<String> lines =
-                            new ArrayList<>(
-                                    List.of(
-                                            "%s %s %s, with no fault and no other request in flight."
-                                                    .formatted(
-                                                            lastTry.node(),
-                                                            verb,
-                                                            Json.write(lastTry.request().type()))));
-                    String repeated =
-                            waitedNanos == 0
-                                    ? ""
-                                    : (clients.areTraced() ? ", after tries for " : ", repeated for ")
-                                            + Times.seconds(waitedNanos);
-                    if (!clients.areTraced()) {
-                        if (hidden > 0) {
-                            lines.add("  … " + Nouns.count(hidden, "earlier change"));
-                        }
-                        shown.forEach(change ->
-                                lines.add("  " + change.describeRequest() + " → " + change.describeReply(clients)));
-                        lines.add("  " + lastTry.describeRequest() + repeated);
-                    }
-                    lines.add("  expected: " + expected.describe(lastTry));
-                    lines.add("  got:      " + lastTry.describeReply(clients) + (clients.areTraced() ? repeated : ""));
-                    return lines;
-                });
+    /** Returns a violation whose operations are the last few changes, the first try, and the last try. */
+    private Violation violation(String anomaly, String verb, List<Exchange> changes) {
+        int hiddenChanges = Math.max(0, changes.size() - MAX_SHOWN_CHANGES);
+        List<Exchange> shownChanges = changes.subList(hiddenChanges, changes.size());
+        Stream<Exchange> exchanges = Stream.concat(shownChanges.stream(), Stream.of(firstTry, lastTry));
+        List<Op> operations = exchanges.map(Exchange::end).distinct().toList();
+        Violation.Proof proof = clients -> explain(verb, hiddenChanges, shownChanges, clients);
+        return new Violation(anomaly, List.of(), operations, proof);
+    }
+
+    private List<String> explain(
+            String verb, int hiddenChanges, List<Exchange> shownChanges, Violation.Clients clients) {
+        String type = Json.write(lastTry.request().type());
+        String claim = "%s %s %s, with no fault and no other request in flight.".formatted(lastTry.node(), verb, type);
+        String expectedLine = "  expected: " + expected.describe(lastTry);
+        String gotLine = "  got:      " + lastTry.describeReply(clients);
+        if (clients.areTraced()) { // the reader sees the requests in a trace, so they need not be listed here
+            return List.of(claim, expectedLine, gotLine + describeWait(", after tries for "));
+        }
+
+        List<String> lines = new ArrayList<>();
+        lines.add(claim);
+        if (hiddenChanges > 0) {
+            lines.add("  … " + Nouns.count(hiddenChanges, "earlier change"));
+        }
+        for (Exchange change : shownChanges) {
+            lines.add("  " + change.describeRequest() + " → " + change.describeReply(clients));
+        }
+        lines.add("  " + lastTry.describeRequest() + describeWait(", repeated for "));
+        lines.add(expectedLine);
+        lines.add(gotLine);
+        return lines;
+    }
+
+    /** Returns the prefix followed by the time of waiting, or the empty string if the client has not waited. */
+    private String describeWait(String prefix) {
+        return waitedNanos == 0 ? "" : prefix + Times.seconds(waitedNanos);
     }
 }

@@ -3,36 +3,49 @@ package bench.workload.model;
 import module java.base;
 
 /**
- * The plain object that the nodes of a workload must act like. A model is used once, and has two roles.
- * {@link #exercise} is the script that chooses the requests of a quiet run. The other methods are the oracle, which
- * judges these requests or any part of them, and does not depend on the script.
+ * A plain, sequential implementation of a workload, such as a set for {@code broadcast}. The quiet run, which has no
+ * faults and sends one request at a time, compares the nodes' replies with it.
+ *
+ * <p>A model is used for one run, and has two roles. {@link #exercise} is the <em>script</em>, which chooses the
+ * requests. The other methods are the <em>oracle</em>, which says what each reply must be. The oracle must not depend
+ * on the script, because the shrinker removes requests, and the remaining ones are checked again.
  */
 public interface Model {
 
-    /** Sends every kind of request to every node. It may look at the model's state, but does not change it. */
+    /**
+     * Sends every kind of request to every node. It may read the model's state, but must not change it: the client
+     * calls {@link #apply} after each correct reply.
+     */
     void exercise(QuietClient client);
 
-    /** Whether the script needs the reply to one request for another. */
+    /** Whether the script needs the replies to some requests to make others, so that none may be skipped. */
     default boolean buildsOnReplies() {
         return false;
     }
 
     /**
-     * What the reply to a request must be. Empty if no client would send this request in the current state, so that
-     * correct nodes may differ, and for one that is malformed or of another workload. Checking then ends without a
-     * failure. It is never empty for a request of {@link #exercise}.
+     * Returns what the reply to a request must be in the current state.
+     *
+     * <p>It returns empty if the request is malformed or of another workload, or if no client would send it in this
+     * state, so that correct nodes may differ. Checking then ends without a failure. It never returns empty for a
+     * request of {@link #exercise}.
      */
     Optional<Expected> expect(Request request);
 
-    /** Updates the state with a request that got the expected reply, or a tolerated one. */
+    /** Updates the state with a request that got the expected reply, or one that deserves only a warning. */
     void apply(Exchange exchange);
 
-    /** Those of the changes so far that bear on an unexpected reply, oldest first. */
+    /**
+     * Returns the earlier changes that help to explain an unexpected reply, oldest first.
+     *
+     * @param changes all accepted requests so far that may have changed the state, oldest first
+     */
     List<Exchange> causes(Exchange failed, List<Exchange> changes);
 
     /**
-     * Whether a node that serves such a request shows that the election is over. That holds for the kind of request
-     * with which the script begins. Other kinds may need no leader.
+     * Whether a node that has served a request of this kind shows that a leader has been elected. From then on, the
+     * checker no longer waits for an election. That holds for the kind of request with which the script begins, by
+     * default a change. Other kinds may need no leader.
      */
     default boolean provesElection(Expected served) {
         return served.isChange();

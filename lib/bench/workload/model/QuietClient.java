@@ -6,18 +6,25 @@ import bench.check.liveness.Coordination;
 import bench.check.liveness.LivenessChecker;
 import bench.workload.generator.Invocation;
 
-/** The one client of a quiet run. It sends the requests of a model's script, and repeats those that may be retried. */
+/**
+ * The only client of a quiet run, through which a {@link Model}'s script sends its requests. It has each reply checked,
+ * and repeats a request for as long as the node may only lag, or may wait for an election.
+ */
 public final class QuietClient {
 
-    /** Three times what the official tests allow for an election, or for a value to spread. */
+    /**
+     * For how long a request is repeated: three times what the official tests allow for an election, or for a value to
+     * spread.
+     */
     public static final long MAX_WAIT_NANOS = 3 * LivenessChecker.RECOVERY_NANOS;
 
-    /** The pause before a request is repeated doubles, so that a quick node costs little time. */
+    /** The pause before the first retry. It is short, so that a quick node costs little time, and then doubles. */
     private static final Duration FIRST_RETRY = Duration.ofMillis(20);
 
+    /** The longest pause between two tries. */
     public static final Duration MAX_RETRY = Duration.ofSeconds(1);
 
-    /** A node may still hold a lock for a moment after its reply. */
+    /** The pause after a change, because a node may still hold a lock for a moment after its reply. */
     private static final Duration SETTLING_TIME = Duration.ofMillis(100);
 
     /** A node that fails every tenth request of a kind shows it within this many. */
@@ -27,10 +34,14 @@ public final class QuietClient {
     private final Coordination coordination;
     private final QuietRun.Transport transport;
     private final ExchangeChecker checker;
-    private final Set<String> skippedTypes;
-    private Duration pause = Duration.ZERO;
 
-    /** Ends a script: after a mismatch, or because the run has ended. */
+    /** The types of request that are not sent, although the script asks for them. */
+    private final Set<String> skippedTypes;
+
+    /** How long to wait before the next request. */
+    private Duration pendingPause = Duration.ZERO;
+
+    /** Ends a script early: after a mismatch, or because the run has ended. */
     static final class StopException extends RuntimeException {}
 
     QuietClient(
@@ -44,21 +55,21 @@ public final class QuietClient {
         this.transport = transport;
         this.checker = checker;
         this.skippedTypes = skippedTypes;
-        if (coordination != Coordination.NONE) { // the nodes may elect a leader
+        if (coordination != Coordination.NONE) { // the nodes may first elect a leader
             pause(Duration.ofNanos(LivenessChecker.RECOVERY_NANOS));
         }
     }
 
-    /** The body of a message. Names and values of its fields alternate. */
-    static Map<String, Object> body(String type, Object... fields) {
+    /** Returns the body of a message. For example, {@code body("add", "delta", 3)} is an add whose delta is 3. */
+    static Map<String, Object> body(String type, Object... namesAndValues) {
         Map<String, Object> body = new LinkedHashMap<>(Map.of("type", type));
-        for (int i = 0; i < fields.length; i += 2) {
-            body.put((String) fields[i], fields[i + 1]);
+        for (int i = 0; i < namesAndValues.length; i += 2) {
+            body.put((String) namesAndValues[i], namesAndValues[i + 1]);
         }
         return body;
     }
 
-    /** The pause after a change. */
+    /** Returns the pause after a change. Nodes that need not coordinate have no reason for locks, and get none. */
     static Duration settlingTime(Coordination coordination) {
         return coordination == Coordination.NONE ? Duration.ZERO : SETTLING_TIME;
     }
@@ -67,28 +78,33 @@ public final class QuietClient {
         return nodes;
     }
 
-    /** The node whose turn this is. */
+    /** Returns the node whose turn this is, round-robin. */
     String node(int turn) {
         return nodes.get(turn % nodes.size());
     }
 
-    /** All nodes in order, and again if they are few. */
+    /** Returns all nodes in order, repeated if necessary until the list has {@link #MIN_TURNS} entries. */
     List<String> turns() {
         return IntStream.range(0, Math.max(MIN_TURNS, nodes.size())).mapToObj(this::node).toList();
     }
 
-    /** Lets time pass before the next request. */
+    /** Adds to the time that passes before the next request. */
     void pause(Duration time) {
-        pause = pause.plus(time);
+        pendingPause = pendingPause.plus(time);
     }
 
-    /** Sends a request until it gets the expected reply, and returns that reply. */
+    /**
+     * Sends a request until it gets an acceptable reply, and returns that reply. Returns an empty map if the type of
+     * the request is skipped.
+     *
+     * @throws StopException if the reply is a mismatch, or the run has ended
+     */
     Map<?, ?> ask(String node, Map<String, Object> request) {
         if (skippedTypes.contains(request.get("type"))) {
             return Map.of();
         }
         String target = node;
-        Duration retry = FIRST_RETRY;
+        Duration retryPause = FIRST_RETRY;
         while (true) {
             Exchange exchange = send(target, request);
             switch (checker.check(exchange)) {
@@ -103,8 +119,8 @@ public final class QuietClient {
                 }
                 case TRY_NEXT_NODE -> target = node(nodes.indexOf(target) + 1);
                 case TRY_LATER -> {
-                    pause(retry);
-                    retry = Collections.min(List.of(retry.multipliedBy(2), MAX_RETRY));
+                    pause(retryPause);
+                    retryPause = Collections.min(List.of(retryPause.multipliedBy(2), MAX_RETRY));
                     target = node;
                 }
                 case STOP -> throw new StopException();
@@ -112,11 +128,15 @@ public final class QuietClient {
         }
     }
 
+    /** Waits for the pending pause, and sends a request once. */
     private Exchange send(String node, Map<String, Object> request) {
-        Invocation invocation =
-                new Invocation(RequestExpectation.REQUEST, new RequestExpectation(request, List.of(), false).value());
-        Exchange exchange = transport.perform(pause, node, invocation).orElseThrow(StopException::new);
-        pause = Duration.ZERO;
+        List<?> expectedReplies = List.of(); // the model checks the reply instead
+        boolean isInAnyOrder = false;
+        RequestExpectation anyReply = new RequestExpectation(request, expectedReplies, isInAnyOrder);
+        Invocation invocation = new Invocation(RequestExpectation.REQUEST, anyReply.value());
+
+        Exchange exchange = transport.perform(pendingPause, node, invocation).orElseThrow(StopException::new);
+        pendingPause = Duration.ZERO;
         return exchange;
     }
 }

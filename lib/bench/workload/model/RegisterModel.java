@@ -6,73 +6,103 @@ import module java.base;
 import bench.check.linear.RegisterCall;
 import bench.workload.model.Expected.Kind;
 
-/** A map of registers. Nothing may lag. */
+/**
+ * The model of the workload {@code lin-kv}: a map whose keys can be read, written, and changed by compare-and-set
+ * (CAS). The store is linearizable, so no read may lag.
+ */
 public final class RegisterModel implements Model {
 
-    private static final Expected OTHER_VALUE = Expected.error(Kind.CHANGE, RegisterCall.PRECONDITION_FAILED);
-    private static final Expected NO_KEY_TO_CHANGE =
+    /** Beyond the small integers that Java and Python cache. A node that compares by identity then fails its CAS. */
+    private static final int LARGE_VALUE = 1_000;
+
+    private static final Expected CAS_OF_OTHER_VALUE = Expected.error(Kind.CHANGE, RegisterCall.PRECONDITION_FAILED);
+
+    /** The error for another value is tolerated here. */
+    private static final Expected CAS_OF_MISSING_KEY =
             Expected.error(Kind.CHANGE, RegisterCall.NO_SUCH_KEY)
-                    .warningOf(reply -> OTHER_VALUE.accepts().test(reply.get("code")));
-    private static final Expected NO_KEY_TO_READ =
-            Expected.error(Kind.READ, RegisterCall.NO_SUCH_KEY).warningOf(body("read_ok", "value", null)::equals);
+                    .tolerating(reply -> CAS_OF_OTHER_VALUE.accepts().test(reply.get("code")));
+
+    /** A successful read of null is tolerated here. */
+    private static final Expected READ_OF_MISSING_KEY =
+            Expected.error(Kind.READ, RegisterCall.NO_SUCH_KEY).tolerating(body("read_ok", "value", null)::equals);
 
     private final Map<Object, Object> values = new HashMap<>();
 
+    /** Takes each key through the same changes on different nodes, and reads it on all nodes after each change. */
     @Override
     public void exercise(QuietClient client) {
-        int keys = client.turns().size();
-        for (int key = 0; key < keys; key++) {
-            cas(client, client.node(key), key, 0, 1);
-            write(client, client.node(key), key, 3);
-            cas(client, client.node(key + 1), key, 1, 2);
-            cas(client, client.node(key + 2), key, 3, 0);
-            write(client, client.node(key + 1), key, 1_000 + key); // beyond the numbers that Java and Python cache
-            cas(client, client.node(key), key, 1_000 + key, key);
+        int keyCount = client.turns().size();
+        for (int key = 0; key < keyCount; key++) {
+            String firstNode = client.node(key);
+            String secondNode = client.node(key + 1);
+            String thirdNode = client.node(key + 2);
+            casAndRead(client, firstNode, key, 0, 1); // fails, because the key does not exist
+            writeAndRead(client, firstNode, key, 3);
+            casAndRead(client, secondNode, key, 1, 2); // fails, because the value is 3
+            casAndRead(client, thirdNode, key, 3, 0);
+            writeAndRead(client, secondNode, key, LARGE_VALUE + key);
+            casAndRead(client, firstNode, key, LARGE_VALUE + key, key);
         }
-        for (int key = 0; key < keys; key++) {
+
+        // Each key now has a value of its own, which the changes of later keys must not have touched.
+        for (int key = 0; key < keyCount; key++) {
             readEverywhere(client, key);
         }
     }
 
-    private static void write(QuietClient client, String node, long key, long value) {
+    private static void writeAndRead(QuietClient client, String node, long key, long value) {
         client.ask(node, body("write", "key", key, "value", value));
         readEverywhere(client, key);
     }
 
-    private static void cas(QuietClient client, String node, long key, long from, long to) {
+    private static void casAndRead(QuietClient client, String node, long key, long from, long to) {
         client.ask(node, body("cas", "key", key, "from", from, "to", to));
         readEverywhere(client, key);
     }
 
     private static void readEverywhere(QuietClient client, long key) {
-        client.nodes().forEach(node -> client.ask(node, body("read", "key", key)));
+        for (String node : client.nodes()) {
+            client.ask(node, body("read", "key", key));
+        }
     }
 
     @Override
     public Optional<Expected> expect(Request request) {
-        Object value = values.get(request.get("key"));
+        if (!isWellFormed(request)) {
+            return Optional.empty();
+        }
+        Object current = values.get(request.get("key"));
         return switch (request.type()) {
-            case "read" ->
-                    withNumbers(request, "key")
-                            .map(_ -> value == null ? NO_KEY_TO_READ : Expected.value(Kind.READ, "value", value));
-            case "write" -> withNumbers(request, "key", "value").map(_ -> Expected.ACKNOWLEDGED_CHANGE);
-            case "cas" -> withNumbers(request, "key", "from", "to").map(cas -> ofCas(value, cas.get("from")));
-            default -> Optional.empty();
+            case "read" -> Optional.of(expectRead(current));
+            case "cas" -> Optional.of(expectCas(current, request.get("from")));
+            default -> Optional.of(Expected.ACKNOWLEDGED_CHANGE); // a write
         };
     }
 
-    /** The request, if each of these fields is an integer. */
-    private static Optional<Request> withNumbers(Request request, String... fields) {
-        return Stream.of(fields).map(request::get).allMatch(Long.class::isInstance)
-                ? Optional.of(request)
-                : Optional.empty();
+    private static boolean isWellFormed(Request request) {
+        return switch (request.type()) {
+            case "read" -> hasIntegers(request, "key");
+            case "write" -> hasIntegers(request, "key", "value");
+            case "cas" -> hasIntegers(request, "key", "from", "to");
+            default -> false;
+        };
     }
 
-    private static Expected ofCas(Object value, Object from) {
-        if (value == null) {
-            return NO_KEY_TO_CHANGE;
+    private static boolean hasIntegers(Request request, String... fields) {
+        return Stream.of(fields).map(request::get).allMatch(Long.class::isInstance);
+    }
+
+    /** @param current the value of the key, or null if the key does not exist */
+    private static Expected expectRead(Object current) {
+        return current == null ? READ_OF_MISSING_KEY : Expected.exactly(Kind.READ, "value", current);
+    }
+
+    /** @param current the value of the key, or null if the key does not exist */
+    private static Expected expectCas(Object current, Object from) {
+        if (current == null) {
+            return CAS_OF_MISSING_KEY;
         }
-        return value.equals(from) ? Expected.ACKNOWLEDGED_CHANGE : OTHER_VALUE;
+        return current.equals(from) ? Expected.ACKNOWLEDGED_CHANGE : CAS_OF_OTHER_VALUE;
     }
 
     @Override
@@ -85,11 +115,10 @@ public final class RegisterModel implements Model {
         }
     }
 
-    /** The changes of the same key. */
+    /** Returns the changes of the same key. */
     @Override
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
-        return changes.stream()
-                .filter(change -> change.request().get("key").equals(failed.request().get("key")))
-                .toList();
+        Object key = failed.request().get("key");
+        return changes.stream().filter(change -> change.request().get("key").equals(key)).toList();
     }
 }

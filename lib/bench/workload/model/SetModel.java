@@ -5,62 +5,90 @@ import static bench.workload.model.QuietClient.body;
 import module java.base;
 import bench.workload.model.Expected.Kind;
 
-/** A set that only grows. Reads may lag, and may list the elements in any order. */
+/**
+ * The model of the workloads {@code broadcast} and {@code g-set}: a set that only grows. Reads may lag, and may list
+ * the elements in any order.
+ */
 public final class SetModel implements Model {
 
     private final String addType;
-    private final String addField;
+    private final String elementField;
     private final String readField;
-    private final SortedSet<Long> set = new TreeSet<>();
+    private final SortedSet<Long> elements = new TreeSet<>();
 
-    public SetModel(String addType, String addField, String readField) {
+    /**
+     * @param addType      the type of the request that adds an element, such as {@code broadcast}
+     * @param elementField the field of that request that has the element, such as {@code message}
+     * @param readField    the field of a read's reply that has all elements, such as {@code messages}
+     */
+    public SetModel(String addType, String elementField, String readField) {
         this.addType = addType;
-        this.addField = addField;
+        this.elementField = elementField;
         this.readField = readField;
     }
 
+    /** Reads the empty set, then a set of one element, and then a set to which every node has added. */
     @Override
     public void exercise(QuietClient client) {
-        for (List<String> batch : List.of(List.<String>of(), List.of(client.node(0)), client.turns())) {
-            for (String node : batch) {
-                long element = set.size() ^ 1; // 1, 0, 3, 2, …: nobody promises an order
-                client.ask(node, body(addType, addField, element));
-            }
-            client.turns().forEach(node -> client.ask(node, body("read")));
+        readEverywhere(client);
+
+        addNextElement(client, client.node(0));
+        readEverywhere(client);
+
+        for (String node : client.turns()) {
+            addNextElement(client, node);
+        }
+        readEverywhere(client);
+    }
+
+    /** Adds the next of 1, 0, 3, 2, 5, 4, … A node must not rely on ascending elements, which nobody promises. */
+    private void addNextElement(QuietClient client, String node) {
+        long element = elements.size() ^ 1;
+        client.ask(node, body(addType, elementField, element));
+    }
+
+    private static void readEverywhere(QuietClient client) {
+        for (String node : client.turns()) {
+            client.ask(node, body("read"));
         }
     }
 
     @Override
     public Optional<Expected> expect(Request request) {
         if (request.type().equals("read")) {
-            return Optional.of(Expected.like(Kind.LAGGING_READ, readField, List.copyOf(set), this::isWholeSet));
+            return Optional.of(
+                    Expected.matching(Kind.LAGGING_READ, readField, List.copyOf(elements), this::isWholeSet));
         }
-        return request.type().equals(addType) && request.get(addField) instanceof Long
-                ? Optional.of(Expected.ACKNOWLEDGED_CHANGE)
-                : Optional.empty();
+        boolean isAddition = request.type().equals(addType) && request.get(elementField) instanceof Long;
+        return isAddition ? Optional.of(Expected.ACKNOWLEDGED_CHANGE) : Optional.empty();
     }
 
-    private boolean isWholeSet(Object read) {
-        return read == null ? set.isEmpty() : read instanceof List<?> elements && new HashSet<>(elements).equals(set);
+    /** Whether the result of a read has exactly the elements of the set. Null stands for the empty set. */
+    private boolean isWholeSet(Object result) {
+        if (result == null) {
+            return elements.isEmpty();
+        }
+        return result instanceof List<?> returned && new HashSet<>(returned).equals(elements);
     }
 
     @Override
     public void apply(Exchange exchange) {
-        if (exchange.request().type().equals(addType)) {
-            set.add((Long) exchange.request().get(addField));
+        Request request = exchange.request();
+        if (request.type().equals(addType)) {
+            elements.add((Long) request.get(elementField));
         }
     }
 
-    /** The first addition that a read has missed, or else all of them. */
+    /** Returns the first addition that a read has missed. If it has missed none, returns all additions. */
     @Override
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
-        if (!(failed.reply().get(readField) instanceof List<?> elements)) {
-            return changes;
+        if (failed.reply().get(readField) instanceof List<?> returned) {
+            for (Exchange addition : changes) {
+                if (!returned.contains(addition.request().get(elementField))) {
+                    return List.of(addition);
+                }
+            }
         }
-        return changes.stream()
-                .filter(change -> !elements.contains(change.request().get(addField)))
-                .findFirst()
-                .map(List::of)
-                .orElse(changes);
+        return changes;
     }
 }

@@ -5,66 +5,97 @@ import static bench.workload.model.QuietClient.body;
 import module java.base;
 import bench.workload.model.Expected.Kind;
 
-/** A counter. Reads may lag. */
+/** The model of the workloads {@code g-counter} and {@code pn-counter}: the sum of all additions. Reads may lag. */
 public final class SumModel implements Model {
 
-    /** Within the range of Maelstrom's clients. Equal ones in a row must all count. */
+    /**
+     * The script adds these in turn. They are within the range that Maelstrom's clients use. Two equal ones follow each
+     * other, to catch a node that takes the second for a duplicate.
+     */
     private static final List<Long> DELTAS = List.of(3L, 1L, 1L, -4L, 0L, 2L, -2L);
+
+    /**
+     * How many additions the script makes between its first reads. A wrong sum does not tell which addition it lacks,
+     * so short batches come first: a trace can show all of their additions.
+     */
+    private static final List<Integer> SHORT_BATCH_SIZES = List.of(0, 1, 2, 2, 2, 3, 3);
+
+    /** How many batches follow in which every node gets an addition. With two, each node adds more than once. */
+    private static final int FULL_BATCHES = 2;
 
     private final boolean onlyGrows;
     private long sum;
     private int additions;
 
     /** For each node, how many additions there were at its last correct read. */
-    private final Map<String, Integer> additionsRead = new HashMap<>();
+    private final Map<String, Integer> additionsAtLastRead = new HashMap<>();
 
+    /** @param onlyGrows true for {@code g-counter}, whose clients add no negative numbers */
     public SumModel(boolean onlyGrows) {
         this.onlyGrows = onlyGrows;
     }
 
     @Override
     public void exercise(QuietClient client) {
-        int all = client.turns().size();
-        // A sum does not tell which addition it lacks. So short batches come first, whose trace can show them all.
-        for (int batch : List.of(0, 1, 2, 2, 2, 3, 3, all, all)) {
-            for (int i = 0; i < batch; i++) {
-                long signed = DELTAS.get(additions % DELTAS.size());
-                // The second node begins, so that the first reads have idle nodes both before and after it.
-                client.ask(client.node(additions + 1), body("add", "delta", onlyGrows ? Math.abs(signed) : signed));
-            }
-            for (String node : batch < all ? client.nodes() : client.turns()) {
-                client.ask(node, body("read"));
-            }
+        for (int batchSize : SHORT_BATCH_SIZES) {
+            addBatch(client, batchSize);
+            readFrom(client, client.nodes());
+        }
+        for (int batch = 0; batch < FULL_BATCHES; batch++) {
+            addBatch(client, client.turns().size());
+            readFrom(client, client.turns());
+        }
+    }
+
+    private void addBatch(QuietClient client, int batchSize) {
+        for (int i = 0; i < batchSize; i++) {
+            long signedDelta = DELTAS.get(additions % DELTAS.size());
+            long delta = onlyGrows ? Math.abs(signedDelta) : signedDelta;
+            // The second node gets the first addition. The next reads then ask idle nodes both before and after it.
+            String node = client.node(additions + 1);
+            client.ask(node, body("add", "delta", delta));
+        }
+    }
+
+    private static void readFrom(QuietClient client, List<String> nodes) {
+        for (String node : nodes) {
+            client.ask(node, body("read"));
         }
     }
 
     @Override
     public Optional<Expected> expect(Request request) {
         if (request.type().equals("read")) {
-            return Optional.of(Expected.value(Kind.LAGGING_READ, "value", sum));
+            return Optional.of(Expected.exactly(Kind.LAGGING_READ, "value", sum));
         }
-        return request.type().equals("add") && request.get("delta") instanceof Long delta && (delta >= 0 || !onlyGrows)
-                ? Optional.of(Expected.ACKNOWLEDGED_CHANGE)
-                : Optional.empty();
+        boolean isAddition = request.type().equals("add") && isAllowedDelta(request.get("delta"));
+        return isAddition ? Optional.of(Expected.ACKNOWLEDGED_CHANGE) : Optional.empty();
+    }
+
+    private boolean isAllowedDelta(Object value) {
+        return value instanceof Long delta && (delta >= 0 || !onlyGrows);
     }
 
     @Override
     public void apply(Exchange exchange) {
-        if (exchange.request().type().equals("add")) {
-            sum += (Long) exchange.request().get("delta");
+        Request request = exchange.request();
+        if (request.type().equals("add")) {
+            sum += (Long) request.get("delta");
             additions++;
         } else {
-            additionsRead.put(exchange.node(), additions);
+            additionsAtLastRead.put(request.node(), additions);
         }
     }
 
-    /** The additions since the node's last correct read, or else all of them. */
+    /** Returns the additions since the node's last correct read. If there are none, returns all additions. */
     @Override
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
-        List<Exchange> unread = changes.subList(additionsRead.getOrDefault(failed.node(), 0), changes.size());
+        int alreadyRead = additionsAtLastRead.getOrDefault(failed.node(), 0);
+        List<Exchange> unread = changes.subList(alreadyRead, changes.size());
         return unread.isEmpty() ? changes : unread;
     }
 
+    /** A read proves the election here, because this script begins with reads. */
     @Override
     public boolean provesElection(Expected served) {
         return !served.isChange();

@@ -6,38 +6,62 @@ import module java.base;
 import bench.workload.model.Expected.Kind;
 
 /**
- * A map of registers or of lists, in which each transaction does its steps in order. Where reads may lag, that excuses
- * only transactions that write nothing. The others use only keys whose last write their node is known to have.
+ * The model of the transactional workloads: a map of registers or of lists. A transaction is a list of micro-operations
+ * such as {@code ["r", 1, null]} or {@code ["w", 1, 7]}, which take effect in order.
  *
- * <p>Checking ends at a value that was already written to its key. Where reads may lag, it also ends at a write within
- * {@link #TIE} of the key's last write, or before a read on that node has shown that write.
+ * <p>Under a weak consistency model, reads may lag. That excuses only read-only transactions, because only those can be
+ * repeated. So a transaction that writes is checked only if lag cannot affect it. For each of its keys, the node must
+ * have shown the key's last write in a read, and that write must be more than {@link #TIE_WINDOW} ago.
+ *
+ * <p>Checking ends without a failure at any other transaction that writes, and at a write of a value that its key has
+ * had before. The script sends neither, but a shrunk or edited scenario may.
  */
 public final class TxnModel implements Model {
 
     /** Two writes that are closer in time may get the same timestamp, and then either may win. */
-    private static final Duration TIE = Duration.ofSeconds(1);
+    private static final Duration TIE_WINDOW = Duration.ofSeconds(1);
 
-    /** Longer than a tie, so that a replay whose writes take a little longer has none either. */
-    private static final Duration PAUSE_BETWEEN_WRITES = TIE.plusMillis(100);
+    /** A little longer than that, so that a replay whose writes take a little longer has no tie either. */
+    private static final Duration PAUSE_BETWEEN_WRITES = TIE_WINDOW.plusMillis(100);
 
+    /** Each round uses two new keys, so even a single node is tested with several. */
     private static final int MIN_ROUNDS = 4;
+
+    /** A micro-operation is {@code [function, key, value]}. */
+    private static final int MICRO_OP_LENGTH = 3;
 
     private final boolean ofLists;
     private final boolean mayLag;
-    private final Map<Long, List<Long>> writes = new HashMap<>();
-    private final Map<Long, LastWrite> lastWrites = new HashMap<>();
 
-    /** @param value what is written; null for a read */
-    private record Step(long key, Long value) {
+    /** For each key, all values that were written or appended to it, oldest first. */
+    private final Map<Long, List<Long>> valuesByKey = new HashMap<>();
+
+    private final Map<Long, LastWrite> lastWriteByKey = new HashMap<>();
+
+    /**
+     * A micro-operation of a request.
+     *
+     * @param value what is written; null for a read
+     */
+    private record MicroOp(long key, Long value) {
 
         boolean isWrite() {
             return value != null;
         }
     }
 
-    /** @param readers the nodes that have shown the write in a later transaction */
+    /**
+     * The latest write of a key.
+     *
+     * @param endNanos when the write was acknowledged
+     * @param readers  the nodes that have shown the write in a later read-only transaction
+     */
     private record LastWrite(long endNanos, Set<String> readers) {}
 
+    /**
+     * @param ofLists true if transactions append to lists, and false if they write to registers
+     * @param mayLag  whether the consistency model lets a read miss the latest writes
+     */
     public TxnModel(boolean ofLists, boolean mayLag) {
         this.ofLists = ofLists;
         this.mayLag = mayLag;
@@ -45,141 +69,178 @@ public final class TxnModel implements Model {
 
     @Override
     public void exercise(QuietClient client) {
-        for (int round = 0; round < Math.max(MIN_ROUNDS, client.nodes().size()); round++) {
-            long x = 2L * round;
-            long y = x + 1;
-            List<List<List<Object>>> changes =
-                    List.of(
-                            List.of(read(x), write(x, 5), read(x)),
-                            List.of(write(y, 4), read(y), write(y, 3), read(y)),
-                            List.of(write(x, 2), write(y, 6)),
-                            List.of(write(x, 1), read(x)));
-            for (int i = 0; i < changes.size(); i++) {
-                client.ask(client.node(round + i / 2), body("txn", "txn", changes.get(i)));
-                client.nodes()
-                        .forEach(node -> client.ask(node, body("txn", "txn", List.of(read(x), read(y), read(0)))));
-                client.pause(PAUSE_BETWEEN_WRITES);
-            }
+        int rounds = Math.max(MIN_ROUNDS, client.nodes().size());
+        for (int round = 0; round < rounds; round++) {
+            exerciseRound(client, round);
         }
     }
 
+    /** Runs four writing transactions on two new keys: two on one node, and then two on the next. */
+    private void exerciseRound(QuietClient client, int round) {
+        long x = 2L * round;
+        long y = x + 1;
+        String firstNode = client.node(round);
+        String secondNode = client.node(round + 1);
+        List<List<Object>> readBack = List.of(read(x), read(y), read(0)); // key 0 must outlast the later rounds
+
+        writeAndReadBack(client, firstNode, List.of(read(x), write(x, 5), read(x)), readBack);
+        writeAndReadBack(client, firstNode, List.of(write(y, 4), read(y), write(y, 3), read(y)), readBack);
+        writeAndReadBack(client, secondNode, List.of(write(x, 2), write(y, 6)), readBack);
+        writeAndReadBack(client, secondNode, List.of(write(x, 1), read(x)), readBack);
+    }
+
+    /** Runs a writing transaction on one node, and then a read-only transaction on every node. */
+    private static void writeAndReadBack(
+            QuietClient client, String writer, List<List<Object>> transaction, List<List<Object>> readBack) {
+        client.ask(writer, body("txn", "txn", transaction));
+        for (String reader : client.nodes()) {
+            client.ask(reader, body("txn", "txn", readBack));
+        }
+        client.pause(PAUSE_BETWEEN_WRITES);
+    }
+
+    /** Returns the JSON form of a read without a result. */
     private static List<Object> read(long key) {
         return Arrays.asList("r", key, null);
     }
 
+    /** Returns the JSON form of a write. */
     private List<Object> write(long key, long value) {
         return List.of(ofLists ? "append" : "w", key, value);
     }
 
     @Override
     public Optional<Expected> expect(Request request) {
-        List<Step> steps = steps(request);
-        boolean isChange = steps.stream().anyMatch(Step::isWrite);
-        if (steps.isEmpty()
-                || steps.stream().anyMatch(this::repeatsAWrite)
-                || isChange && mayLag && !steps.stream().allMatch(step -> followsLastWrite(request, step.key()))) {
+        List<MicroOp> ops = parse(request);
+        if (ops.isEmpty() || ops.stream().anyMatch(this::repeatsAWrite)) {
             return Optional.empty();
         }
-        Kind ofReads = mayLag ? Kind.LAGGING_READ : Kind.READ;
-        List<List<Object>> results = results(steps);
-        return Optional.of(
-                Expected.like(
-                        isChange ? Kind.CHANGE : ofReads,
-                        "txn",
-                        results,
-                        actual -> results.equals(normalized(actual))));
+        boolean isChange = ops.stream().anyMatch(MicroOp::isWrite);
+        if (isChange && mayBeAffectedByLag(request, ops)) {
+            return Optional.empty();
+        }
+
+        Kind kindOfRead = mayLag ? Kind.LAGGING_READ : Kind.READ;
+        Kind kind = isChange ? Kind.CHANGE : kindOfRead;
+        List<List<Object>> results = expectedResults(ops);
+        return Optional.of(Expected.matching(kind, "txn", results, actual -> results.equals(normalize(actual))));
     }
 
-    /** Empty unless the request is a well-formed transaction. */
-    private List<Step> steps(Request request) {
-        if (!request.type().equals("txn") || !(request.get("txn") instanceof List<?> txn)) {
+    /** Returns the micro-operations of a request, or an empty list unless it is a well-formed transaction. */
+    private List<MicroOp> parse(Request request) {
+        if (!request.type().equals("txn") || !(request.get("txn") instanceof List<?> items)) {
             return List.of();
         }
-        List<Step> steps = new ArrayList<>();
-        for (Object each : txn) {
-            if (!(each instanceof List<?> parts && parts.size() == 3 && parts.get(1) instanceof Long key)) {
+        List<MicroOp> ops = new ArrayList<>();
+        for (Object item : items) {
+            Optional<MicroOp> op = parseMicroOp(item);
+            if (op.isEmpty()) {
                 return List.of();
             }
-            Step step = new Step(key, parts.getLast() instanceof Long value ? value : null);
-            if (!parts.equals(step.isWrite() ? write(key, step.value()) : read(key))) {
-                return List.of();
-            }
-            steps.add(step);
+            ops.add(op.get());
         }
-        return steps;
+        return ops;
     }
 
-    /** Maelstrom's clients never write a value to the same key twice. */
-    private boolean repeatsAWrite(Step step) {
-        return step.isWrite() && written(step.key()).contains(step.value());
+    private Optional<MicroOp> parseMicroOp(Object item) {
+        if (item instanceof List<?> parts && parts.size() == MICRO_OP_LENGTH && parts.get(1) instanceof Long key) {
+            if (parts.equals(read(key))) {
+                return Optional.of(new MicroOp(key, null));
+            }
+            if (parts.getLast() instanceof Long value && parts.equals(write(key, value))) {
+                return Optional.of(new MicroOp(key, value));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Whether this writes a value that its key has had before, which Maelstrom's clients never do. */
+    private boolean repeatsAWrite(MicroOp op) {
+        return op.isWrite() && valuesOf(op.key()).contains(op.value());
+    }
+
+    private boolean mayBeAffectedByLag(Request request, List<MicroOp> ops) {
+        return mayLag && !ops.stream().allMatch(op -> mustFollowLastWrite(request, op.key()));
     }
 
     /** Whether any correct node must order this request after the last write of a key, even if replicas lag. */
-    private boolean followsLastWrite(Request request, long key) {
-        LastWrite last = lastWrites.get(key);
-        return last == null
-                || last.readers().contains(request.node()) && request.nanos() - last.endNanos() > TIE.toNanos();
+    private boolean mustFollowLastWrite(Request request, long key) {
+        LastWrite last = lastWriteByKey.get(key);
+        if (last == null) {
+            return true;
+        }
+        boolean nodeHasWrite = last.readers().contains(request.node());
+        boolean isBeyondTie = request.nanos() - last.endNanos() > TIE_WINDOW.toNanos();
+        return nodeHasWrite && isBeyondTie;
     }
 
-    private List<Long> written(long key) {
-        return writes.getOrDefault(key, List.of());
+    private List<Long> valuesOf(long key) {
+        return valuesByKey.getOrDefault(key, List.of());
     }
 
-    /** The steps as the reply must have them. */
-    private List<List<Object>> results(List<Step> steps) {
-        Map<Long, List<Long>> visible = new HashMap<>();
+    /** Returns the micro-operations as the reply must have them. A read sees its own transaction's earlier writes. */
+    private List<List<Object>> expectedResults(List<MicroOp> ops) {
+        Map<Long, List<Long>> visibleByKey = new HashMap<>();
         List<List<Object>> results = new ArrayList<>();
-        for (Step step : steps) {
-            List<Long> values = visible.computeIfAbsent(step.key(), key -> new ArrayList<>(written(key)));
-            if (step.isWrite()) {
-                values.add(step.value());
-                results.add(write(step.key(), step.value()));
-            } else if (values.isEmpty()) {
-                results.add(read(step.key()));
+        for (MicroOp op : ops) {
+            List<Long> visible = visibleByKey.computeIfAbsent(op.key(), key -> new ArrayList<>(valuesOf(key)));
+            if (op.isWrite()) {
+                visible.add(op.value());
+                results.add(write(op.key(), op.value()));
+            } else if (visible.isEmpty()) {
+                results.add(read(op.key()));
             } else {
-                results.add(List.of("r", step.key(), ofLists ? List.copyOf(values) : values.getLast()));
+                Object result = ofLists ? List.copyOf(visible) : visible.getLast();
+                results.add(List.of("r", op.key(), result));
             }
         }
         return results;
     }
 
-    /** A list without appends may be read as null or as empty. */
-    private Object normalized(Object value) {
+    /** Replaces each empty list in a reply with null, because a list without appends may be read as either. */
+    private Object normalize(Object value) {
         if (ofLists && value instanceof List<?> items) {
-            return items.isEmpty() ? null : items.stream().map(this::normalized).toList();
+            return items.isEmpty() ? null : items.stream().map(this::normalize).toList();
         }
         return value;
     }
 
     @Override
     public void apply(Exchange exchange) {
-        List<Step> steps = steps(exchange.request());
-        boolean isChange = steps.stream().anyMatch(Step::isWrite);
-        for (Step step : steps) {
-            if (step.isWrite()) {
-                writes.computeIfAbsent(step.key(), _ -> new ArrayList<>()).add(step.value());
-                lastWrites.put(step.key(), new LastWrite(exchange.end().time(), new HashSet<>()));
-            } else if (!isChange && lastWrites.containsKey(step.key())) {
-                lastWrites.get(step.key()).readers().add(exchange.node());
+        List<MicroOp> ops = parse(exchange.request());
+        boolean isReadOnly = ops.stream().noneMatch(MicroOp::isWrite);
+        for (MicroOp op : ops) {
+            if (op.isWrite()) {
+                valuesByKey.computeIfAbsent(op.key(), _ -> new ArrayList<>()).add(op.value());
+                lastWriteByKey.put(op.key(), new LastWrite(exchange.end().time(), new HashSet<>()));
+            } else if (isReadOnly && lastWriteByKey.containsKey(op.key())) {
+                lastWriteByKey.get(op.key()).readers().add(exchange.node());
             }
         }
     }
 
-    /** The transactions that wrote a key whose result is wrong. */
+    /** Returns the transactions that wrote a key whose result is wrong. */
     @Override
     public List<Exchange> causes(Exchange failed, List<Exchange> changes) {
-        List<?> actual = normalized(failed.reply().get("txn")) instanceof List<?> results ? results : List.of();
-        List<Step> steps = steps(failed.request());
-        List<List<Object>> expected = results(steps);
-        Set<Long> wrongKeys =
-                IntStream.range(0, steps.size())
-                        .filter(i -> i >= actual.size() || !expected.get(i).equals(actual.get(i)))
-                        .mapToObj(i -> steps.get(i).key())
-                        .collect(Collectors.toSet());
-        return changes.stream()
-                .filter(change ->
-                        steps(change.request()).stream()
-                                .anyMatch(step -> step.isWrite() && wrongKeys.contains(step.key())))
-                .toList();
+        Set<Long> wrongKeys = keysWithWrongResults(failed);
+        return changes.stream().filter(change -> writesAnyOf(change.request(), wrongKeys)).toList();
+    }
+
+    private Set<Long> keysWithWrongResults(Exchange failed) {
+        List<?> actual = normalize(failed.reply().get("txn")) instanceof List<?> results ? results : List.of();
+        List<MicroOp> ops = parse(failed.request());
+        List<List<Object>> expected = expectedResults(ops);
+
+        Set<Long> wrongKeys = new HashSet<>();
+        for (int i = 0; i < ops.size(); i++) {
+            if (i >= actual.size() || !expected.get(i).equals(actual.get(i))) {
+                wrongKeys.add(ops.get(i).key());
+            }
+        }
+        return wrongKeys;
+    }
+
+    private boolean writesAnyOf(Request request, Set<Long> keys) {
+        return parse(request).stream().anyMatch(op -> op.isWrite() && keys.contains(op.key()));
     }
 }
