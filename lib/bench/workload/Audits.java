@@ -6,12 +6,14 @@ import bench.workload.backlog.Backlog;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What the bench itself asks the nodes after the last operation. Upstream Maelstrom asks nothing.
+ * A workload's part in the audits: the requests that the bench itself sends after the clients' last operation, to find
+ * lost or diverged data. Upstream Maelstrom has no audits.
  *
- * @param backlogs what the final operations of single nodes lack, where the checker does not look at every node
- * @param commits  begins the audit of commits, and returns those that each node must now show
- * @param replicas compares what the nodes have in the end
- * @param renewal  gives unused values to a failed request that is sent again, if clients never write a value twice
+ * @param backlogs finds in the history what each node's final reads lack. The bench then waits for those nodes
+ * @param commits  begins the audit of committed offsets, and returns the commits that each node must now list
+ * @param replicas makes the audit that compares the nodes' final states; empty if the workload has none
+ * @param renewal  changes a failed request before the bench sends it again: it replaces the values that the request
+ *                 writes with unused ones, from the supplier. That is for workloads that never write a value twice
  */
 public record Audits(
         Function<History, List<Backlog>> backlogs,
@@ -19,9 +21,18 @@ public record Audits(
         Optional<Function<History, ReplicaAudit>> replicas,
         BiConsumer<ObjectNode, LongSupplier> renewal) {
 
-    static final Audits NONE = new Audits(_ -> List.of(), List::of, Optional.empty(), (_, _) -> {});
+    /** The renewal that leaves a request as it is. */
+    static final BiConsumer<ObjectNode, LongSupplier> NO_RENEWAL = (_, _) -> {};
 
-    /** The renewal for requests that write the value in this field. */
+    static final Audits NONE = ofBacklogs(_ -> List.of(), NO_RENEWAL);
+
+    /** Returns the audits of a workload that has no commits, and does not compare replicas. */
+    static Audits ofBacklogs(Function<History, List<Backlog>> backlogs, BiConsumer<ObjectNode, LongSupplier> renewal) {
+        Supplier<List<Backlog>> noCommits = List::of;
+        return new Audits(backlogs, noCommits, Optional.empty(), renewal);
+    }
+
+    /** Returns the renewal that puts an unused value into this field, in each request that has the field. */
     static BiConsumer<ObjectNode, LongSupplier> renewing(String field) {
         return (request, unusedValues) -> {
             if (request.has(field)) {

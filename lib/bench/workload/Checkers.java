@@ -8,14 +8,17 @@ import bench.finding.Finding;
 import bench.history.History;
 
 /**
- * How a workload's history is judged. Begin with {@link #of}. Availability and messages are judged elsewhere.
+ * The checkers of one workload, and what they may expect of a correct node. Begin with {@link #of}, and add the
+ * optional parts. Availability and the number of messages are checked elsewhere, in the same way for all workloads.
  *
- * @param official       gives upstream Maelstrom's verdict
- * @param safety         finds the wrong replies that upstream accepts
+ * @param official       gives the verdict that upstream Maelstrom would give
+ * @param safety         finds the wrong replies that upstream Maelstrom accepts
  * @param oddReply       finds a reply that deserves a warning, but never fails a test
- * @param upstreamCaveat says why upstream would give no verdict on a history
- * @param mayAlwaysFail  names the operations that need never succeed
- * @param beyondFlyIo    empty if fly.io has no such challenge, or if its test requires as much as our levels do
+ * @param upstreamCaveat says why upstream Maelstrom would give no verdict on a history, if it would give none
+ * @param mayAlwaysFail  the exceptions to the rule that each kind of operation must succeed at least once
+ * @param expects        the further demands that are fair for this workload
+ * @param beyondFlyIo    what the bench's levels check, but fly.io's challenge does not. Empty if there is no such
+ *                       challenge, or if it requires as much as the levels do
  */
 public record Checkers(
         Checker official,
@@ -26,35 +29,44 @@ public record Checkers(
         Set<Expectation> expects,
         Optional<AddedChecks> beyondFlyIo) {
 
-    /** What else a correct node can be expected to stand. */
+    /** A demand that is fair for the nodes of some workloads, but not of all. */
     public enum Expectation {
-        /** A majority that serves nothing deserves a warning. Leave it out if keys commonly have fixed owners. */
+        /**
+         * A majority of nodes keeps serving requests, and gets a warning if it does not. Leave this out if solutions
+         * commonly give each key a fixed owner.
+         */
         FAILOVER,
-        /** The usual solution keeps nothing in memory that it needs after a kill. */
+        /** A search may kill nodes, because the usual solution keeps nothing in memory that it needs after a kill. */
         SURVIVES_KILLS,
-        /** A run may have several final phases, and each is judged with all that happened before it. */
+        /** A run may alternate between work and final reads. Each round is checked with all that happened before it. */
         ROUNDS
     }
 
-    /** @param inScenario further ones for a scenario, which may be too short to give each operation a chance */
-    public record Exemptions(Set<String> inAnyRun, Function<History, Set<String>> inScenario) {}
+    /**
+     * The names of the operations that need never succeed.
+     *
+     * @param inAnyRun   the names that are always exempt
+     * @param inScenario finds further names in a scenario's history, which may be too short to give each one a chance
+     */
+    public record Exemptions(Set<String> inAnyRun, Function<History, Set<String>> inScenario) {
+
+        private static final Exemptions NONE = new Exemptions(Set.of(), _ -> Set.of());
+    }
 
     /**
-     * What the workload's sentence under {@code beyond-fly-io} in {@code findings.txt} covers, besides liveness.
+     * The checks that go beyond fly.io's challenge, besides those of liveness. If one of them fails, the report adds a
+     * note, whose text is under {@code beyond-fly-io} in {@code findings.txt}.
      *
-     * @param quietRequests the requests whose replies the quiet run checks for more than fly.io's test does
+     * @param anomalies     the names of the anomalies that these checks report
+     * @param quietRequests the types of request whose replies the quiet run checks more strictly than fly.io's test
      */
     public record AddedChecks(Set<String> anomalies, Set<String> quietRequests) {}
 
+    /** Returns these two checkers, with no warnings, no exemptions, and no checks beyond fly.io's. */
     static Checkers of(Checker official, SafetyChecker safety, Expectation... expects) {
-        return new Checkers(
-                official,
-                safety,
-                _ -> Optional.empty(),
-                _ -> Optional.empty(),
-                new Exemptions(Set.of(), _ -> Set.of()),
-                Set.of(expects),
-                Optional.empty());
+        Function<History, Optional<Violation>> noOddReply = _ -> Optional.empty();
+        Function<History, Optional<Finding>> noCaveat = _ -> Optional.empty();
+        return new Checkers(official, safety, noOddReply, noCaveat, Exemptions.NONE, Set.of(expects), Optional.empty());
     }
 
     Checkers withOddReply(Function<History, Optional<Violation>> oddReply) {
@@ -65,11 +77,13 @@ public record Checkers(
         return new Checkers(official, safety, oddReply, upstreamCaveat, mayAlwaysFail, expects, beyondFlyIo);
     }
 
+    /** Returns a copy with these {@link Exemptions}. */
     Checkers exempting(Set<String> inAnyRun, Function<History, Set<String>> inScenario) {
         Exemptions exemptions = new Exemptions(inAnyRun, inScenario);
         return new Checkers(official, safety, oddReply, upstreamCaveat, exemptions, expects, beyondFlyIo);
     }
 
+    /** Returns a copy with these {@link AddedChecks}. */
     Checkers withChecksBeyondFlyIo(Set<String> anomalies, Set<String> quietRequests) {
         Optional<AddedChecks> added = Optional.of(new AddedChecks(anomalies, quietRequests));
         return new Checkers(official, safety, oddReply, upstreamCaveat, mayAlwaysFail, expects, added);

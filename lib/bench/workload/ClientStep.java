@@ -6,83 +6,107 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** What a client does next: it asks its node something, or its operation ends. */
+/**
+ * What a client does next in an operation: it sends a request to its node, finishes, or crashes.
+ *
+ * <p>An operation is a chain of such steps. For example, Kafka's poll is an {@link Ask} for messages, whose reply leads
+ * to an {@code Ask} that commits their offsets, whose reply leads to {@link Done}.
+ */
 public sealed interface ClientStep {
 
-    /** The operation succeeded, with this value. */
+    /** The operation has succeeded. The history records this value as its result. */
     record Done(Object value) implements ClientStep {}
 
-    /** The client crashes on purpose. Its next process gets a new client. */
+    /** The client crashes on purpose. Its thread goes on as a new process, with a new client. */
     record Crash() implements ClientStep {}
 
     /**
-     * Sends a request, and goes on with the reply, which has only this field besides those of the protocol, or none.
-     * After an error or a time-out there is no reply, and the operation ends as {@link OperationType} says.
+     * The client sends a request, and waits for the reply. After an error or a timeout there is no next step, and the
+     * operation ends as its {@link OperationType} says.
+     *
+     * @param field the one field that the reply must have besides those of the protocol; null if it must have none
+     * @param next  turns the reply into the next step
      */
     record Ask(ObjectNode request, String field, Function<Reply, ClientStep> next) implements ClientStep {
 
-        /** Stands for any fields of a reply. */
-        private static final String ANY = "*";
+        /** The value of {@link #field} that turns off all checks of the reply. */
+        private static final String ANY_FIELDS = "*";
 
-        private static final Set<String> OF_PROTOCOL = Set.of("type", "msg_id", "in_reply_to");
+        private static final Set<String> PROTOCOL_FIELDS = Set.of("type", "msg_id", "in_reply_to");
 
-        /** Asks for no more than a confirmation. */
+        /** Sends a request whose reply is only an acknowledgement. */
         Ask(ObjectNode request, ClientStep next) {
             this(request, null, _ -> next);
         }
 
-        /** Takes whatever is answered. */
-        static Ask freely(ObjectNode request, Function<ObjectNode, ClientStep> next) {
-            return new Ask(request, ANY, reply -> next.apply(reply.body));
+        /** Returns a step that accepts a reply of any form, and gives its whole body to {@code next}. */
+        static Ask acceptingAnyReply(ObjectNode request, Function<ObjectNode, ClientStep> next) {
+            return new Ask(request, ANY_FIELDS, reply -> next.apply(reply.body));
         }
 
-        /** Goes on with a reply. Like Maelstrom, allows neither a missing nor an additional field. */
+        /**
+         * Checks the body of a reply, and returns the next step.
+         *
+         * @throws MalformedReply if the reply breaks the workload's protocol
+         */
         public ClientStep take(ObjectNode body) {
             Reply reply = new Reply(body, field);
-            if (ANY.equals(field)) {
-                return next.apply(reply);
+            if (!ANY_FIELDS.equals(field)) {
+                checkForm(reply);
             }
-            String type = request.get("type").asString() + "_ok";
-            if (!type.equals(body.path("type").asString(""))) {
-                throw reply.malformed("the type must be \"%s\"".formatted(type));
+            return next.apply(reply);
+        }
+
+        /** Checks the type and the fields. Like Maelstrom, it allows neither a missing nor an additional field. */
+        private void checkForm(Reply reply) {
+            ObjectNode body = reply.body;
+            String expectedType = request.get("type").asString() + "_ok";
+            if (!expectedType.equals(body.path("type").asString(""))) {
+                throw reply.malformed("the type must be \"%s\"".formatted(expectedType));
             }
             if (field != null && !body.has(field)) {
-                throw reply.malformed("the field \"%s\" is missing in the %s".formatted(field, type));
+                throw reply.malformed("the field \"%s\" is missing in the %s".formatted(field, expectedType));
             }
             for (String name : body.propertyNames()) {
-                if (!name.equals(field) && !OF_PROTOCOL.contains(name)) {
-                    throw reply.malformed("the field \"%s\" does not belong in the %s".formatted(name, type));
+                if (!name.equals(field) && !PROTOCOL_FIELDS.contains(name)) {
+                    throw reply.malformed("the field \"%s\" does not belong in the %s".formatted(name, expectedType));
                 }
             }
             if (body.has("msg_id") && !body.get("msg_id").isIntegralNumber()) {
                 throw reply.malformed("the field \"msg_id\" must be an integer");
             }
-            return next.apply(reply);
         }
     }
 
-    /** The body of a request of this type, which has no other fields yet. */
+    /** Returns the body of a request of this type, which has no other fields yet. */
     static ObjectNode request(String type) {
         return JsonNodeFactory.instance.objectNode().put("type", type);
     }
 
-    /** A reply with the type and the fields of the protocol. Its field is returned as a value for a history. */
+    /**
+     * A node's reply. Its methods return the value of the one field that was asked for, in the form that a history
+     * stores, and throw {@link MalformedReply} if that value has the wrong type.
+     */
     record Reply(ObjectNode body, String field) {
 
+        /** Returns the field's value, whatever its type. */
         Object any() {
             return Json.read(body.get(field));
         }
 
-        /** The field, which must hold an array. As in Maelstrom, null counts as an empty array. */
+        /** Returns the field's value, which must be an array. As in Maelstrom, null counts as an empty array. */
         public List<?> list() {
             JsonNode value = body.get(field);
-            if (!value.isArray() && !value.isNull()) {
+            if (value.isNull()) {
+                return List.of();
+            }
+            if (!value.isArray()) {
                 throw malformed("the field \"%s\" must be an array".formatted(field));
             }
-            return value.isNull() ? List.of() : (List<?>) Json.read(value);
+            return (List<?>) Json.read(value);
         }
 
-        /** The field, which must hold an integer of at most 64 bits. */
+        /** Returns the field's value, which must be an integer of at most 64 bits. */
         public long integer() {
             JsonNode value = body.get(field);
             if (!value.isIntegralNumber() || !value.canConvertToLong()) {
@@ -91,6 +115,7 @@ public sealed interface ClientStep {
             return value.longValue();
         }
 
+        /** Returns an exception whose message has this reason, followed by the whole reply. */
         MalformedReply malformed(String reason) {
             return new MalformedReply(reason + ", but the reply is " + body);
         }

@@ -6,13 +6,13 @@ import bench.check.KeyAccess;
 import bench.check.ReadChecker;
 import bench.check.SafetyChecker;
 import bench.check.Verdict;
+import bench.check.Violation;
 import bench.check.liveness.Coordination;
 import bench.history.History;
 import bench.history.Op;
 import bench.history.format.Keyword;
 import bench.rules.Rule;
 import bench.workload.Checkers.Expectation;
-import bench.workload.CounterTotal.Range;
 import bench.workload.OperationType.FailsOn;
 import bench.workload.backlog.SumBacklog;
 import bench.workload.generator.FinalPhase;
@@ -20,16 +20,22 @@ import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
 import bench.workload.generator.Requests;
 import bench.workload.larger.NumberOperations;
+import bench.workload.larger.Operations;
 import bench.workload.larger.Ranges;
 import bench.workload.model.Model;
 import bench.workload.model.SumModel;
 
 /**
- * A counter. Clients add up to five, read all the time, and once more at the end.
+ * The workloads {@code g-counter} and {@code pn-counter}: a counter that all nodes share. Clients add small numbers and
+ * read the counter. After the last addition, each client makes a final read, which must return the sum.
  *
- * @param onlyGrows whether clients add no negative numbers: {@code g-counter} in place of {@code pn-counter}
+ * @param onlyGrows true for {@code g-counter}, whose clients add no negative numbers
  */
 public record Counter(Settings settings, boolean onlyGrows) implements Workload {
+
+    // Clients add numbers from this range, as in Maelstrom. Both bounds are included.
+    private static final int MIN_DELTA = -5;
+    private static final int MAX_DELTA = 4;
 
     @Override
     public List<OperationType> operations() {
@@ -40,28 +46,38 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
 
     @Override
     public Requests requests() {
+        FinalPhase finalReads = FinalPhase.ofReads(settings, Invocation.FINAL_READ, UnaryOperator.identity());
+        Ranges ranges = Ranges.of("sum", "addition").withBacklog();
         return Requests.of(this::generator)
-                .withFinalPhase(FinalPhase.ofReads(settings, Invocation.FINAL_READ, UnaryOperator.identity()))
-                .withLargerRuns(
-                        Ranges.of("sum", "addition").withBacklog(),
-                        (_, random) ->
-                                new NumberOperations(settings, "add", () -> random.nextLong(onlyGrows ? 1 : -5, 5)));
+                .withFinalPhase(finalReads)
+                .withLargerRuns(ranges, (_, random) -> largerRunOperations(random));
     }
 
+    /** Returns a generator of additions and reads. If the counter only grows, it skips each negative addition. */
     private Generator generator(RandomGenerator random) {
-        Generator all =
-                Generator.mix(
-                        random,
-                        List.of(
-                                () -> new Invocation("add", random.nextInt(10) - 5L),
-                                () -> new Invocation("read", null)));
+        Supplier<Invocation> add = () -> new Invocation("add", drawDelta(random));
+        Supplier<Invocation> read = () -> new Invocation("read", null);
+        Generator mixed = Generator.mix(random, List.of(add, read));
         return (thread, nowNanos) -> {
-            Invocation invocation = all.next(thread, nowNanos);
-            while (onlyGrows && invocation.value() instanceof Long delta && delta < 0) {
-                invocation = all.next(thread, nowNanos);
+            Invocation invocation = mixed.next(thread, nowNanos);
+            while (onlyGrows && isNegativeAddition(invocation)) {
+                invocation = mixed.next(thread, nowNanos);
             }
             return invocation;
         };
+    }
+
+    private static long drawDelta(RandomGenerator random) {
+        return MIN_DELTA + random.nextInt(MAX_DELTA - MIN_DELTA + 1);
+    }
+
+    private static boolean isNegativeAddition(Invocation invocation) {
+        return invocation.value() instanceof Long delta && delta < 0;
+    }
+
+    private Operations largerRunOperations(RandomGenerator random) {
+        long minDelta = onlyGrows ? 1 : MIN_DELTA;
+        return new NumberOperations(settings, "add", () -> random.nextLong(minDelta, MAX_DELTA + 1));
     }
 
     @Override
@@ -81,62 +97,66 @@ public record Counter(Settings settings, boolean onlyGrows) implements Workload 
 
     @Override
     public Checkers checkers() {
-        SafetyChecker safety =
-                SafetyChecker.of(history ->
-                        DurabilityChecker.leftOver(history, this::accesses)
-                                .or(() -> ReadChecker.impossibleTotal(history)));
+        SafetyChecker safety = SafetyChecker.of(this::findImpossibleRead);
         Checkers checkers = Checkers.of(Counter::check, safety, Expectation.SURVIVES_KILLS, Expectation.ROUNDS);
-        return onlyGrows ? checkers.withChecksBeyondFlyIo(Set.of("impossible-total", "left-over"), Set.of()) : checkers;
+        if (!onlyGrows) {
+            return checkers; // fly.io has no challenge for pn-counter
+        }
+        return checkers.withChecksBeyondFlyIo(Set.of("impossible-total", "left-over"), Set.of());
     }
 
-    /** Maelstrom's checker looks at every node, so only a node that may be slow has a backlog. */
+    /** Finds a read, final or not, that the additions of this run cannot explain. */
+    private Optional<Violation> findImpossibleRead(History history) {
+        return DurabilityChecker.leftOver(history, this::accesses).or(() -> ReadChecker.impossibleTotal(history));
+    }
+
+    /** Audits only a run in which nodes may lag. In any other, {@link #check} fails each node with a wrong total. */
     @Override
     public Audits audits() {
-        return !settings.rules().contains(Rule.TOLERATE_LAG)
-                ? Audits.NONE
-                : new Audits(history -> SumBacklog.in(history, settings), List::of, Optional.empty(), (_, _) -> {});
+        if (!settings.rules().contains(Rule.TOLERATE_LAG)) {
+            return Audits.NONE;
+        }
+        return Audits.ofBacklogs(history -> SumBacklog.in(history, settings), Audits.NO_RENEWAL);
     }
 
     /**
-     * Checks the final reads, each round of them with all operations before it, up to the first that is wrong. Reads
-     * before the final ones may return anything.
+     * Checks the final reads. Any other read may return anything.
+     *
+     * <p>A run may have several rounds, each of which ends with final reads. The verdict is that of the first round
+     * with a wrong read, or else that of the last round.
      */
     public static Verdict check(History history) {
         List<Op> ops = history.clientOps().toList();
-        int begin = 0;
-        for (int end = 1; end < ops.size(); end++) {
-            if (ops.get(end - 1).isFinal() && !ops.get(end).isFinal()) {
-                Verdict verdict = check(ops.subList(0, end), begin);
+        int roundStart = 0;
+        for (int i = 1; i < ops.size(); i++) {
+            boolean beginsNextRound = ops.get(i - 1).isFinal() && !ops.get(i).isFinal();
+            if (beginsNextRound) {
+                Verdict verdict = checkRound(ops.subList(0, i), roundStart);
                 if (!verdict.violations().isEmpty()) {
                     return verdict;
                 }
-                begin = end;
+                roundStart = i;
             }
         }
-        return check(ops, begin);
+        return checkRound(ops, roundStart);
     }
 
     /**
-     * Each final read must be the sum of all acknowledged additions, plus any of those whose outcome is unknown.
+     * Checks that each final read of one round is the sum of all acknowledged additions so far, plus any of those whose
+     * outcome is unknown.
      *
-     * @param begin where this round began
+     * @param ops        all operations from the beginning of the run to the end of this round
+     * @param roundStart the index of this round's first operation
      */
-    private static Verdict check(List<Op> ops, int begin) {
+    private static Verdict checkRound(List<Op> ops, int roundStart) {
         CounterTotal total = CounterTotal.of(ops);
-        List<Range> ranges = total.acceptable();
-        List<Op> reads = ops.stream().skip(begin).filter(op -> op.isFinal() && op.isOk()).toList();
-        List<Op> wrong =
-                reads.stream()
-                        .filter(read -> ranges.stream().noneMatch(range -> range.contains(CounterTotal.number(read))))
-                        .toList();
-        return Verdict.of(
-                Keyword.map(
-                        "errors",
-                        wrong.isEmpty() ? null : wrong,
-                        "final-reads",
-                        reads.stream().map(Op::value).toList(),
-                        "acceptable",
-                        ranges.stream().map(range -> List.of(range.low(), range.high())).toList()),
-                wrong.isEmpty() ? List.of() : List.of(total.violatedBy(wrong.getFirst())));
+        List<Op> finalReads = ops.stream().skip(roundStart).filter(op -> op.isFinal() && op.isOk()).toList();
+        List<Op> wrongReads = finalReads.stream().filter(read -> !total.allows(read)).toList();
+
+        Map<Keyword, Object> details = new LinkedHashMap<>();
+        details.put(Keyword.of("errors"), wrongReads.isEmpty() ? null : wrongReads);
+        details.put(Keyword.of("final-reads"), finalReads.stream().map(Op::value).toList());
+        details.put(Keyword.of("acceptable"), total.acceptableAsPairs());
+        return Verdict.of(details, wrongReads.isEmpty() ? List.of() : List.of(total.violatedBy(wrongReads.getFirst())));
     }
 }

@@ -8,29 +8,39 @@ import bench.check.RequestExpectation;
 import bench.check.SafetyChecker;
 import bench.check.Verdict;
 import bench.history.format.Json;
+import bench.workload.OperationType.FailsOn;
+import bench.workload.generator.Invocation;
 import bench.workload.generator.Requests;
 import bench.workload.model.Model;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The requests that a scenario spells out in JSON, beside the operations of another workload, if it names one. The
- * scenario also says which answers to expect, and nothing else is judged: nobody else knows what such a request does.
+ * The workload of a run whose requests are given as JSON, such as the scenario line
+ * {@code n0 {"type":"remove","element":7} -> {"type":"remove_ok"}}. The quiet run sends its requests in this way, too.
  *
- * @param isQuiet whether the requests are those of a quiet run, which the model of the named workload judges
+ * <p>The bench cannot know what a scenario's own request does. So it checks only the replies that the scenario says to
+ * expect, and nothing else.
+ *
+ * @param named   the workload that {@code -w} names, whose operations a scenario may use, too; empty if there is none
+ * @param isQuiet whether the requests are those of a quiet run, which the model of the named workload checks instead
  */
 public record CustomRequests(Optional<Workload> named, boolean isQuiet) implements Workload {
 
+    /** Returns the operations of the named workload, and the custom request. Here, each fails on a definite error. */
     @Override
     public List<OperationType> operations() {
-        List<OperationType> all = new ArrayList<>();
-        named.map(Workload::operations)
-                .orElse(List.of()) // here, each of them fails on a definite error
-                .forEach(type -> all.add(new OperationType(type.name(), type.example(), type.accesses())));
-        all.add(new OperationType(RequestExpectation.REQUEST, "nil", KeyAccess.Reader.NONE));
-        return all;
+        List<OperationType> operations = new ArrayList<>();
+        if (named.isPresent()) {
+            for (OperationType type : named.get().operations()) {
+                operations.add(new OperationType(type.name(), type.example(), type.accesses(), FailsOn.DEFINITE_ERROR));
+            }
+        }
+        operations.add(new OperationType(RequestExpectation.REQUEST, "nil", KeyAccess.Reader.NONE));
+        return operations;
     }
 
+    /** Returns requests whose generator cannot be used: a scenario or a model supplies all operations. */
     @Override
     public Requests requests() {
         return Requests.of(_ -> {
@@ -40,19 +50,23 @@ public record CustomRequests(Optional<Workload> named, boolean isQuiet) implemen
 
     @Override
     public Client client() {
-        Optional<Client> others = named.map(Workload::client);
+        Optional<Client> namedClient = named.map(Workload::client);
         return invocation -> {
-            if (!invocation.f().equals(RequestExpectation.REQUEST)) {
-                return others.orElseThrow().invoke(invocation);
-            }
-            ObjectNode request = JsonMapper.shared().valueToTree(RequestExpectation.of(invocation.value()).body());
-            return ClientStep.Ask.freely(
-                    request,
-                    body -> {
-                        body.remove(List.of("msg_id", "in_reply_to"));
-                        return new ClientStep.Done(Json.read(body));
-                    });
+            boolean isCustom = invocation.f().equals(RequestExpectation.REQUEST);
+            return isCustom ? sendCustomRequest(invocation) : namedClient.orElseThrow().invoke(invocation);
         };
+    }
+
+    /** Sends the request as it is written. The operation's result is the whole reply, without its message ids. */
+    private static ClientStep sendCustomRequest(Invocation invocation) {
+        Object body = RequestExpectation.of(invocation.value()).body();
+        ObjectNode request = JsonMapper.shared().valueToTree(body);
+        return ClientStep.Ask.acceptingAnyReply(request, CustomRequests::finishWith);
+    }
+
+    private static ClientStep finishWith(ObjectNode reply) {
+        reply.remove(List.of("msg_id", "in_reply_to"));
+        return new ClientStep.Done(Json.read(reply));
     }
 
     @Override
@@ -60,10 +74,11 @@ public record CustomRequests(Optional<Workload> named, boolean isQuiet) implemen
         return named.orElseThrow().model();
     }
 
-    /** A request need never succeed, because an error may be what the scenario expects. */
+    /** A custom request need never succeed, because an error may be what the scenario expects. */
     @Override
     public Checkers checkers() {
-        Checker checker = isQuiet ? _ -> Verdict.of(Map.of(), List.of()) : new ExpectedReplyChecker();
+        Checker alwaysValid = _ -> Verdict.of(Map.of(), List.of());
+        Checker checker = isQuiet ? alwaysValid : new ExpectedReplyChecker();
         return Checkers.of(checker, SafetyChecker.NONE).exempting(Set.of(RequestExpectation.REQUEST), _ -> Set.of());
     }
 

@@ -9,6 +9,7 @@ import bench.workload.backlog.SetBacklog;
 import bench.workload.generator.FinalPhase;
 import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
+import bench.workload.generator.Renaming;
 import bench.workload.generator.Requests;
 import bench.workload.generator.StrictFinalReads;
 import bench.workload.larger.NumberOperations;
@@ -16,19 +17,27 @@ import bench.workload.larger.Ranges;
 import bench.workload.model.Model;
 import bench.workload.model.SetModel;
 
-/** A set that only grows. Clients add 0, 1, 2, …, read all the time, and read once more at the end. */
+/**
+ * The common part of the workloads {@code broadcast} and {@code g-set}: a set that only grows, which all nodes share.
+ * Clients add the elements 0, 1, 2, … and read the set. After the last addition, each client makes a final read.
+ */
 public abstract sealed class SetWorkload implements Workload permits Broadcast, GSet {
 
     final Settings settings;
-    private final String add;
+    private final String addType;
     private final String elementField;
     private final String readField;
     private final Invocation finalRead;
 
-    /** Takes the type of the request that adds, its field for the element, and the field of a read's reply. */
-    SetWorkload(Settings settings, String add, String elementField, String readField, Invocation finalRead) {
+    /**
+     * @param addType      the type of the request that adds an element, such as {@code broadcast}
+     * @param elementField the field of that request that has the element, such as {@code message}
+     * @param readField    the field of a read's reply that has all elements, such as {@code messages}
+     * @param finalRead    the operation for a final read, which only {@code broadcast} flags as final
+     */
+    SetWorkload(Settings settings, String addType, String elementField, String readField, Invocation finalRead) {
         this.settings = settings;
-        this.add = add;
+        this.addType = addType;
         this.elementField = elementField;
         this.readField = readField;
         this.finalRead = finalRead;
@@ -36,18 +45,28 @@ public abstract sealed class SetWorkload implements Workload permits Broadcast, 
 
     @Override
     public Requests requests() {
+        Ranges ranges = Ranges.of("set", "value").withBacklog();
         return Requests.of(this::generator)
                 .withFinalPhase(FinalPhase.ofReads(settings, finalRead, StrictFinalReads::new))
-                .withLargerRuns(
-                        Ranges.of("set", "value").withBacklog(),
-                        (_, _) -> new NumberOperations(settings, add, new AtomicLong()::getAndIncrement))
-                .renamedBy((names, operation) -> operation.withValue(names.value(operation.value())));
+                .withLargerRuns(ranges, (_, _) -> new NumberOperations(settings, addType, newElements()))
+                .renamedBy(SetWorkload::renameElement);
     }
 
+    /** Returns a generator of additions and reads, which are equally likely. */
     private Generator generator(RandomGenerator random) {
-        AtomicLong next = new AtomicLong();
-        return Generator.mix(
-                random, List.of(() -> new Invocation(add, next.getAndIncrement()), () -> new Invocation("read", null)));
+        LongSupplier elements = newElements();
+        Supplier<Invocation> add = () -> new Invocation(addType, elements.getAsLong());
+        Supplier<Invocation> read = () -> new Invocation("read", null);
+        return Generator.mix(random, List.of(add, read));
+    }
+
+    /** Returns a new supplier of 0, 1, 2 and so on. */
+    private static LongSupplier newElements() {
+        return new AtomicLong()::getAndIncrement;
+    }
+
+    private static Invocation renameElement(Renaming renaming, Invocation operation) {
+        return operation.withValue(renaming.value(operation.value()));
     }
 
     @Override
@@ -57,21 +76,17 @@ public abstract sealed class SetWorkload implements Workload permits Broadcast, 
 
     @Override
     public Model model() {
-        return new SetModel(add, elementField, readField);
+        return new SetModel(addType, elementField, readField);
     }
 
     @Override
     public Checkers checkers() {
         SafetyChecker safety = SafetyChecker.of(history -> DurabilityChecker.unwritten(history, this::accesses));
-        return Checkers.of(new SetFull(add), safety).withOddReply(ReadChecker::repeatedElement);
+        return Checkers.of(new SetFull(addType), safety).withOddReply(ReadChecker::repeatedElement);
     }
 
     @Override
     public Audits audits() {
-        return new Audits(
-                history -> SetBacklog.in(history, settings, readField),
-                List::of,
-                Optional.empty(),
-                Audits.renewing(elementField));
+        return Audits.ofBacklogs(history -> SetBacklog.in(history, settings, readField), Audits.renewing(elementField));
     }
 }

@@ -5,19 +5,23 @@ import bench.net.nemesis.Fates.Latency;
 import bench.rules.Rule;
 
 /**
- * The options of a workload. Names and defaults are those of Maelstrom's command line.
+ * The options of a test that a workload needs. Names and defaults are those of Maelstrom's command line.
+ *
+ * <p>As in Jepsen, clients run on numbered <em>threads</em>, each of which does one operation at a time. The history
+ * names a <em>process</em> instead. That is at first the number of the thread, and grows by {@code concurrency} each
+ * time that an operation of the thread ends with an unknown outcome.
  *
  * @param nodes             the ids of the nodes, {@code n0} first
- * @param concurrency       the number of processes at a time
- * @param latency           that between nodes
+ * @param concurrency       the number of client threads, including the added ones
+ * @param latency           the latency of messages between nodes
  * @param topology          the shape offered to a broadcast's nodes, one of {@link Broadcast.Topology#NAMES}
  * @param keyCount          the number of keys that a transactional or log workload uses at a time, or null for its
  *                          default
- * @param maxTxnLength      the most steps of a transaction
+ * @param maxTxnLength      the largest number of micro-operations in a transaction
  * @param maxWritesPerKey   the number of writes to a key before another key replaces it
  * @param consistencyModels the models that a transactional history must satisfy, by Elle's names
- * @param addedClients      how many of the processes come on top of the test's own, on the last threads
- * @param rules             those of the run
+ * @param addedClients      how many threads come on top of those of {@code --concurrency}; they are the last ones
+ * @param rules             the rules that the run follows
  */
 public record Settings(
         List<String> nodes,
@@ -31,17 +35,19 @@ public record Settings(
         int addedClients,
         Set<Rule> rules) {
 
-    /** How many clients {@code --concurrency} asks for. */
+    /** Returns how many clients {@code --concurrency} asks for, without the added ones. */
     public int ownClients() {
         return concurrency - addedClients;
     }
 
+    /** Returns how many nodes have at least one client. */
     public int nodesWithClients() {
         return Math.min(nodes.size(), concurrency);
     }
 
-    /** The node that a process asks. As in Jepsen, threads take nodes in turn, and keep them in later processes. */
+    /** Returns the node that a process sends its requests to. Threads are assigned to the nodes round-robin. */
     public String nodeOf(int process) {
-        return nodes.get(process % concurrency % nodes.size());
+        int thread = process % concurrency;
+        return nodes.get(thread % nodes.size());
     }
 }

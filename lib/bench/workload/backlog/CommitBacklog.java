@@ -7,7 +7,12 @@ import bench.check.kafka.CommittedOffsetsChecker;
 import bench.check.kafka.CommittedOffsetsChecker.MissingCommit;
 import bench.workload.ClientStep;
 
-/** The keys whose committed offsets a node has yet to list after the test. */
+/**
+ * The keys for which a Kafka node has acknowledged a commit, and has yet to list that commit after the test.
+ *
+ * <p>Each {@link #request} begins a round of {@code list_committed_offsets} requests, which covers all remaining keys
+ * in batches. The {@link CommittedOffsetsChecker} reads the replies in the journal, and says which commits they lack.
+ */
 public final class CommitBacklog implements Backlog {
 
     /** Builds a {@code list_committed_offsets} request for these keys. {@code next} is called after its reply. */
@@ -17,24 +22,26 @@ public final class CommitBacklog implements Backlog {
 
     private final CommittedOffsetsChecker checker;
     private final String node;
-    private final SortedSet<String> keys;
-    private final int keysAtOnce;
+    private final SortedSet<String> remainingKeys;
+    private final int maxKeysPerRequest;
     private final ListRequestBuilder listRequests;
 
-    /** Whether the latest round of requests has got its listings. An earlier one may only have lagged. */
-    private boolean isAnswered;
+    /**
+     * Whether all requests of the latest round have been answered. Only then is a missing commit proven lost: in an
+     * earlier round, the node may only have lagged.
+     */
+    private boolean isLatestRoundComplete;
 
-    /** @param checker reads the node's listings in the journal */
     public CommitBacklog(
             CommittedOffsetsChecker checker,
             String node,
             Set<String> keys,
-            int keysAtOnce,
+            int maxKeysPerRequest,
             ListRequestBuilder listRequests) {
         this.checker = checker;
         this.node = node;
-        this.keys = new TreeSet<>(keys);
-        this.keysAtOnce = keysAtOnce;
+        this.remainingKeys = new TreeSet<>(keys);
+        this.maxKeysPerRequest = maxKeysPerRequest;
         this.listRequests = listRequests;
     }
 
@@ -45,44 +52,47 @@ public final class CommitBacklog implements Backlog {
 
     @Override
     public int size() {
-        return keys.size();
+        return remainingKeys.size();
     }
 
     @Override
     public ClientStep.Ask request() {
-        isAnswered = false;
-        return list(List.copyOf(keys));
+        isLatestRoundComplete = false;
+        return requestNextBatch(List.copyOf(remainingKeys));
     }
 
-    /** Asks for the first of these keys, and goes on with the others. */
-    private ClientStep.Ask list(List<String> rest) {
-        List<String> asked = rest.subList(0, Math.min(keysAtOnce, rest.size()));
-        return listRequests.build(
-                asked,
-                () -> {
-                    asked.stream().filter(key -> !checker.missingOn(node).containsKey(key)).forEach(keys::remove);
-                    isAnswered = asked.size() == rest.size();
-                    return isAnswered ? new ClientStep.Done(null) : list(rest.subList(asked.size(), rest.size()));
-                });
+    /** Returns the request for the first few of these keys. Its reply leads to the requests for the others. */
+    private ClientStep.Ask requestNextBatch(List<String> keys) {
+        int batchSize = Math.min(maxKeysPerRequest, keys.size());
+        List<String> batch = keys.subList(0, batchSize);
+        List<String> laterKeys = keys.subList(batchSize, keys.size());
+        return listRequests.build(batch, () -> onReply(batch, laterKeys));
+    }
+
+    private ClientStep onReply(List<String> batch, List<String> laterKeys) {
+        Map<String, MissingCommit> stillMissing = checker.missingOn(node);
+        for (String key : batch) {
+            if (!stillMissing.containsKey(key)) {
+                remainingKeys.remove(key);
+            }
+        }
+        isLatestRoundComplete = laterKeys.isEmpty();
+        return isLatestRoundComplete ? new ClientStep.Done(null) : requestNextBatch(laterKeys);
     }
 
     @Override
     public Optional<Violation> violation(long waitedNanos) {
-        if (keys.isEmpty() || !isAnswered) {
+        if (remainingKeys.isEmpty() || !isLatestRoundComplete) {
             return Optional.empty();
         }
-        MissingCommit first = checker.missingOn(node).get(keys.first());
+        MissingCommit commit = checker.missingOn(node).get(remainingKeys.first());
+        String waited = Times.seconds(waitedNanos);
         List<String> proof =
                 List.of(
-                        first.sentence(),
-                        "The audit kept asking for %s, and the node did not catch up."
-                                .formatted(Times.seconds(waitedNanos)));
-        return Optional.of(
-                new Violation(
-                        CommittedOffsetsChecker.LOST_COMMIT,
-                        first.messages(),
-                        first.operations(),
-                        _ -> proof,
-                        Violation.Others.after(List.copyOf(keys), "key")));
+                        commit.sentence(),
+                        "The audit kept asking for %s, and the node did not catch up.".formatted(waited));
+        Violation.Others otherKeys = Violation.Others.after(List.copyOf(remainingKeys), "key");
+        String anomaly = CommittedOffsetsChecker.LOST_COMMIT;
+        return Optional.of(new Violation(anomaly, commit.messages(), commit.operations(), _ -> proof, otherKeys));
     }
 }

@@ -12,91 +12,120 @@ import bench.workload.ClientStep;
 import bench.workload.Settings;
 
 /**
- * The values of a set that a node's final read lacks. As for Maelstrom's checker, which looks only at the last read of
- * all, a value is known once it was acknowledged or read.
+ * The elements of a set that are missing from a node's final read. The bench checks each node in this way, whereas
+ * Maelstrom's checker looks only at the last read of all.
+ *
+ * <p>A read must have each element that was <em>known</em> before it began. As in Maelstrom, an element is known once
+ * its addition has been acknowledged, or some read has returned it.
  */
 public final class SetBacklog implements Backlog {
 
     private final String node;
-    private final String field;
+
+    /** The field of a read's reply that has the elements. */
+    private final String readField;
 
     /** The invocation of the final read. */
-    private final Op read;
+    private final Op finalRead;
 
-    /** For each value, the operation that made it known. */
-    private final SequencedMap<Object, Op> missing = new LinkedHashMap<>();
-
-    /** All values that were known before the final read. */
-    private final Map<Object, Op> expected = new LinkedHashMap<>();
-
-    /** If so, no other check of the final read counts, and one read must have all values together. */
+    /**
+     * Whether the run tolerates lag. Then no other check of the final read counts, so this one is stricter: a single
+     * reply must have all elements together. Otherwise it is enough that each element occurs in some reply.
+     */
     private final boolean mayLag;
 
+    /** The elements that were known before the final read, each with the operation that made it known. */
+    private final Map<Object, Op> expected = new LinkedHashMap<>();
+
+    /** The entries of {@link #expected} that the node has yet to return. */
+    private final SequencedMap<Object, Op> missing = new LinkedHashMap<>();
+
+    /** Whether the node has answered its final read or a later one. Silence does not prove that an element is lost. */
     private boolean hasReplied;
 
-    private SetBacklog(String node, String field, Op read, boolean mayLag) {
+    private SetBacklog(String node, String readField, Op finalRead, boolean mayLag) {
         this.node = node;
-        this.field = field;
-        this.read = read;
+        this.readField = readField;
+        this.finalRead = finalRead;
         this.mayLag = mayLag;
     }
 
     /**
-     * The backlog of each node that has one. Of several final reads of a node, the one that lacks most counts.
+     * Returns the backlog of each node whose final read lacks an element, sorted by node. Of several final reads of a
+     * node, the one that lacks most counts. If the run tolerates lag, a read that has failed counts as an empty one.
      *
-     * @param field the field of a reply that has the values
+     * @param readField the field of a read's reply that has the elements
      */
-    public static List<Backlog> in(History history, Settings settings, String field) {
-        Map<Object, Op> known = knownValues(history);
-        Map<String, Backlog> byNode = new TreeMap<>();
+    public static List<Backlog> in(History history, Settings settings, String readField) {
+        Map<Object, Op> known = knownElements(history);
         boolean mayLag = settings.rules().contains(Rule.TOLERATE_LAG);
-        for (Op end : finalReads(history)) {
-            if (!end.isOk() && !mayLag) {
+
+        Map<String, Backlog> byNode = new TreeMap<>();
+        for (Op completion : finalReadCompletions(history)) {
+            if (!completion.isOk() && !mayLag) {
                 continue;
             }
-            var backlog = new SetBacklog(settings.nodeOf(end.process()), field, history.invocationOf(end), mayLag);
-            backlog.hasReplied = end.isOk();
-            known.forEach((value, proof) -> {
-                if (proof.index() < backlog.read.index()) {
-                    backlog.expected.put(value, proof);
-                }
-            });
-            backlog.missing.putAll(backlog.expected);
-            end.elements().forEach(backlog.missing::remove);
+            String node = settings.nodeOf(completion.process());
+            SetBacklog backlog = new SetBacklog(node, readField, history.invocationOf(completion), mayLag);
+            backlog.findMissing(known, completion);
             if (backlog.size() > 0) {
-                byNode.merge(backlog.node, backlog, BinaryOperator.maxBy(Comparator.comparingInt(Backlog::size)));
+                byNode.merge(node, backlog, BinaryOperator.maxBy(Comparator.comparingInt(Backlog::size)));
             }
         }
         return List.copyOf(byNode.values());
     }
 
-    /** The ends of the reads after the last addition or fault. In g-set they have no flag, but a pause before them. */
-    private static List<Op> finalReads(History history) {
+    /** Compares the result of the final read with the elements that were known before the read began. */
+    private void findMissing(Map<Object, Op> known, Op completion) {
+        known.forEach((element, madeKnownBy) -> {
+            if (madeKnownBy.index() < finalRead.index()) {
+                expected.put(element, madeKnownBy);
+            }
+        });
+        missing.putAll(expected);
+        completion.elements().forEach(missing::remove);
+        hasReplied = completion.isOk();
+    }
+
+    /**
+     * Returns the completions of the final reads, which follow the last addition or fault. In {@code g-set} they have
+     * no flag, and are recognized by the pause for recovery before them.
+     */
+    private static List<Op> finalReadCompletions(History history) {
         List<Op> ops = history.ops();
-        int start = ops.size();
-        while (start > 0 && isRead(ops.get(start - 1))) {
-            start--;
+        int firstTrailingRead = ops.size();
+        while (firstTrailingRead > 0 && isRead(ops.get(firstTrailingRead - 1))) {
+            firstTrailingRead--;
         }
-        long recoveredNanos = start == 0 ? 0 : ops.get(start - 1).time() + LivenessChecker.RECOVERY_NANOS;
+        boolean hasOnlyReads = firstTrailingRead == 0;
+        long recoveredNanos = hasOnlyReads ? 0 : ops.get(firstTrailingRead - 1).time() + LivenessChecker.RECOVERY_NANOS;
         return ops.stream()
-                .skip(start)
+                .skip(firstTrailingRead)
                 .filter(op -> !op.isInvoke())
-                .filter(end -> end.isFinal() || history.invocationOf(end).time() >= recoveredNanos)
+                .filter(completion -> completion.isFinal() || history.invocationOf(completion).time() >= recoveredNanos)
                 .toList();
     }
 
-    private static Map<Object, Op> knownValues(History history) {
+    /**
+     * Returns each known element with the operation that made it known. That is its acknowledgement, or, if it never
+     * got one, the first read that returned it.
+     */
+    private static Map<Object, Op> knownElements(History history) {
         Map<Object, Op> known = new LinkedHashMap<>();
-        Set<Object> unacknowledged = new HashSet<>();
+        Set<Object> unacknowledged = new HashSet<>(); // and not read so far
         for (Op op : history.ops()) {
-            if (isRead(op)) {
-                if (op.isOk() && !unacknowledged.isEmpty()) {
-                    op.elements().stream().filter(unacknowledged::remove).forEach(value -> known.put(value, op));
-                }
-            } else if (op.isClient() && op.isOk()) {
+            boolean isAddition = op.isClient() && !isRead(op);
+            if (isAddition && op.isOk()) {
                 known.put(op.value(), op);
-            } else if (op.isClient() && op.isInvoke() && !history.completionOf(op).isOk()) {
+            } else if (isAddition && op.isInvoke() && !history.completionOf(op).isOk()) {
                 unacknowledged.add(op.value());
+            } else if (isRead(op) && op.isOk() && !unacknowledged.isEmpty()) {
+                for (Object element : op.elements()) {
+                    boolean isFirstSighting = unacknowledged.remove(element);
+                    if (isFirstSighting) {
+                        known.put(element, op);
+                    }
+                }
             }
         }
         return known;
@@ -118,18 +147,17 @@ public final class SetBacklog implements Backlog {
 
     @Override
     public ClientStep.Ask request() {
-        return new ClientStep.Ask(
-                ClientStep.request("read"),
-                field,
-                reply -> {
-                    List<?> values = reply.list();
-                    if (mayLag) {
-                        missing.putAll(expected);
-                    }
-                    values.forEach(missing::remove);
-                    hasReplied = true;
-                    return new ClientStep.Done(null);
-                });
+        return new ClientStep.Ask(ClientStep.request("read"), readField, this::onReply);
+    }
+
+    private ClientStep onReply(ClientStep.Reply reply) {
+        List<?> elements = reply.list();
+        if (mayLag) {
+            missing.putAll(expected); // earlier replies no longer count
+        }
+        elements.forEach(missing::remove);
+        hasReplied = true;
+        return new ClientStep.Done(null);
     }
 
     @Override
@@ -137,33 +165,30 @@ public final class SetBacklog implements Backlog {
         if (missing.isEmpty() || !hasReplied) {
             return Optional.empty();
         }
-        Object value = missing.firstEntry().getKey();
-        Op known = missing.get(value);
+        Object element = missing.firstEntry().getKey();
+        Op madeKnownBy = missing.get(element);
+        Violation.Proof proof =
+                mayLag
+                        ? _ -> explainNoProgress(element, waitedNanos)
+                        : clients -> explainLoss(element, madeKnownBy, waitedNanos, clients);
         Violation.Others others = Violation.Others.after(List.copyOf(missing.keySet()), "value");
-        if (mayLag) {
-            return Optional.of(
-                    new Violation(
-                            "lost",
-                            List.of(value),
-                            List.of(known, read),
-                            _ ->
-                                    List.of(
-                                            "The value %s is lost on %s: %s after its final read, the node lacks it, and makes no progress."
-                                                    .formatted(Json.write(value), node, Times.seconds(waitedNanos))),
-                            others));
-        }
-        return Optional.of(
-                new Violation(
-                        "lost",
-                        List.of(value),
-                        List.of(known, read),
-                        clients ->
-                                List.of(
-                                        "The value %s is lost on %s: its final read misses it, and so do its reads for %s more."
-                                                .formatted(Json.write(value), node, Times.seconds(waitedNanos)),
-                                        (isRead(known) ? "%s read it." : "%s got an acknowledgement for it.")
-                                                .formatted(clients.at(known)),
-                                        "Upstream Maelstrom looks only at the last read of all, so it notices this only by chance."),
-                        others));
+        return Optional.of(new Violation("lost", List.of(element), List.of(madeKnownBy, finalRead), proof, others));
+    }
+
+    private List<String> explainNoProgress(Object element, long waitedNanos) {
+        return List.of(
+                "The value %s is lost on %s: %s after its final read, the node lacks it, and makes no progress."
+                        .formatted(Json.write(element), node, Times.seconds(waitedNanos)));
+    }
+
+    private List<String> explainLoss(Object element, Op madeKnownBy, long waitedNanos, Violation.Clients clients) {
+        String claim =
+                "The value %s is lost on %s: its final read misses it, and so do its reads for %s more."
+                        .formatted(Json.write(element), node, Times.seconds(waitedNanos));
+        String evidence = isRead(madeKnownBy) ? "%s read it." : "%s got an acknowledgement for it.";
+        return List.of(
+                claim,
+                evidence.formatted(clients.at(madeKnownBy)),
+                "Upstream Maelstrom looks only at the last read of all, so it notices this only by chance.");
     }
 }

@@ -9,32 +9,44 @@ import bench.workload.ClientStep;
 import bench.workload.CounterTotal;
 import bench.workload.Settings;
 
-/** The difference between a node's final read of a counter and the sum of the additions. */
+/**
+ * How far a node's value of a counter is from the sum of the additions. It begins with the node's final read, and
+ * follows the reads that the bench makes after the test.
+ */
 public final class SumBacklog implements Backlog {
 
     private final String node;
-    private final Op read;
+    private final Op finalRead;
     private final CounterTotal total;
-    private long value;
 
-    private SumBacklog(String node, Op read, CounterTotal total) {
+    /** The value that the node has returned most recently. */
+    private long latestValue;
+
+    private SumBacklog(String node, Op finalRead, CounterTotal total) {
         this.node = node;
-        this.read = read;
+        this.finalRead = finalRead;
         this.total = total;
-        this.value = ((Number) read.value()).longValue();
+        this.latestValue = ((Number) finalRead.value()).longValue();
     }
 
-    /** The backlog of each node that has one, after the last round of final reads. */
+    /**
+     * Returns the backlog of each node that has a wrong value in the last round of final reads, sorted by node. Of
+     * several wrong reads of one node, the earliest counts.
+     */
     public static List<Backlog> in(History history, Settings settings) {
         List<Op> ops = history.clientOps().toList();
         CounterTotal total = CounterTotal.of(ops);
+        List<Op> lastRoundNewestFirst = ops.reversed().stream().takeWhile(Op::isFinal).toList();
+
         Map<String, Backlog> byNode = new TreeMap<>();
-        ops.reversed().stream()
-                .takeWhile(Op::isFinal)
-                .filter(op -> op.isOk() && op.f().equals("read"))
-                .map(read -> new SumBacklog(settings.nodeOf(read.process()), read, total))
-                .filter(backlog -> backlog.size() > 0)
-                .forEach(backlog -> byNode.put(backlog.node, backlog));
+        for (Op op : lastRoundNewestFirst) {
+            if (op.isOk() && op.f().equals("read")) {
+                SumBacklog backlog = new SumBacklog(settings.nodeOf(op.process()), op, total);
+                if (backlog.size() > 0) {
+                    byNode.put(backlog.node, backlog);
+                }
+            }
+        }
         return List.copyOf(byNode.values());
     }
 
@@ -45,32 +57,33 @@ public final class SumBacklog implements Backlog {
 
     @Override
     public int size() {
-        return total.distance(value);
+        return total.distance(latestValue);
     }
 
     @Override
     public ClientStep.Ask request() {
-        return new ClientStep.Ask(
-                ClientStep.request("read"),
-                "value",
-                reply -> {
-                    value = reply.integer();
-                    return new ClientStep.Done(null);
-                });
+        return new ClientStep.Ask(ClientStep.request("read"), "value", this::onReply);
     }
 
+    private ClientStep onReply(ClientStep.Reply reply) {
+        latestValue = reply.integer();
+        return new ClientStep.Done(null);
+    }
+
+    /** Returns the violation of the final read, with one more sentence on what the node has returned since. */
     @Override
     public Optional<Violation> violation(long waitedNanos) {
         if (size() == 0) {
             return Optional.empty();
         }
-        Violation wrong = total.violatedBy(read);
-        String later = "%s later, %s read %d, and made no progress.".formatted(Times.seconds(waitedNanos), node, value);
-        return Optional.of(
-                new Violation(
-                        wrong.anomaly(),
-                        wrong.values(),
-                        wrong.operations(),
-                        clients -> Stream.concat(wrong.proof().lines(clients).stream(), Stream.of(later)).toList()));
+        Violation wrongTotal = total.violatedBy(finalRead);
+        String waited = Times.seconds(waitedNanos);
+        String noProgress = "%s later, %s read %d, and made no progress.".formatted(waited, node, latestValue);
+        Violation.Proof proof = clients -> append(wrongTotal.proof().lines(clients), noProgress);
+        return Optional.of(new Violation(wrongTotal.anomaly(), wrongTotal.values(), wrongTotal.operations(), proof));
+    }
+
+    private static List<String> append(List<String> lines, String lastLine) {
+        return Stream.concat(lines.stream(), Stream.of(lastLine)).toList();
     }
 }

@@ -6,75 +6,108 @@ import bench.history.Op;
 import bench.workload.larger.LogScale;
 
 /**
- * Operations of {@code lin-kv} that write each value once. Maelstrom's clients write five values to one key, so after
- * a few timeouts any read can be explained, and the next write covers a lost one.
+ * Generates the operations of {@code lin-kv} for a chaos run, in which no value is written twice, so that a lost write
+ * shows.
+ *
+ * <p>Maelstrom's own clients write only five different values, to one key at a time. After a few timeouts, any read can
+ * then be explained, and the next write covers up a lost one.
  */
 public final class DistinctWrites implements Generator {
 
-    /** Several keys, so that a read finds one of the writes that a node has lost. */
+    /** The number of keys in use if reads choose theirs at random: enough that a read finds one of the lost writes. */
     private static final int FEW_KEYS = 4;
 
-    /** If reads follow the writes, there can be so many that a lost write is seldom covered before it is read. */
+    /** The number of keys in use if reads follow the writes. A lost write is then seldom covered before it is read. */
     private static final int MANY_KEYS = 48;
 
-    /** Each such run draws the share of operations that use the key of the one before, so that they conflict. */
-    private static final List<Double> SAME_KEY = List.of(0.3, 0.5, 0.85);
+    /**
+     * If reads follow the writes, each run draws one of these as the probability that an operation uses the key of the
+     * one before, so that the two conflict.
+     */
+    private static final List<Double> SAME_KEY_PROBABILITIES = List.of(0.3, 0.5, 0.85);
 
-    /** Each change with an unknown outcome multiplies the checker's work, so a key is replaced after this many. */
-    private static final int MAX_UNKNOWN = 4;
+    /** Each write with an unknown outcome multiplies the checker's work, so a key is replaced after this many. */
+    private static final int MAX_UNKNOWN_OUTCOMES = 4;
 
     private final RandomGenerator random;
     private final boolean readsRecentWrites;
-    private final double sameKey;
-    private final long[] keys;
-    private final Map<Object, Integer> unknown = new HashMap<>();
-    private final Map<Object, Object> acknowledged = new HashMap<>();
+    private final double sameKeyProbability;
 
-    /** The key of each acknowledged write, in order. */
-    private final List<Object> written = new ArrayList<>();
+    /** The keys in use, one in each slot. With 4 slots, slot 1 has key 1, which is replaced by 5, then 9, and so on. */
+    private final long[] keyBySlot;
 
+    private final Map<Object, Integer> unknownOutcomesByKey = new HashMap<>();
+    private final Map<Object, Object> lastAcknowledgedValueByKey = new HashMap<>();
+
+    /** The key of each acknowledged write, oldest first. */
+    private final List<Object> writtenKeys = new ArrayList<>();
+
+    /** The slot of the latest operation's key. */
     private int slot;
+
     private long lastValue;
 
+    /** @param readsRecentWrites whether reads follow the writes: they then mostly use keys that were written lately */
     public DistinctWrites(RandomGenerator random, boolean readsRecentWrites) {
         this.random = random;
         this.readsRecentWrites = readsRecentWrites;
-        this.sameKey = readsRecentWrites ? SAME_KEY.get(random.nextInt(SAME_KEY.size())) : 0;
-        this.keys = LongStream.range(0, readsRecentWrites ? MANY_KEYS : FEW_KEYS).toArray();
+        this.sameKeyProbability = readsRecentWrites ? drawSameKeyProbability(random) : 0;
+        this.keyBySlot = LongStream.range(0, readsRecentWrites ? MANY_KEYS : FEW_KEYS).toArray();
     }
 
+    private static double drawSameKeyProbability(RandomGenerator random) {
+        return SAME_KEY_PROBABILITIES.get(random.nextInt(SAME_KEY_PROBABILITIES.size()));
+    }
+
+    /** Returns a read or a write, which are equally likely. */
     @Override
     public Invocation next(int thread, long nowNanos) {
-        boolean keepsKey = readsRecentWrites && random.nextDouble() < sameKey;
-        slot = keepsKey ? slot : random.nextInt(keys.length);
-        if (unknown.getOrDefault(keys[slot], 0) >= MAX_UNKNOWN) {
-            keys[slot] += keys.length;
+        boolean keepsKey = readsRecentWrites && random.nextDouble() < sameKeyProbability;
+        if (!keepsKey) {
+            slot = random.nextInt(keyBySlot.length);
         }
-        long key = keys[slot];
-        if (random.nextBoolean()) {
-            boolean followsWrite = readsRecentWrites && !keepsKey && !written.isEmpty();
-            return new Invocation("read", Arrays.asList(followsWrite ? turnToRecentWrite() : key, null));
+        if (unknownOutcomesByKey.getOrDefault(keyBySlot[slot], 0) >= MAX_UNKNOWN_OUTCOMES) {
+            keyBySlot[slot] += keyBySlot.length;
         }
-        return acknowledged.containsKey(key) && random.nextBoolean()
-                ? new Invocation("cas", List.of(key, List.of(acknowledged.get(key), ++lastValue)))
-                : new Invocation("write", List.of(key, ++lastValue));
+        long key = keyBySlot[slot];
+
+        boolean isRead = random.nextBoolean();
+        if (!isRead) {
+            return writeOrCas(key);
+        }
+        if (readsRecentWrites && !keepsKey && !writtenKeys.isEmpty()) {
+            key = drawRecentlyWrittenKey();
+            slot = (int) (key % keyBySlot.length); // the next operation may keep this slot
+        }
+        return new Invocation("read", Arrays.asList(key, null));
     }
 
-    /** Returns the key of a write whose age is drawn on a logarithmic scale. The next operation may keep it. */
-    private long turnToRecentWrite() {
-        long key = (Long) written.get(written.size() - LogScale.draw(random, 1, written.size()));
-        slot = (int) (key % keys.length);
-        return key;
+    /** Returns an operation that writes a new value. If the key has a known value, half are a compare-and-set. */
+    private Invocation writeOrCas(long key) {
+        boolean isCas = lastAcknowledgedValueByKey.containsKey(key) && random.nextBoolean();
+        lastValue++;
+        if (isCas) {
+            Object from = lastAcknowledgedValueByKey.get(key);
+            return new Invocation("cas", List.of(key, List.of(from, lastValue)));
+        }
+        return new Invocation("write", List.of(key, lastValue));
+    }
+
+    /** Returns the key of an acknowledged write. Its age is drawn on a logarithmic scale, which favours new ones. */
+    private long drawRecentlyWrittenKey() {
+        int age = LogScale.draw(random, 1, writtenKeys.size());
+        return (Long) writtenKeys.get(writtenKeys.size() - age);
     }
 
     @Override
     public void update(int thread, Op op) {
         RegisterCall call = RegisterCall.of(op);
         if (op.isInfo()) {
-            unknown.merge(call.key(), 1, Integer::sum);
+            unknownOutcomesByKey.merge(call.key(), 1, Integer::sum);
         } else if (op.isOk() && !call.isRead()) {
-            acknowledged.put(call.key(), call.left());
-            written.add(call.key());
+            Object writtenValue = call.left();
+            lastAcknowledgedValueByKey.put(call.key(), writtenValue);
+            writtenKeys.add(call.key());
         }
     }
 }

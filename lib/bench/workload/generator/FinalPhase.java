@@ -5,11 +5,15 @@ import bench.history.Op;
 import bench.workload.Settings;
 
 /**
- * What clients do after the faults are healed, and the nodes have had time to recover.
+ * What a workload's clients do at the end of a run, after the faults are healed and the nodes have had time to recover.
+ * Usually they read everything once more, so that the checker can see what was lost.
  *
- * @param strict     for a run under stress, where no luck in the order of operations may hide what a node lacks
- * @param ofScenario given a scenario's operations, what one client must do to see all that a correct node has kept
- * @param beginsWith recognizes the first operation of a phase whose operations are not flagged as final
+ * @param official   makes the generator of Maelstrom's own final operations
+ * @param strict     makes the generator for a run under stress, in which the order of the final operations must not
+ *                   hide what a node lacks
+ * @param ofScenario given the operations of a scenario, returns the final operations with which one client sees all
+ *                   that a correct node has kept
+ * @param beginsWith recognizes the first operation of the phase, for a workload that does not flag them as final
  */
 public record FinalPhase(
         Supplier<Generator> official,
@@ -17,10 +21,16 @@ public record FinalPhase(
         UnaryOperator<List<Invocation>> ofScenario,
         Predicate<Op> beginsWith) {
 
-    /** Each client reads once. Under stress, {@code stricter} may add further reads. */
-    public static FinalPhase ofReads(Settings settings, Invocation read, UnaryOperator<Generator> stricter) {
-        Supplier<Generator> reads = () -> Generator.deal(settings.concurrency(), List.of(read));
-        return new FinalPhase(
-                reads, () -> stricter.apply(reads.get()), _ -> List.of(Invocation.FINAL_READ), _ -> false);
+    /**
+     * Returns a phase in which each client reads once.
+     *
+     * @param makeStrict wraps the generator for a run under stress, and may add further reads
+     */
+    public static FinalPhase ofReads(Settings settings, Invocation read, UnaryOperator<Generator> makeStrict) {
+        Supplier<Generator> official = () -> Generator.deal(settings.concurrency(), List.of(read));
+        Supplier<Generator> strict = () -> makeStrict.apply(official.get());
+        UnaryOperator<List<Invocation>> ofScenario = _ -> List.of(Invocation.FINAL_READ);
+        Predicate<Op> beginsWith = _ -> false; // no special operation begins this phase
+        return new FinalPhase(official, strict, ofScenario, beginsWith);
     }
 }

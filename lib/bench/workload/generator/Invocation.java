@@ -2,21 +2,30 @@ package bench.workload.generator;
 
 import module java.base;
 
-/** An operation to invoke; the components are those of an operation in the history. */
+/**
+ * An operation that a client is to invoke. The components have the names that they have in a Jepsen history.
+ *
+ * @param f     the name of the operation, such as {@code read}
+ * @param value its argument, such as the element to add; null if it has none
+ * @param flags markers such as {@code final?}; mostly empty
+ */
 public record Invocation(String f, Object value, List<String> flags) {
 
-    public static final Invocation FINAL_READ = new Invocation("read", null, List.of("final?"));
+    private static final List<String> FINAL_FLAGS = List.of("final?");
+
+    /** A read of a whole set or counter, in the final phase of a run. */
+    public static final Invocation FINAL_READ = new Invocation("read", null, FINAL_FLAGS);
 
     public Invocation(String f, Object value) {
         this(f, value, List.of());
     }
 
-    public Invocation withValue(Object other) {
-        return new Invocation(f, other, flags);
+    public Invocation withValue(Object newValue) {
+        return new Invocation(f, newValue, flags);
     }
 
-    /** The same operation in the final phase. */
+    /** Returns a copy whose only flag says that it belongs to the final phase. */
     public Invocation asFinal() {
-        return new Invocation(f, value, FINAL_READ.flags);
+        return new Invocation(f, value, FINAL_FLAGS);
     }
 }

@@ -6,14 +6,19 @@ import bench.workload.larger.Operations;
 import bench.workload.larger.Ranges;
 
 /**
- * What a workload's clients ask in each kind of run. Begin with {@link #of}, and add the kinds that differ.
+ * The generators of a workload, one for each kind of run. Begin with {@link #of}, which uses the same generator for all
+ * kinds, and replace those that differ.
  *
- * @param official      Maelstrom's operations, until the time limit
- * @param brief         for a short run under stress, where clients must come to the point at once
- * @param chaos         for {@code --chaos}, where a lost write must not hide among those that time out
- * @param singleUseKeys operations on {@link SingleUseKeys}, if a later write can hide a lost one from the audit
- * @param ranges        the sizes up to which a search tests the nodes, with the operations of {@code larger}
- * @param renamer       gives an operation other keys and values, where those are only names, unlike a counter's deltas
+ * @param official      generates Maelstrom's own operations, until the time limit
+ * @param brief         generates those of a short run under stress, which has no time for a slow start
+ * @param chaos         generates those of {@code --chaos}, where a lost write must not hide among writes that time out
+ * @param singleUseKeys generates operations on {@link SingleUseKeys}. It is present if a later write could otherwise
+ *                      hide a lost one from the audit
+ * @param finalPhase    what clients do after the faults are healed; empty if they do nothing more
+ * @param ranges        the sizes up to which a search tests the nodes in larger runs, such as the number of keys
+ * @param larger        makes the operations of such a larger run
+ * @param renamer       gives an operation other keys and values, for the shrinker. That is only possible where they are
+ *                      mere names: a counter's deltas are not
  */
 public record Requests(
         Generator.Factory official,
@@ -25,19 +30,18 @@ public record Requests(
         BiFunction<Keys, RandomGenerator, Operations> larger,
         BiFunction<Renaming, Invocation, Invocation> renamer) {
 
-    public static Requests of(Generator.Factory official) {
+    /** Returns requests that all come from this generator, with no final phase, no ranges, and no renaming. */
+    public static Requests of(Generator.Factory generator) {
+        Optional<Generator.Factory> noSingleUseKeys = Optional.empty();
+        Optional<FinalPhase> noFinalPhase = Optional.empty();
+        BiFunction<Keys, RandomGenerator, Operations> larger = (_, random) -> asOperations(generator.create(random));
+        BiFunction<Renaming, Invocation, Invocation> noRenaming = (_, operation) -> operation;
         return new Requests(
-                official,
-                official,
-                official,
-                Optional.empty(),
-                Optional.empty(),
-                Ranges.NONE,
-                (_, random) -> alike(official.create(random)),
-                (_, operation) -> operation);
+                generator, generator, generator, noSingleUseKeys, noFinalPhase, Ranges.NONE, larger, noRenaming);
     }
 
-    private static Operations alike(Generator generator) {
+    /** Lets a larger run take both its reads and its writes from a generator, for which the time then stays 0. */
+    private static Operations asOperations(Generator generator) {
         return thread -> generator.next(thread, 0);
     }
 

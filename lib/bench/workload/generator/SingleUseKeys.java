@@ -4,36 +4,48 @@ import module java.base;
 import bench.history.Op;
 
 /**
- * Gives each key a few operations, and never uses it again. In other runs, a later write usually covers up a write that
- * was lost. Here the loss is still there for the audit.
+ * A generator that gives each key a few operations, and never uses the key again. In other runs, a later write usually
+ * covers up a write that was lost. Here the loss is still there when the bench reads all keys after the test.
+ *
+ * <p>The client threads form groups, and each group works on one key at a time. A group may be a single thread, or all
+ * threads of one node.
  */
 public class SingleUseKeys implements Generator {
 
-    private final int owners;
+    private final int groups;
     private final LongFunction<List<Invocation>> operationsOfKey;
-    private final Map<Integer, Queue<Invocation>> byOwner = new HashMap<>();
+
+    /** For each group, the operations that remain for its current key. */
+    private final Map<Integer, Queue<Invocation>> remainingByGroup = new HashMap<>();
+
     private long nextKey;
 
-    /** @param owners thread {@code t} works on the key of owner {@code t % owners} */
-    public SingleUseKeys(int owners, LongFunction<List<Invocation>> operationsOfKey) {
-        this.owners = owners;
+    /**
+     * @param groups          the number of groups. Thread {@code t} belongs to group {@code t % groups}
+     * @param operationsOfKey returns all operations for a new key, in order
+     */
+    public SingleUseKeys(int groups, LongFunction<List<Invocation>> operationsOfKey) {
+        this.groups = groups;
         this.operationsOfKey = operationsOfKey;
     }
 
     @Override
     public Invocation next(int thread, long nowNanos) {
-        Queue<Invocation> operations = byOwner.computeIfAbsent(thread % owners, _ -> new ArrayDeque<>());
-        if (operations.isEmpty()) {
-            operations.addAll(operationsOfKey.apply(nextKey++));
+        Queue<Invocation> remaining = remainingByGroup.computeIfAbsent(thread % groups, _ -> new ArrayDeque<>());
+        if (remaining.isEmpty()) {
+            remaining.addAll(operationsOfKey.apply(nextKey++));
         }
-        return operations.remove();
+        return remaining.remove();
     }
 
-    /** After an error, the rest of a key's operations may lack what they build on, such as a client's position. */
+    /**
+     * Abandons a group's key after an error. The remaining operations may depend on the failed one, as a poll depends
+     * on the assignment before it.
+     */
     @Override
     public void update(int thread, Op op) {
         if (op.error() != null) {
-            byOwner.remove(thread % owners);
+            remainingByGroup.remove(thread % groups);
         }
     }
 }

@@ -4,54 +4,70 @@ import module java.base;
 import bench.history.Op;
 
 /**
- * Final reads of a set, and then one more by the client that has got the fewest elements, unless all got as many.
- * Maelstrom calls an element lost only if the read that begins last misses it. So it is luck if a node that lacks one
- * passes: of five nodes, in four runs out of five.
+ * Generates the final reads of a set, and then one more read by the client that has got the fewest elements.
+ *
+ * <p>Maelstrom calls an element lost only if the read that begins last misses it. So if one of five nodes lacks an
+ * element, four runs out of five pass by chance. The extra read makes that node the last one. There is no extra read
+ * if all clients have got the same number of elements.
  */
 public final class StrictFinalReads implements Generator {
 
-    private final Generator reads;
+    private final Generator usualReads;
 
-    /** How many elements each thread has read. */
-    private final Map<Integer, Integer> counts = new TreeMap<>();
+    /** By thread, how many different elements its read has returned. */
+    private final Map<Integer, Integer> elementCounts = new TreeMap<>();
 
-    private Invocation read;
-    private int open;
-    private boolean hasAskedAgain;
+    /** The latest of the usual reads, which the extra read repeats. */
+    private Invocation lastRead;
 
-    public StrictFinalReads(Generator reads) {
-        this.reads = reads;
+    private int readsInFlight;
+    private boolean hasMadeExtraRead;
+
+    public StrictFinalReads(Generator usualReads) {
+        this.usualReads = usualReads;
     }
 
     @Override
     public Invocation next(int thread, long nowNanos) {
-        if (!reads.isDone()) {
-            Invocation next = reads.next(thread, nowNanos);
-            read = next != null ? next : read;
-            return next;
-        } else if (open > 0 || poorest().filter(poorest -> poorest == thread).isEmpty()) {
+        if (!usualReads.isDone()) {
+            Invocation read = usualReads.next(thread, nowNanos);
+            if (read != null) {
+                lastRead = read;
+            }
+            return read;
+        }
+
+        boolean isExtraReadDue = readsInFlight <= 0 && countsDiffer() && thread == threadWithFewestElements();
+        if (!isExtraReadDue) {
             return null;
         }
-        hasAskedAgain = true;
-        return read;
+        hasMadeExtraRead = true;
+        return lastRead;
     }
 
     @Override
     public void update(int thread, Op op) {
-        open += op.isInvoke() ? 1 : -1;
+        readsInFlight += op.isInvoke() ? 1 : -1;
         if (op.isOk()) {
-            counts.put(thread, new HashSet<>(op.elements()).size());
+            elementCounts.put(thread, new HashSet<>(op.elements()).size());
         }
     }
 
     @Override
     public boolean isDone() {
-        return hasAskedAgain || reads.isDone() && open == 0 && poorest().isEmpty();
+        if (hasMadeExtraRead) {
+            return true;
+        }
+        boolean haveUsualReadsEnded = usualReads.isDone() && readsInFlight == 0;
+        return haveUsualReadsEnded && !countsDiffer();
     }
 
-    private Optional<Integer> poorest() {
-        return Set.copyOf(counts.values()).size() < 2
-                ? Optional.empty()
-                : Optional.of(Collections.min(counts.keySet(), Comparator.comparing(counts::get)));
+    private boolean countsDiffer() {
+        return Set.copyOf(elementCounts.values()).size() > 1;
+    }
+
+    /** Returns the thread that has read the fewest elements; of several, the lowest. */
+    private int threadWithFewestElements() {
+        return Collections.min(elementCounts.keySet(), Comparator.comparing(elementCounts::get));
     }
 }

@@ -2,18 +2,21 @@ package bench.workload.larger;
 
 import module java.base;
 
-/** A size of a run on which a node's behaviour can depend. */
+/**
+ * A way in which one run can be larger than another. Some bugs show only beyond a certain size, such as the capacity of
+ * a buffer, so a search varies each of these.
+ */
 public enum Dimension {
-    /** Requests that one node has at the same time. */
+    /** The number of client requests that one node has at the same time. */
     OVERLAP,
-    /** Acknowledged writes to one key. A set and a counter are one key. */
+    /** The number of acknowledged writes to one key. A whole set or counter counts as one key. */
     KEY_WRITES,
-    /** Writes that one node acknowledges during one partition. */
+    /** The number of writes that one node acknowledges during one partition. */
     BACKLOG,
-    /** Keys that are written. */
+    /** The number of keys that are written. */
     KEYS,
-    /** Steps of one transaction. */
+    /** The number of micro-operations in one transaction. */
     TXN_LENGTH,
-    /** Milliseconds until a service such as lin-kv answers. */
+    /** The time until a service such as lin-kv answers, in milliseconds. */
     SERVICE_LATENCY
 }

@@ -6,9 +6,11 @@ import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
 
 /**
- * The operations on a set or a counter: clients add a number, or read what all numbers have come to.
+ * The operations on a set or a counter in a larger run. A write adds a number, and a read returns the whole set or the
+ * sum.
  *
- * @param add the name of the operation that adds
+ * @param add     the name of the operation that adds a number, such as {@code broadcast}
+ * @param numbers supplies the number for each write
  */
 public record NumberOperations(Settings settings, String add, LongSupplier numbers) implements Operations {
 

@@ -5,21 +5,30 @@ import bench.history.Op;
 import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
 
-/** A workload's operations in a larger run, whose {@link LargerRunGenerator} says who writes, and when. */
+/**
+ * Makes one workload's reads and writes for a larger run: a run that goes on until a given number of writes are
+ * acknowledged. {@link LargerRunGenerator} decides which client reads or writes, and when.
+ */
 public interface Operations {
 
-    /** An operation that changes something. The default is for a workload whose requests are all alike. */
+    /**
+     * Returns an operation that changes the nodes' state. The default returns a read, which suits a workload with only
+     * one kind of request, such as {@code echo}.
+     */
     default Invocation write() {
         return read(0);
     }
 
-    /** An operation that only looks. */
+    /** Returns the operation for a client thread whose turn it is to read. */
     Invocation read(int thread);
 
-    /** Called for each operation that ends. */
-    default void update(int thread, Op end) {}
+    /** Called each time that an operation ends. */
+    default void update(int thread, Op completion) {}
 
-    /** Reads everything once the nodes have recovered. Empty if there is nothing to read, or if an audit does it. */
+    /**
+     * Returns the generator that reads everything once the nodes have recovered. Empty if there is nothing to read, or
+     * if the bench's own audit reads it.
+     */
     default Optional<Generator> finalReads() {
         return Optional.empty();
     }

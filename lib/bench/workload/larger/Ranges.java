@@ -4,11 +4,12 @@ import module java.base;
 import bench.base.text.Nouns;
 
 /**
- * The sizes up to which a search tests the nodes of a workload, and what they are called.
+ * How large a search may make the runs of one workload, in each {@link Dimension}. It also has the workload's words for
+ * describing such sizes to the user, as in "logs of 1,100 messages".
  *
- * @param ends      the largest size in each dimension that the workload has
- * @param container what one key is, such as a log
- * @param item      what one write adds to it, such as a message
+ * @param ends      the largest size in each dimension; 0 for a dimension that the workload lacks
+ * @param container the noun for what one key holds, such as "log"
+ * @param item      the noun for what one write adds to it, such as "message"
  */
 public record Ranges(Sizes ends, String container, String item) {
 
@@ -18,36 +19,41 @@ public record Ranges(Sizes ends, String container, String item) {
     /** Beyond caches of 500 and 512 entries. */
     private static final int MAX_KEYS = 550;
 
-    /** Ten times the official length, and more steps than an int has bits. */
+    /** Ten times the official length, and more micro-operations than an int has bits. */
     private static final int MAX_TXN_LENGTH = 40;
 
-    /** One request at work, and several that wait for it. */
+    /** One request that is being handled, and several that wait for it. */
     private static final int MAX_OVERLAP = 4;
 
     /** Long enough for other requests to come in between, and too short for any timeout. */
     private static final int MAX_SERVICE_LATENCY_MILLIS = 5;
 
+    /** The small numbers that are spelled out. The number is the index. */
     private static final List<String> NUMERALS = List.of("no", "one", "two", "three", "four");
 
+    /** The ranges of a workload that has no larger runs. */
     public static final Ranges NONE = new Ranges(Sizes.NONE, "", "");
 
-    /** For nodes that store nothing for their clients. */
+    /** The ranges of a workload whose nodes store nothing for their clients. */
     public static final Ranges STATELESS =
             NONE.with(Dimension.OVERLAP, MAX_OVERLAP).with(Dimension.SERVICE_LATENCY, MAX_SERVICE_LATENCY_MILLIS);
 
+    /** Returns the basic ranges of a workload that stores data: {@link #STATELESS}, plus many writes to one key. */
     public static Ranges of(String container, String item) {
         return new Ranges(STATELESS.ends, container, item).with(Dimension.KEY_WRITES, MAX_WRITES);
     }
 
-    /** For nodes that go on taking writes while they are isolated. */
+    /** Adds many writes during one partition, for nodes that go on accepting writes while they are isolated. */
     public Ranges withBacklog() {
         return with(Dimension.BACKLOG, MAX_WRITES);
     }
 
+    /** Adds many keys. */
     public Ranges withKeys() {
         return with(Dimension.KEYS, MAX_KEYS);
     }
 
+    /** Adds many keys and long transactions. */
     public Ranges withTransactions() {
         return withKeys().with(Dimension.TXN_LENGTH, MAX_TXN_LENGTH);
     }
@@ -56,25 +62,32 @@ public record Ranges(Sizes ends, String container, String item) {
         return with(dimension, 0);
     }
 
-    private Ranges with(Dimension dimension, int end) {
-        return new Ranges(ends.with(dimension, end), container, item);
+    private Ranges with(Dimension dimension, int maxSize) {
+        return new Ranges(ends.with(dimension, maxSize), container, item);
     }
 
-    /** The sizes of many runs, such as "4 requests at once on a node, logs of 1,100 messages". */
+    /** Describes the sizes of many runs, as in "4 requests at once on a node, logs of 1,100 messages". */
     public String describeRuns(Sizes sizes) {
         return sizes.dimensions()
                 .filter(ends::has)
-                .map(each -> ofRuns(each, sizes.get(each)))
+                .map(dimension -> phraseForManyRuns(dimension, sizes.get(dimension)))
                 .collect(Collectors.joining(", "));
     }
 
-    /** The sizes of one run, such as "two clients on one node and a log of 21 messages". Empty if it has none. */
+    /**
+     * Describes the sizes of one run, as in "two clients on one node and a log of 21 messages". Empty if there is no
+     * size in any of this workload's dimensions.
+     */
     public Optional<String> describeRun(Sizes sizes) {
-        List<String> parts = sizes.dimensions().filter(ends::has).map(each -> ofRun(each, sizes.get(each))).toList();
-        return parts.isEmpty() ? Optional.empty() : Optional.of(Nouns.list(parts));
+        List<String> phrases =
+                sizes.dimensions()
+                        .filter(ends::has)
+                        .map(dimension -> phraseForOneRun(dimension, sizes.get(dimension)))
+                        .toList();
+        return phrases.isEmpty() ? Optional.empty() : Optional.of(Nouns.list(phrases));
     }
 
-    private String ofRuns(Dimension dimension, int size) {
+    private String phraseForManyRuns(Dimension dimension, int size) {
         return switch (dimension) {
             case OVERLAP -> Nouns.count(size, "request") + " at once on a node";
             case KEY_WRITES -> container + "s of " + Nouns.count(size, item);
@@ -85,12 +98,16 @@ public record Ranges(Sizes ends, String container, String item) {
         };
     }
 
-    private String ofRun(Dimension dimension, int size) {
+    private String phraseForOneRun(Dimension dimension, int size) {
         return switch (dimension) {
-            case OVERLAP -> (size < NUMERALS.size() ? NUMERALS.get(size) : size) + " clients on one node";
+            case OVERLAP -> spellOut(size) + " clients on one node";
             case KEY_WRITES -> "a " + container + " of " + Nouns.count(size, item);
             case TXN_LENGTH -> "a transaction of " + Nouns.count(size, "micro-operation");
-            case BACKLOG, KEYS, SERVICE_LATENCY -> ofRuns(dimension, size);
+            case BACKLOG, KEYS, SERVICE_LATENCY -> phraseForManyRuns(dimension, size);
         };
+    }
+
+    private static String spellOut(int number) {
+        return number < NUMERALS.size() ? NUMERALS.get(number) : Integer.toString(number);
     }
 }

@@ -8,20 +8,27 @@ import bench.workload.Settings;
 import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
 
-/** The operations of {@code lin-kv}. No value is written twice to a key, so a stale or lost one shows. */
+/**
+ * The operations of the workload {@code lin-kv} in a larger run: reads, writes and compare-and-sets of registers. No
+ * value is written twice to a key, so a stale read or a lost write shows.
+ */
 public final class RegisterOperations implements Operations {
 
-    /** Each change with an unknown outcome multiplies the checker's work, so a key gets no writes after this many. */
-    private static final int MAX_UNKNOWN = 4;
+    /** Each write with an unknown outcome multiplies the checker's work, so a key is replaced after this many. */
+    private static final int MAX_UNKNOWN_OUTCOMES = 4;
 
-    private static final double CAS_SHARE = 0.25;
+    /** The share of writes that are a compare-and-set. Such a write can fail, and then does not advance the run. */
+    private static final double CAS_PROBABILITY = 0.25;
 
     private final Settings settings;
     private final Keys keys;
     private final RandomGenerator random;
-    private final SortedSet<Long> written = new TreeSet<>();
-    private final Map<Object, Integer> unknown = new HashMap<>();
-    private final Map<Object, Object> acknowledged = new HashMap<>();
+
+    /** The keys that any operation has tried to write. */
+    private final SortedSet<Long> writtenKeys = new TreeSet<>();
+
+    private final Map<Object, Integer> unknownOutcomesByKey = new HashMap<>();
+    private final Map<Object, Object> lastAcknowledgedValueByKey = new HashMap<>();
 
     public RegisterOperations(Settings settings, Keys keys, RandomGenerator random) {
         this.settings = settings;
@@ -32,39 +39,52 @@ public final class RegisterOperations implements Operations {
     @Override
     public Invocation write() {
         KeyAccess write = keys.write();
-        long key = checkable((Long) write.key());
-        written.add(key);
-        return acknowledged.containsKey(key) && random.nextDouble() < CAS_SHARE
-                ? new Invocation("cas", List.of(key, List.of(acknowledged.get(key), write.value())))
-                : new Invocation("write", List.of(key, write.value()));
+        long key = keyOrReplacement((Long) write.key());
+        writtenKeys.add(key);
+
+        boolean isCas = lastAcknowledgedValueByKey.containsKey(key) && random.nextDouble() < CAS_PROBABILITY;
+        if (isCas) {
+            Object from = lastAcknowledgedValueByKey.get(key);
+            return new Invocation("cas", List.of(key, List.of(from, write.value())));
+        }
+        return new Invocation("write", List.of(key, write.value()));
     }
 
     @Override
     public Invocation read(int thread) {
-        return readOf(checkable(keys.used()));
+        return readOf(keyOrReplacement(keys.drawUsedKey()));
     }
 
-    /** This key, or the one that has taken its place. */
-    private long checkable(long key) {
-        return unknown.getOrDefault(key, 0) < MAX_UNKNOWN ? key : checkable(key + keys.count());
+    /**
+     * Returns this key, or its replacement if it has had too many unknown outcomes. In a run with 10 keys, key 3 is
+     * replaced by 13, then by 23, and so on.
+     */
+    private long keyOrReplacement(long original) {
+        long key = original;
+        while (unknownOutcomesByKey.getOrDefault(key, 0) >= MAX_UNKNOWN_OUTCOMES) {
+            key += keys.count();
+        }
+        return key;
     }
 
     private static Invocation readOf(long key) {
-        return new Invocation("read", Arrays.asList(key, null));
+        return new Invocation("read", Arrays.asList(key, null)); // the reply fills in the value
     }
 
     @Override
-    public void update(int thread, Op end) {
-        RegisterCall call = RegisterCall.of(end);
-        if (end.isInfo()) {
-            unknown.merge(call.key(), 1, Integer::sum);
-        } else if (end.isOk() && !call.isRead()) {
-            acknowledged.put(call.key(), call.left());
+    public void update(int thread, Op completion) {
+        RegisterCall call = RegisterCall.of(completion);
+        if (completion.isInfo()) {
+            unknownOutcomesByKey.merge(call.key(), 1, Integer::sum);
+        } else if (completion.isOk() && !call.isRead()) {
+            Object writtenValue = call.left();
+            lastAcknowledgedValueByKey.put(call.key(), writtenValue);
         }
     }
 
     @Override
     public Optional<Generator> finalReads() {
-        return Optional.of(Generator.finalReads(settings, written.stream().map(RegisterOperations::readOf).toList()));
+        List<Invocation> reads = writtenKeys.stream().map(RegisterOperations::readOf).toList();
+        return Optional.of(Generator.finalReads(settings, reads));
     }
 }

@@ -9,57 +9,79 @@ import bench.history.Op;
 import bench.history.Partition;
 import bench.workload.Settings;
 
-/** Measures the sizes that a history shows, which are all but the latency of services. */
+/**
+ * Measures how large a finished run was, in each {@link Dimension} except the latency of services, which a history does
+ * not show.
+ */
 public final class SizeMeter {
 
-    private final KeyAccess.Reader requested;
+    private final History history;
+    private final KeyAccess.Reader accessReader;
     private final Settings settings;
-    private final Map<Dimension, Integer> largest = new EnumMap<>(Dimension.class);
-    private final Map<String, Integer> openRequests = new HashMap<>();
-    private final Map<Object, Integer> keyWrites = new HashMap<>();
 
-    /** By node, its writes since the partition began. */
-    private final Map<String, Integer> backlogs = new HashMap<>();
+    private final Map<Dimension, Integer> largestSizes = new EnumMap<>(Dimension.class);
+    private final Map<String, Integer> requestsInFlightByNode = new HashMap<>();
+    private final Map<Object, Integer> writesByKey = new HashMap<>();
+
+    /** By node, the writes that it has acknowledged since the current partition began. */
+    private final Map<String, Integer> partitionWritesByNode = new HashMap<>();
 
     private boolean isPartitioned;
 
-    private SizeMeter(KeyAccess.Reader requested, Settings settings) {
-        this.requested = requested;
+    private SizeMeter(History history, KeyAccess.Reader accessReader, Settings settings) {
+        this.history = history;
+        this.accessReader = accessReader;
         this.settings = settings;
     }
 
-    public static Sizes measure(History history, KeyAccess.Reader reader, Settings settings) {
-        SizeMeter meter = new SizeMeter(end -> reader.of(history.invocationOf(end)), settings);
-        history.ops().forEach(meter::read);
-        return new Sizes(Map.copyOf(meter.largest));
+    /**
+     * Returns the largest size that the history reaches in each dimension.
+     *
+     * @param accessReader finds the keys that an operation reads and writes
+     */
+    public static Sizes measure(History history, KeyAccess.Reader accessReader, Settings settings) {
+        SizeMeter meter = new SizeMeter(history, accessReader, settings);
+        history.ops().forEach(meter::count);
+        return new Sizes(Map.copyOf(meter.largestSizes));
     }
 
-    private void read(Op op) {
-        if (op.fault().orElse(null) instanceof Event.Fault fault && fault.type() == FaultType.PARTITION) {
-            isPartitioned = fault.begins() && !Partition.of(op.value()).isEmpty();
-            backlogs.clear();
-        } else if (op.isClient() && !op.f().equals("crash")) { // a client crashes without a request
-            String node = settings.nodeOf(op.process());
-            note(Dimension.OVERLAP, openRequests.merge(node, op.isInvoke() ? 1 : -1, Integer::sum));
-            if (!op.isInvoke()) {
-                readEnd(node, op);
-            }
+    private void count(Op op) {
+        Optional<Event.Fault> fault = op.fault();
+        if (fault.isPresent() && fault.get().type() == FaultType.PARTITION) {
+            isPartitioned = fault.get().begins() && !Partition.of(op.value()).isEmpty();
+            partitionWritesByNode.clear();
+        } else if (op.isClient() && !op.f().equals("crash")) { // a client crashes without sending a request
+            countRequest(op);
         }
     }
 
-    private void readEnd(String node, Op end) {
-        List<KeyAccess> accesses = requested.of(end);
-        note(Dimension.TXN_LENGTH, accesses.size());
+    private void countRequest(Op op) {
+        String node = settings.nodeOf(op.process());
+        int requestsInFlight = requestsInFlightByNode.merge(node, op.isInvoke() ? 1 : -1, Integer::sum);
+        noteSize(Dimension.OVERLAP, requestsInFlight);
+        if (op.isInvoke()) {
+            return;
+        }
+
+        List<KeyAccess> accesses = accessReader.of(history.invocationOf(op));
+        noteSize(Dimension.TXN_LENGTH, accesses.size());
         for (KeyAccess access : accesses) {
-            if (end.isOk() && access.isWrite()) {
-                note(Dimension.KEY_WRITES, keyWrites.merge(access.key(), 1, Integer::sum));
-                note(Dimension.KEYS, keyWrites.size());
-                note(Dimension.BACKLOG, isPartitioned ? backlogs.merge(node, 1, Integer::sum) : 0);
+            if (op.isOk() && access.isWrite()) {
+                countAcknowledgedWrite(node, access.key());
             }
         }
     }
 
-    private void note(Dimension dimension, int size) {
-        largest.merge(dimension, size, Math::max);
+    private void countAcknowledgedWrite(String node, Object key) {
+        int writesToKey = writesByKey.merge(key, 1, Integer::sum);
+        noteSize(Dimension.KEY_WRITES, writesToKey);
+        noteSize(Dimension.KEYS, writesByKey.size());
+
+        int writesDuringPartition = isPartitioned ? partitionWritesByNode.merge(node, 1, Integer::sum) : 0;
+        noteSize(Dimension.BACKLOG, writesDuringPartition);
+    }
+
+    private void noteSize(Dimension dimension, int size) {
+        largestSizes.merge(dimension, size, Math::max);
     }
 }

@@ -2,15 +2,19 @@ package bench.workload.larger;
 
 import module java.base;
 
-/** A number for some dimensions: how large a run may be, or how large it was. */
+/**
+ * How large a run was, or may be, in each {@link Dimension}: for example, 3 requests at once and 500 keys.
+ *
+ * @param values the size in each dimension. A missing entry means the same as 0: the dimension does not apply
+ */
 public record Sizes(Map<Dimension, Integer> values) {
 
     public static final Sizes NONE = new Sizes(Map.of());
 
-    /** Any run has this many writes, keys, and steps of a transaction. */
-    private static final int FEW = 4;
+    /** Any run has this many writes, keys, and micro-operations in a transaction, so they explain no failure. */
+    private static final int ORDINARY_COUNT = 4;
 
-    /** 0 for a dimension that it does not have. */
+    /** Returns the size in this dimension, or 0 if there is none. */
     public int get(Dimension dimension) {
         return values.getOrDefault(dimension, 0);
     }
@@ -19,7 +23,7 @@ public record Sizes(Map<Dimension, Integer> values) {
         return get(dimension) > 0;
     }
 
-    /** Those that it has, in the order of their declaration. */
+    /** Returns the dimensions that have a size, in the order of their declaration. */
     public Stream<Dimension> dimensions() {
         return Stream.of(Dimension.values()).filter(this::has);
     }
@@ -30,23 +34,28 @@ public record Sizes(Map<Dimension, Integer> values) {
         return new Sizes(Map.copyOf(changed));
     }
 
+    /** Returns the sizes in those dimensions that pass the filter. */
     public Sizes only(Predicate<Dimension> isKept) {
-        return new Sizes(dimensions().filter(isKept).collect(Collectors.toUnmodifiableMap(each -> each, this::get)));
+        return new Sizes(
+                dimensions().filter(isKept).collect(Collectors.toUnmodifiableMap(Function.identity(), this::get)));
     }
 
-    /** Those that a failure may depend on. A backlog stands for the writes that it consists of. */
+    /** Returns the sizes that are large enough for a failure to depend on them, and so are worth reporting. */
     public Sizes notable() {
-        return only(dimension ->
-                get(dimension)
-                        > switch (dimension) {
-                            case OVERLAP -> 1;
-                            case KEY_WRITES -> Math.max(FEW, get(Dimension.BACKLOG));
-                            case BACKLOG, KEYS, TXN_LENGTH -> FEW;
-                            case SERVICE_LATENCY -> 0;
-                        });
+        return only(dimension -> get(dimension) > largestOrdinarySize(dimension));
     }
 
-    /** The larger size in each dimension. */
+    private int largestOrdinarySize(Dimension dimension) {
+        return switch (dimension) {
+            case OVERLAP -> 1;
+            // A backlog consists of writes, so they need no mention of their own unless there are more.
+            case KEY_WRITES -> Math.max(ORDINARY_COUNT, get(Dimension.BACKLOG));
+            case BACKLOG, KEYS, TXN_LENGTH -> ORDINARY_COUNT;
+            case SERVICE_LATENCY -> 0;
+        };
+    }
+
+    /** Returns the larger of the two sizes in each dimension. */
     public Sizes max(Sizes other) {
         Map<Dimension, Integer> larger = new HashMap<>(values);
         other.values.forEach((dimension, size) -> larger.merge(dimension, size, Math::max));

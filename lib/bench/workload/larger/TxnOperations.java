@@ -9,59 +9,60 @@ import bench.workload.generator.Generator;
 import bench.workload.generator.Invocation;
 
 /**
- * Transactions, of which half have the largest length. Each has its own share of writes.
+ * The transactions of a larger run. Each is a list of micro-operations such as {@code [:r 1 nil]} or {@code [:w 1 7]}.
  *
- * @param ofLists whether they append to lists, in place of writing to registers
+ * @param ofLists true if transactions append to lists, and false if they write to registers
  */
 public record TxnOperations(Settings settings, Keys keys, RandomGenerator random, boolean ofLists)
         implements Operations {
 
+    /** Returns a transaction with at least one write. Each draws its own share of reads, from none to nearly all. */
     @Override
     public Invocation write() {
-        int length = length();
-        int certainWrite = random.nextInt(length);
-        double readShare = random.nextDouble();
-        List<List<Object>> steps = new ArrayList<>();
+        int length = drawLength();
+        int guaranteedWriteIndex = random.nextInt(length);
+        double readProbability = random.nextDouble();
+
+        List<List<Object>> microOperations = new ArrayList<>();
         for (int i = 0; i < length; i++) {
-            steps.add(i != certainWrite && random.nextDouble() < readShare ? readStep(keys.used()) : writeStep());
+            boolean isRead = i != guaranteedWriteIndex && random.nextDouble() < readProbability;
+            microOperations.add(isRead ? microRead(keys.drawUsedKey()) : microWrite(keys.write()));
         }
-        return new Invocation("txn", steps);
+        return new Invocation("txn", microOperations);
     }
 
     @Override
     public Invocation read(int thread) {
-        return readOf(Stream.generate(keys::used).limit(length()).toList());
+        int length = drawLength();
+        return readOnlyTransaction(Stream.generate(keys::drawUsedKey).limit(length).toList());
     }
 
-    private int length() {
-        return random.nextBoolean() ? settings.maxTxnLength() : LogScale.draw(random, 1, settings.maxTxnLength());
+    /** Returns the largest length for half of the transactions, and a length on a logarithmic scale for the others. */
+    private int drawLength() {
+        boolean isLongest = random.nextBoolean();
+        return isLongest ? settings.maxTxnLength() : LogScale.draw(random, 1, settings.maxTxnLength());
     }
 
-    private List<Object> writeStep() {
-        KeyAccess write = keys.write();
+    private List<Object> microWrite(KeyAccess write) {
         return new Mop(Keyword.of(ofLists ? "append" : "w"), write.key(), write.value()).toList();
     }
 
-    private static List<Object> readStep(long key) {
-        return new Mop(Keyword.of("r"), key, null).toList();
+    private static List<Object> microRead(long key) {
+        return new Mop(Keyword.of("r"), key, null).toList(); // the reply fills in the value
     }
 
-    private static Invocation readOf(List<Long> some) {
-        return new Invocation("txn", some.stream().map(TxnOperations::readStep).toList());
+    private static Invocation readOnlyTransaction(List<Long> readKeys) {
+        return new Invocation("txn", readKeys.stream().map(TxnOperations::microRead).toList());
     }
 
-    /** Registers have an audit instead. */
+    /** Reads all lists, in transactions of the largest length. Registers are read by the bench's audit instead. */
     @Override
     public Optional<Generator> finalReads() {
-        return !ofLists
-                ? Optional.empty()
-                : Optional.of(
-                        Generator.finalReads(
-                                settings,
-                                keys.allUsed()
-                                        .boxed()
-                                        .gather(Gatherers.windowFixed(settings.maxTxnLength()))
-                                        .map(TxnOperations::readOf)
-                                        .toList()));
+        if (!ofLists) {
+            return Optional.empty();
+        }
+        Stream<List<Long>> batches = keys.allUsed().boxed().gather(Gatherers.windowFixed(settings.maxTxnLength()));
+        List<Invocation> reads = batches.map(TxnOperations::readOnlyTransaction).toList();
+        return Optional.of(Generator.finalReads(settings, reads));
     }
 }
