@@ -1,7 +1,5 @@
 package bench.scenario;
 
-import static bench.base.UsageException.require;
-
 import module java.base;
 import bench.base.UsageException;
 import bench.base.shell.Arguments;
@@ -10,51 +8,69 @@ import bench.base.text.Misspelling;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 
-/** Reads the arguments that follow {@code maelstrom test}. It is the inverse of {@link CommandWriter}. */
+/**
+ * Parses the arguments that follow {@code maelstrom test} into the options of a test. It is the inverse of
+ * {@link CommandWriter}. Arguments after {@code --} are for the nodes, and are ignored here.
+ */
 public final class CommandReader {
+
+    /** Splits an option from a value in the same argument: at the "=" of {@code --rate=5}, or inside {@code -wecho}. */
+    private static final Pattern NAME_VALUE_BOUNDARY = Pattern.compile("=|(?<=^-w)(?=.)");
 
     private CommandReader() {}
 
-    /** The test that the arguments before {@code --} define. Refuses anything there that is no {@link TestOption}. */
+    /**
+     * Returns the validated options that these arguments define.
+     *
+     * @throws UsageException if an argument is no {@link TestOption}, or a value is missing or invalid
+     */
     public static TestOptions parse(List<String> arguments) {
-        return read(
-                        Passwords.mask(arguments),
-                        other -> {
-                            List<String> names =
-                                    TestOption.all().stream().flatMap(option -> option.names().stream()).toList();
-                            throw new UsageException(
-                                    "Unknown option: '"
-                                            + other
-                                            + "'"
-                                            + Misspelling.nearest(other, names)
-                                                    .map("; did you mean %s?"::formatted)
-                                                    .orElse(""));
-                        })
-                .validated();
+        return read(Passwords.mask(arguments), CommandReader::refuseUnknown).validated();
     }
 
-    /** The options in a command that may have others too, such as {@code --bin}. They are not validated. */
+    /** Returns the test options in a command, without validating them. Skips other arguments, such as {@code --bin}. */
     public static TestOptions optionsIn(List<String> command) {
         return read(command, _ -> {});
     }
 
-    private static TestOptions read(List<String> arguments, Consumer<String> others) {
-        Map<String, List<String>> texts = new HashMap<>();
-        Deque<String> rest = new ArrayDeque<>(new Arguments(SeedText.expand(arguments)).options());
-        while (!rest.isEmpty()) {
-            String argument = rest.remove();
-            String[] parts = argument.split("=|(?<=^-w)(?=.)", 2); // --rate=5, or -wecho
-            TestOption<?> option = TestOption.named(parts[0]).orElse(null);
+    private static void refuseUnknown(String argument) {
+        List<String> knownNames = TestOption.all().stream().flatMap(option -> option.names().stream()).toList();
+        String suggestion = Misspelling.nearest(argument, knownNames).map("; did you mean %s?"::formatted).orElse("");
+        throw new UsageException("Unknown option: '" + argument + "'" + suggestion);
+    }
+
+    /** @param onUnknown is called with each argument that is neither a test option nor the value of one */
+    private static TestOptions read(List<String> arguments, Consumer<String> onUnknown) {
+        Map<String, List<String>> valuesByFlag = new HashMap<>();
+        Deque<String> remaining = new ArrayDeque<>(new Arguments(SeedText.expand(arguments)).options());
+        while (!remaining.isEmpty()) {
+            String argument = remaining.remove();
+            String[] nameAndValue = NAME_VALUE_BOUNDARY.split(argument, 2);
+            TestOption<?> option = TestOption.named(nameAndValue[0]).orElse(null);
             if (option == null) {
-                others.accept(argument);
+                onUnknown.accept(argument);
                 continue;
             }
-            String text = parts.length > 1 ? parts[1] : option.isSwitch() ? "true" : rest.poll();
-            require(
-                    text != null && TestOption.named(text).isEmpty(),
-                    "Missing required parameter for option '" + option.flag + "' (" + option.label + ")");
-            texts.computeIfAbsent(option.flag, _ -> new ArrayList<>()).add(text);
+
+            String value;
+            if (nameAndValue.length > 1) {
+                value = nameAndValue[1];
+            } else if (option.isSwitch()) {
+                value = "true";
+            } else {
+                value = remaining.poll();
+            }
+            requireValue(option, value);
+            valuesByFlag.computeIfAbsent(option.flag, _ -> new ArrayList<>()).add(value);
         }
-        return TestOptions.parse(texts);
+        return TestOptions.parse(valuesByFlag);
+    }
+
+    /** Refuses an option at the end of the arguments, where its value is null, or one that another option follows. */
+    private static void requireValue(TestOption<?> option, String value) {
+        if (value == null || TestOption.named(value).isPresent()) {
+            throw new UsageException(
+                    "Missing required parameter for option '" + option.flag + "' (" + option.label + ")");
+        }
     }
 }

@@ -5,13 +5,16 @@ import bench.base.shell.Arguments;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 
-/** Writes the command line of a test, without what Maelstrom assumes anyway. */
+/**
+ * Turns the options of a test into its command line, such as {@code test -w echo --node-count 3 …}. Most options are
+ * left out if they have their default values. It is the inverse of {@link CommandReader}.
+ */
 public final class CommandWriter {
 
     // The names of remembered failures are hashes of commands, so the order in these lists must not change.
 
-    /** The options that generate operations and faults. A plan replaces them. */
-    private static final List<TestOption<?>> GENERATING =
+    /** The options that control random operations and faults. A scenario lists its own, and so has none of these. */
+    private static final List<TestOption<?>> GENERATOR_OPTIONS =
             List.of(
                     TestOption.TIME_LIMIT,
                     TestOption.RATE,
@@ -24,8 +27,8 @@ public final class CommandWriter {
                     TestOption.HOT_NODE,
                     TestOption.AIM);
 
-    /** The options that also apply to a plan. */
-    private static final List<TestOption<?>> GENERAL =
+    /** The options that apply to every run, including a scenario. */
+    private static final List<TestOption<?>> COMMON_OPTIONS =
             List.of(
                     TestOption.STRESS,
                     TestOption.STALL_AT,
@@ -54,70 +57,97 @@ public final class CommandWriter {
     private CommandWriter() {}
 
     /**
-     * The arguments after {@code maelstrom}.
+     * Returns the arguments that follow {@code maelstrom}.
      *
-     * @param hasSeed false for the other engines, which cannot repeat a run
-     * @param more    further options
-     * @param args    those of the nodes
+     * @param hasSeed      whether to write the seed and the simulator's version. Only the simulator can repeat a run
+     * @param extraOptions further options to append, such as {@code --bin}
+     * @param nodeArgs     the arguments of the nodes, which follow {@code --}
      */
-    public static List<String> write(TestOptions options, boolean hasSeed, List<String> more, List<String> args) {
+    public static List<String> write(
+            TestOptions options, boolean hasSeed, List<String> extraOptions, List<String> nodeArgs) {
         TestOptions written = hasSeed ? options : options.reset(TestOption.SEED, TestOption.SIM_VERSION);
-        return new Arguments(write(written)).with(more).withArgs(args).all();
+        return new Arguments(toArguments(written)).with(extraOptions).withArgs(nodeArgs).all();
     }
 
-    /** The command of a test's identity in every order of {@code --without}, sorted first. Releases wrote any. */
-    public static Stream<List<String>> spellings(TestOptions options, List<String> args) {
-        return permutations(options.without().stream().sorted().toList())
-                .map(order -> respell(write(options.identity()), TestOption.WITHOUT, order))
-                .map(command -> new Arguments(command).withArgs(args).all());
+    /**
+     * Returns each way in which any release may have written the command of a test's {@link TestOptions#identity}, so
+     * that a failure which that release has remembered can be found. They differ in the order of the names after
+     * {@code --without}. The first has them sorted.
+     */
+    public static Stream<List<String>> spellings(TestOptions options, List<String> nodeArgs) {
+        List<String> excludedNames = options.without().stream().sorted().toList();
+        return permutations(excludedNames)
+                .map(names -> replaceValue(toArguments(options.identity()), TestOption.WITHOUT, names))
+                .map(command -> new Arguments(command).withArgs(nodeArgs).all());
     }
 
+    /** Returns the names in every order, joined by commas: for a and b, first "a,b" and then "b,a". */
     private static Stream<String> permutations(List<String> names) {
-        return names.size() < 2
-                ? Stream.of(String.join(",", names))
-                : names.stream()
-                        .flatMap(first ->
-                                permutations(names.stream().filter(name -> !name.equals(first)).toList())
-                                        .map(rest -> first + "," + rest));
+        if (names.size() < 2) {
+            return Stream.of(String.join(",", names));
+        }
+        return names.stream().flatMap(first -> permutationsStartingWith(first, names));
     }
 
-    /** The arguments for upstream Maelstrom, which has no limits or seeds, and splits names of models at blanks. */
+    private static Stream<String> permutationsStartingWith(String first, List<String> names) {
+        List<String> others = names.stream().filter(name -> !name.equals(first)).toList();
+        return permutations(others).map(rest -> first + "," + rest);
+    }
+
+    /**
+     * Returns the arguments for upstream Maelstrom. It has no seeds, and no limits on messages or latency. It also
+     * splits the names of consistency models at spaces, so their commas need spaces around them.
+     */
     public static List<String> forMaelstrom(TestOptions options) {
-        return respell(
-                write(options.identity().withoutLimits()),
-                TestOption.CONSISTENCY_MODELS,
-                String.join(" , ", options.get(TestOption.CONSISTENCY_MODELS)));
+        List<String> command = toArguments(options.identity().withoutLimits());
+        String models = String.join(" , ", options.get(TestOption.CONSISTENCY_MODELS));
+        return replaceValue(command, TestOption.CONSISTENCY_MODELS, models);
     }
 
-    private static List<String> respell(List<String> command, TestOption<?> option, String text) {
-        int at = command.indexOf(option.flag);
-        if (at >= 0) {
-            command.set(at + 1, text);
+    /** Replaces the value of an option in place, if the command has that option, and returns the command. */
+    private static List<String> replaceValue(List<String> command, TestOption<?> option, String value) {
+        int flagIndex = command.indexOf(option.flag);
+        if (flagIndex >= 0) {
+            command.set(flagIndex + 1, value);
         }
         return command;
     }
 
-    private static List<String> write(TestOptions options) {
+    private static List<String> toArguments(TestOptions options) {
         List<String> command = new ArrayList<>(List.of("test", "-w", options.workload()));
-        List<String> nodes = options.get(TestOption.NODES);
-        if (!options.hasPlan() && options.equals(options.with(TestOption.NODE_COUNT, nodes.size()))) {
-            command.addAll(List.of("--node-count", Integer.toString(nodes.size())));
-        } else {
-            command.addAll(List.of("--nodes", String.join(",", nodes)));
-        }
+        command.addAll(nodesOption(options));
         if (!options.hasPlan()) {
-            TestOptions identity = options.identity();
-            GENERATING.forEach(option -> add(command, identity, option));
+            addOptions(command, options.identity(), GENERATOR_OPTIONS);
         }
-        TestOptions general = options.with(TestOption.POWER_LOSS, options.losesPower()); // or it would be refused
-        GENERAL.forEach(option -> add(command, general, option));
+
+        // Leaves out --power-loss if this run kills no node, because the command line would refuse it then.
+        TestOptions accepted = options.with(TestOption.POWER_LOSS, options.losesPower());
+        addOptions(command, accepted, COMMON_OPTIONS);
         return command;
     }
 
-    private static void add(List<String> command, TestOptions options, TestOption<?> option) {
-        if (options.has(option) || option == TestOption.TIME_LIMIT || option == TestOption.RATE) {
-            for (String text : options.texts(option)) {
-                command.addAll(option.isSwitch() ? List.of(option.flag) : List.of(option.flag, text));
+    /** Returns {@code --node-count} if the nodes are n0, n1 and so on. A scenario always lists them by name. */
+    private static List<String> nodesOption(TestOptions options) {
+        List<String> nodes = options.get(TestOption.NODES);
+        boolean isCountEnough = !options.hasPlan() && options.equals(options.with(TestOption.NODE_COUNT, nodes.size()));
+        if (isCountEnough) {
+            return List.of("--node-count", Integer.toString(nodes.size()));
+        }
+        return List.of("--nodes", String.join(",", nodes));
+    }
+
+    /** Appends those of the candidates that differ from their defaults. The time limit and rate are always written. */
+    private static void addOptions(List<String> command, TestOptions options, List<TestOption<?>> candidates) {
+        for (TestOption<?> option : candidates) {
+            boolean isAlwaysWritten = option == TestOption.TIME_LIMIT || option == TestOption.RATE;
+            if (!isAlwaysWritten && !options.has(option)) {
+                continue;
+            }
+            for (String value : options.texts(option)) {
+                command.add(option.flag);
+                if (!option.isSwitch()) {
+                    command.add(value);
+                }
             }
         }
     }

@@ -12,101 +12,138 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A request in a scenario that no workload has, with the answer to expect, if it matters:
- * {@code {"type":"read"} -> {"type":"read_ok","value":[1,2]} in any order}. {@code -> same} expects whatever the
- * others get.
+ * Reads and writes a request that a scenario gives as JSON, together with the replies that it expects, if any:
+ *
+ * <pre>{@code
+ * {"type":"add","element":1}
+ * {"type":"lock"} -> {"type":"lock_ok"} or {"type":"error","code":30}
+ * {"type":"read"} -> {"type":"read_ok","value":[1,2]} in any order
+ * {"type":"read"} -> same :final?
+ * }</pre>
+ *
+ * <p>{@code same} means that all steps with this request must get the same reply. An instance of this class is a parser
+ * for one such text.
  */
 final class RequestStep {
 
+    /** Reads one JSON value, and leaves the text after it alone. */
     private static final JsonMapper JSON =
             JsonMapper.builder().disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
+    // People type these lines, so the patterns allow variants, such as "=>" and "the same answer everywhere".
     private static final Pattern ARROW = Pattern.compile("\\s*[-=]+>\\s*");
     private static final Pattern SAME = Pattern.compile("(?i)\\s*(?:the )?same(?: answer)?(?: everywhere)?\\b\\s*");
     private static final Pattern OR = Pattern.compile("(?i)\\s*\\bor\\s+");
     private static final Pattern IN_ANY_ORDER = Pattern.compile("(?i)\\s*\\bin any order\\s*");
-    private static final Pattern FINAL = Pattern.compile("\\s*:?final\\?\\s*");
+    private static final Pattern FINAL_FLAG = Pattern.compile("\\s*:?final\\?\\s*");
 
     private final String text;
-    private int at;
+
+    /** The index of the first character that has not been parsed yet. */
+    private int position;
 
     private RequestStep(String text) {
         this.text = text;
     }
 
-    /** Throws an {@link IllegalArgumentException} if this is not such a step. */
+    /**
+     * Parses a request with its expected replies and its flag.
+     *
+     * @throws IllegalArgumentException if the text is malformed, with a message for the user
+     */
     static Invocation read(String text) {
-        return new RequestStep(text).step();
+        return new RequestStep(text).parse();
     }
 
+    /** Returns the text for the value of an invocation that {@link #read} has made. It leaves out the flag. */
     static String write(Object value) {
-        RequestExpectation question = RequestExpectation.of(value);
-        List<?> expected = question.expected();
-        return Json.write(question.body())
-                + (expected.isEmpty()
-                        ? ""
-                        : expected.stream()
-                                .map(each ->
-                                        each.equals(RequestExpectation.SAME)
-                                                ? RequestExpectation.SAME
-                                                : Json.write(each))
-                                .collect(
-                                        Collectors.joining(
-                                                " or ", " -> ", question.isInAnyOrder() ? " in any order" : "")));
+        RequestExpectation expectation = RequestExpectation.of(value);
+        String request = Json.write(expectation.body());
+        if (expectation.expected().isEmpty()) {
+            return request;
+        }
+        String replies =
+                expectation.expected().stream().map(RequestStep::writeReply).collect(Collectors.joining(" or "));
+        return request + " -> " + replies + (expectation.isInAnyOrder() ? " in any order" : "");
     }
 
-    private Invocation step() {
-        Object request = body("request");
-        List<Object> expected = new ArrayList<>();
-        boolean hasArrow = follows(ARROW);
-        if (hasArrow && follows(SAME)) {
-            expected.add(RequestExpectation.SAME);
-        } else if (hasArrow) {
-            do {
-                expected.add(body("answer"));
-            } while (follows(OR));
+    private static String writeReply(Object reply) {
+        return reply.equals(RequestExpectation.SAME) ? RequestExpectation.SAME : Json.write(reply);
+    }
+
+    private Invocation parse() {
+        Object request = parseBody("request");
+        List<Object> expectedReplies = parseExpectedReplies();
+        boolean isInAnyOrder = tryConsume(IN_ANY_ORDER);
+        boolean isFinal = tryConsume(FINAL_FLAG);
+        requireEnd();
+
+        RequestExpectation expectation = new RequestExpectation(request, expectedReplies, isInAnyOrder);
+        List<String> flags = isFinal ? List.of("final?") : List.of();
+        return new Invocation(RequestExpectation.REQUEST, expectation.value(), flags);
+    }
+
+    /** Parses an arrow and the replies after it. Returns an empty list if no arrow follows. */
+    private List<Object> parseExpectedReplies() {
+        List<Object> replies = new ArrayList<>();
+        if (!tryConsume(ARROW)) {
+            return replies;
         }
-        boolean isInAnyOrder = follows(IN_ANY_ORDER);
-        List<String> flags = follows(FINAL) ? List.of("final?") : List.of();
-        if (at < text.length() && !text.substring(at).isBlank()) {
+        if (tryConsume(SAME)) {
+            replies.add(RequestExpectation.SAME);
+            return replies;
+        }
+        do {
+            replies.add(parseBody("answer"));
+        } while (tryConsume(OR));
+        return replies;
+    }
+
+    private void requireEnd() {
+        if (position < text.length() && !text.substring(position).isBlank()) {
+            String rest = Printable.brief(text.substring(position).strip());
             throw new IllegalArgumentException(
-                    "a request may be followed by \" -> \" and the expected reply, "
-                            + "but not by "
-                            + Printable.brief(text.substring(at).strip()));
+                    "a request may be followed by \" -> \" and the expected reply, but not by " + rest);
         }
-        return new Invocation(
-                RequestExpectation.REQUEST, new RequestExpectation(request, expected, isInAnyOrder).value(), flags);
     }
 
-    private boolean follows(Pattern word) {
-        Matcher matcher = word.matcher(text).region(at, text.length());
-        boolean follows = matcher.lookingAt();
-        at = follows ? matcher.end() : at;
-        return follows;
+    /** If the pattern matches at the current position, moves past the match and returns true. */
+    private boolean tryConsume(Pattern token) {
+        Matcher matcher = token.matcher(text).region(position, text.length());
+        if (!matcher.lookingAt()) {
+            return false;
+        }
+        position = matcher.end();
+        return true;
     }
 
-    /** The next object, which must be the body of a message. */
-    private Object body(String what) {
-        String rest = text.substring(at);
+    /**
+     * Parses the next JSON value, which must be the body of a message.
+     *
+     * @param role what an error message calls the body: "request" or "answer"
+     */
+    private Object parseBody(String role) {
+        String rest = text.substring(position);
         try (JsonParser parser = JSON.createParser(rest)) {
             JsonNode body = JSON.readTree(parser);
-            if (!body.path("type").isString()) {
-                throw new IllegalArgumentException(
-                        body.has("body")
-                                ? "write only the body of the message"
-                                : "the " + what + " must be an object with a type, such as {\"type\":\"read\"}");
-            }
-            at += (int) parser.currentLocation().getCharOffset();
+            requireType(body, role);
+            position += (int) parser.currentLocation().getCharOffset();
             return Json.read(body);
         } catch (JacksonException e) {
-            throw new IllegalArgumentException(
-                    "the "
-                            + what
-                            + " is not JSON from "
-                            + Printable.brief(
-                                    rest.substring(Math.clamp(e.getLocation().getCharOffset(), 0, rest.length())))
-                            + " on",
-                    e);
+            int errorIndex = Math.clamp(e.getLocation().getCharOffset(), 0, rest.length());
+            String invalidPart = Printable.brief(rest.substring(errorIndex));
+            throw new IllegalArgumentException("the " + role + " is not JSON from " + invalidPart + " on", e);
         }
+    }
+
+    private static void requireType(JsonNode body, String role) {
+        if (body.path("type").isString()) {
+            return;
+        }
+        if (body.has("body")) { // a whole message, with src and dest
+            throw new IllegalArgumentException("write only the body of the message");
+        }
+        throw new IllegalArgumentException(
+                "the " + role + " must be an object with a type, such as {\"type\":\"read\"}");
     }
 }

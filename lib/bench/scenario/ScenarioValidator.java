@@ -10,30 +10,37 @@ import bench.net.Service;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
 import bench.run.TestOptions;
+import bench.workload.OperationType;
 import bench.workload.Settings;
 import bench.workload.Workload;
+import bench.workload.generator.Invocation;
 
 /**
- * Finds names and values in the steps of a scenario that its test does not have. A run would do nothing with them, and
- * look valid. Each complaint is an {@link IllegalArgumentException}.
+ * Checks that the steps of a scenario fit its test: that their nodes and operations exist, and that their values have
+ * the right form. Otherwise a step with a typo would do nothing, and the run would look valid.
+ *
+ * <p>Each {@code check} method throws an {@link IllegalArgumentException} with a message for the user.
  */
 public final class ScenarioValidator {
 
-    private static final int MAX_NAMED = 10;
+    /** An error message lists this many valid names. If there are more, it gives only the first and the last. */
+    private static final int MAX_LISTED_NAMES = 10;
+
+    /** What error messages call the parts of {@code [:w 1 7]}. A pair of key and value has only the last two. */
+    private static final List<String> PART_NAMES = List.of("a micro-operation", "a key", "a value");
 
     private final String workload;
     private final Settings settings;
 
-    /** An example of each operation with its value, such as {@code broadcast 7}, by its name. */
-    private final Map<String, String> examples = new LinkedHashMap<>();
+    /** The operations of the workload by name. Empty if the scenario has only requests of its own. */
+    private final Map<String, OperationType> operations = new LinkedHashMap<>();
 
     ScenarioValidator(TestOptions options) {
         workload = options.workload();
         settings = options.settings();
-        options.namedWorkload()
-                .map(Workload::operations)
-                .orElse(List.of())
-                .forEach(type -> examples.put(type.name(), type.name() + " " + type.example()));
+        for (OperationType type : options.namedWorkload().map(Workload::operations).orElse(List.of())) {
+            operations.put(type.name(), type);
+        }
     }
 
     List<String> nodes() {
@@ -41,115 +48,152 @@ public final class ScenarioValidator {
     }
 
     void check(Plan.Call call) {
-        List<String> nodes = settings.nodes();
-        require("node", call.node(), nodes);
-        int clients = (settings.concurrency() + nodes.size() - 1 - nodes.indexOf(call.node())) / nodes.size();
-        if (call.worker() >= clients) {
-            throw new IllegalArgumentException(
-                    "%s has %s: --concurrency sets the number".formatted(call.node(), Nouns.count(clients, "client")));
+        requireOneOf("node", call.node(), settings.nodes());
+        checkClientExists(call);
+
+        Invocation invocation = call.invocation();
+        if (invocation.f().equals(RequestExpectation.REQUEST)) {
+            return; // a request in JSON may have any fields
         }
-        String f = call.invocation().f();
-        if (f.equals(RequestExpectation.REQUEST)) {
+        OperationType type = operations.get(invocation.f());
+        if (type == null) {
+            throw unknownOperation(call.node(), invocation.f());
+        }
+        invocation.flags().forEach(flag -> requireOneOf("flag", flag, Op.FLAGS));
+        checkValue(type, invocation.value());
+    }
+
+    void check(Plan.FaultChange change) {
+        change.target().nodes().forEach(node -> requireOneOf("node", node, settings.nodes()));
+    }
+
+    void check(Mishap messageFault) {
+        List<String> servers = Stream.concat(settings.nodes().stream(), Service.NAMES.stream()).toList();
+        requireOneOf("node", messageFault.src(), servers);
+        requireOneOf("node", messageFault.dest(), servers);
+    }
+
+    private static void requireOneOf(String noun, String name, List<String> validNames) {
+        if (validNames.contains(name)) {
             return;
         }
-        if (!examples.containsKey(f)) {
+        boolean listsAll = validNames.size() <= MAX_LISTED_NAMES;
+        String choices =
+                listsAll ? String.join(", ", validNames) : validNames.getFirst() + " to " + validNames.getLast();
+        throw new IllegalArgumentException("there is no %s %s, only %s".formatted(noun, name, choices));
+    }
+
+    private void checkClientExists(Plan.Call call) {
+        // Clients are assigned to the nodes round-robin, so the first nodes may have one more than the others.
+        List<String> nodes = settings.nodes();
+        int clients = Math.ceilDiv(settings.concurrency() - nodes.indexOf(call.node()), nodes.size());
+        if (call.worker() >= clients) {
+            String count = Nouns.count(clients, "client");
             throw new IllegalArgumentException(
-                    "there is no operation "
-                            + f
-                            + (examples.isEmpty()
-                                    ? ""
-                                    : "; " + workload + " has " + String.join(" and ", examples.values()))
-                            + ". A request of your own is written in "
-                            + "JSON, as in "
-                            + call.node()
-                            + " {\"type\":\""
-                            + f
-                            + "\"}");
-        }
-        call.invocation().flags().forEach(flag -> require("flag", flag, Op.FLAGS));
-        Object example = Edn.read(examples.get(f).substring(f.length() + 1));
-        String wrong =
-                example != null && call.invocation().value() == null
-                        ? f + " needs a value"
-                        : mismatch("the value", example, call.invocation().value());
-        if (wrong != null) {
-            throw new IllegalArgumentException(wrong + ", as in " + examples.get(f));
+                    "%s has %s: --concurrency sets the number".formatted(call.node(), count));
         }
     }
 
-    void check(Plan.FaultChange fault) {
-        fault.target().nodes().forEach(node -> require("node", node, settings.nodes()));
+    private IllegalArgumentException unknownOperation(String node, String name) {
+        String message = "there is no operation " + name;
+        if (!operations.isEmpty()) {
+            List<String> examples = operations.values().stream().map(ScenarioValidator::exampleStep).toList();
+            message += "; " + workload + " has " + String.join(" and ", examples);
+        }
+        message += ". A request of your own is written in JSON, as in %s {\"type\":\"%s\"}".formatted(node, name);
+        return new IllegalArgumentException(message);
     }
 
-    void check(Mishap mishap) {
-        List<String> all = Stream.concat(settings.nodes().stream(), Service.NAMES.stream()).toList();
-        require("node", mishap.src(), all);
-        require("node", mishap.dest(), all);
+    /** Returns a text such as {@code broadcast 7}. */
+    private static String exampleStep(OperationType type) {
+        return type.name() + " " + type.example();
     }
 
-    private static void require(String what, Object name, List<String> all) {
-        if (!all.contains(name)) {
-            throw new IllegalArgumentException(
-                    "there is no %s %s, only %s"
-                            .formatted(
-                                    what,
-                                    name,
-                                    all.size() <= MAX_NAMED
-                                            ? String.join(", ", all)
-                                            : all.getFirst() + " to " + all.getLast()));
+    /** Checks that a value has the same form as the operation's example. */
+    private static void checkValue(OperationType type, Object value) {
+        Object example = Edn.read(type.example());
+        boolean isMissing = example != null && value == null;
+        Optional<String> problem =
+                isMissing ? Optional.of(type.name() + " needs a value") : compare("the value", example, value);
+        if (problem.isPresent()) {
+            throw new IllegalArgumentException(problem.get() + ", as in " + exampleStep(type));
         }
     }
 
-    /** What is wrong with a value; null if it is like the example. Lists of lists, or of one item, may be longer. */
-    private static String mismatch(String what, Object example, Object value) {
+    /**
+     * Returns how a value differs in form from an example, or empty if it does not. Where the example has nil, anything
+     * will do. Where it has a keyword, the value must have the same one. Nil may replace a string or a number.
+     *
+     * @param subject what the message calls the value, such as "a key"
+     */
+    private static Optional<String> compare(String subject, Object example, Object value) {
         return switch (example) {
-            case null -> null;
-            case Keyword word -> word.equals(value) ? null : what + " must begin with " + word;
-            case List<?> items when value instanceof List<?> given ->
-                    hasAnyLength(items)
-                            ? first(given.stream().map(each -> unlikeAll(items, each)))
-                            : inParts(items, given);
-            case List<?> _ -> what + " must be a list";
-            case String _ -> value == null || value instanceof String ? null : what + " must be a string";
-            default -> value == null || value instanceof Long ? null : what + " must be a whole number";
+            case null -> Optional.empty();
+            case Keyword keyword -> problemUnless(keyword.equals(value), subject + " must begin with " + keyword);
+            case List<?> examples when value instanceof List<?> items ->
+                    hasAnyLength(examples) ? compareItems(examples, items) : compareParts(examples, items);
+            case List<?> _ -> Optional.of(subject + " must be a list");
+            case String _ -> problemUnless(value == null || value instanceof String, subject + " must be a string");
+            default -> problemUnless(value == null || value instanceof Long, subject + " must be a whole number");
         };
     }
 
-    /** Whether a list like this example may be longer or shorter: steps, or keys, but no pair of key and value. */
+    private static Optional<String> problemUnless(boolean isValid, String problem) {
+        return isValid ? Optional.empty() : Optional.of(problem);
+    }
+
+    /**
+     * Whether a list like this example may have any length. That is true of keys, as in {@code ["key"]}, and of
+     * micro-operations, as in {@code [[:r 1 nil] [:w 1 7]]}. It is not true of a tuple, such as {@code [0 1]}.
+     */
     public static boolean hasAnyLength(List<?> example) {
         return example.size() == 1 || example.stream().allMatch(List.class::isInstance);
     }
 
-    /** What is wrong with an item that may be like any of these examples: with the one that begins like it, if any. */
-    private static String unlikeAll(List<?> examples, Object item) {
-        List<?> alike = examples.stream().filter(example -> isOfSameKind(example, item)).toList();
-        List<String> wrong =
-                (alike.isEmpty() ? examples : alike)
-                        .stream()
-                                .map(example ->
-                                        mismatch(
-                                                example instanceof List<?> ? "a micro-operation" : "a key",
-                                                example,
-                                                item))
-                                .toList();
-        return wrong.stream().anyMatch(Objects::isNull) ? null : wrong.getFirst();
+    /** Returns the first problem in a list of any length, each of whose items must be like one of the examples. */
+    private static Optional<String> compareItems(List<?> examples, List<?> items) {
+        return items.stream().flatMap(item -> compareItem(examples, item).stream()).findFirst();
     }
 
-    private static boolean isOfSameKind(Object example, Object item) {
-        return example instanceof List<?> step && item instanceof List<?> given && given.indexOf(step.getFirst()) == 0;
+    /**
+     * Returns empty if an item is like one of the examples, and otherwise how it differs from the first. If some
+     * examples begin with the item's keyword, only those count, so that a bad write is compared with a write.
+     */
+    private static Optional<String> compareItem(List<?> examples, Object item) {
+        List<?> ofSameKind = examples.stream().filter(example -> beginAlike(example, item)).toList();
+        List<?> candidates = ofSameKind.isEmpty() ? examples : ofSameKind;
+
+        List<String> problems = new ArrayList<>();
+        for (Object example : candidates) {
+            String subject = example instanceof List<?> ? "a micro-operation" : "a key";
+            Optional<String> problem = compare(subject, example, item);
+            if (problem.isEmpty()) {
+                return Optional.empty();
+            }
+            problems.add(problem.get());
+        }
+        return Optional.of(problems.getFirst());
     }
 
-    /** The same for a pair of key and value, or for a step, which has its kind in front of them. */
-    private static String inParts(List<?> example, List<?> given) {
-        List<String> names = List.of("a micro-operation", "a key", "a value").subList(3 - example.size(), 3);
-        return given.size() != example.size()
-                ? Edn.write(given) + " should have " + example.size() + " parts"
-                : first(
-                        IntStream.range(0, given.size())
-                                .mapToObj(i -> mismatch(names.get(i), example.get(i), given.get(i))));
+    /** Whether both are lists with the same first element. */
+    private static boolean beginAlike(Object example, Object item) {
+        return example instanceof List<?> exampleParts
+                && item instanceof List<?> parts
+                && parts.indexOf(exampleParts.getFirst()) == 0;
     }
 
-    private static String first(Stream<String> mistakes) {
-        return mistakes.filter(Objects::nonNull).findFirst().orElse(null);
+    /** Returns the first problem in a tuple: a micro-operation, or a pair of key and value. */
+    private static Optional<String> compareParts(List<?> example, List<?> parts) {
+        if (parts.size() != example.size()) {
+            return Optional.of(Edn.write(parts) + " should have " + example.size() + " parts");
+        }
+        List<String> names = PART_NAMES.subList(PART_NAMES.size() - example.size(), PART_NAMES.size());
+        for (int i = 0; i < parts.size(); i++) {
+            Optional<String> problem = compare(names.get(i), example.get(i), parts.get(i));
+            if (problem.isPresent()) {
+                return problem;
+            }
+        }
+        return Optional.empty();
     }
 }

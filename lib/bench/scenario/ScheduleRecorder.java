@@ -5,6 +5,7 @@ import bench.history.Event;
 import bench.history.FaultType.Property;
 import bench.history.History;
 import bench.history.Journal;
+import bench.history.Op;
 import bench.net.Message;
 import bench.net.nemesis.Fates.Mishap;
 import bench.run.Plan;
@@ -12,48 +13,84 @@ import bench.run.TestOptions;
 import bench.workload.Settings;
 import bench.workload.generator.Invocation;
 
-/** Overhears a run, and makes the plan that repeats it. */
+/**
+ * Listens to the events of a run, and makes the {@link Plan} that repeats it: the operations of its clients, its
+ * faults, and the messages that were lost, duplicated or late.
+ *
+ * <p>A plan names a message by its position on its link, as in "the third message from n0 to n1". So this class counts
+ * the messages between each two servers.
+ */
 public final class ScheduleRecorder implements Journal {
 
-    private final List<Plan.FaultChange> faults = new ArrayList<>();
-    private final List<Mishap> mishaps = new ArrayList<>();
-    private final Map<String, Long> counts = new HashMap<>();
-    private final Map<Long, Mishap.Loss> underWay = new HashMap<>();
-    private final Set<Long> arrived = new HashSet<>();
+    private final List<Plan.FaultChange> faultChanges = new ArrayList<>();
+    private final List<Mishap> messageFaults = new ArrayList<>();
+
+    /** By sender and receiver, as in "n0 n1", the number of messages so far. */
+    private final Map<String, Long> messageCountByLink = new HashMap<>();
+
+    /** For each message between servers, its position on its link, from 1. */
+    private final Map<Long, Long> positionById = new HashMap<>();
+
+    private final Set<Long> arrivedIds = new HashSet<>();
 
     @Override
     public void record(long nanos, Event event) {
         switch (event) {
-            case Event.Fault fault when !fault.type().has(Property.HITS_SINGLE_MESSAGES) ->
-                    faults.add(new Plan.FaultChange(nanos, fault.type(), fault.begins(), fault.target()));
-            case Event.Send(long id, String src, String dest, _, _, _, _) when Message.isBetweenServers(src, dest) ->
-                    underWay.put(id, new Mishap.Loss(src, dest, counts.merge(src + " " + dest, 1L, Long::sum)));
-            case Event.Lost(long id, _, _, Event.Loss why) when why == Event.Loss.LOSS -> mishaps.add(underWay.get(id));
+            case Event.Fault fault -> recordFault(nanos, fault);
+            case Event.Send send -> recordSend(send);
+            case Event.Recv arrival -> recordArrival(arrival);
+            // The other reasons for a loss, a partition or a dead receiver, follow from the faults of the plan.
+            case Event.Lost(long id, String src, String dest, Event.Loss why) when why == Event.Loss.LOSS ->
+                    messageFaults.add(new Mishap.Loss(src, dest, positionById.get(id)));
             case Event.Late(long id, String src, String dest, long untilNanos) ->
-                    mishaps.add(new Mishap.Delay(src, dest, underWay.get(id).number(), untilNanos));
-            case Event.Recv(long id, String src, String dest) when underWay.containsKey(id) && !arrived.add(id) ->
-                    mishaps.add(new Mishap.Duplication(src, dest, underWay.get(id).number()));
+                    messageFaults.add(new Mishap.Delay(src, dest, positionById.get(id), untilNanos));
             default -> {}
         }
     }
 
-    /** The messages that were lost, duplicated or late. */
-    public List<Mishap> mishaps() {
-        return mishaps;
+    /** Records the beginning or end of a fault. If it hits single messages, the plan lists those messages instead. */
+    private void recordFault(long nanos, Event.Fault fault) {
+        if (!fault.type().has(Property.HITS_SINGLE_MESSAGES)) {
+            faultChanges.add(new Plan.FaultChange(nanos, fault.type(), fault.begins(), fault.target()));
+        }
     }
 
-    /** @param history of the run, which has ended */
+    private void recordSend(Event.Send send) {
+        if (Message.isBetweenServers(send.src(), send.dest())) {
+            long position = messageCountByLink.merge(send.src() + " " + send.dest(), 1L, Long::sum);
+            positionById.put(send.id(), position);
+        }
+    }
+
+    /** Records a duplication if a message between servers arrives for the second time. */
+    private void recordArrival(Event.Recv arrival) {
+        Long position = positionById.get(arrival.id());
+        if (position == null) {
+            return;
+        }
+        boolean isFirstArrival = arrivedIds.add(arrival.id());
+        if (!isFirstArrival) {
+            messageFaults.add(new Mishap.Duplication(arrival.src(), arrival.dest(), position));
+        }
+    }
+
+    /** Returns the messages that were lost, duplicated or late. */
+    public List<Mishap> mishaps() {
+        return messageFaults;
+    }
+
+    /** Returns the plan of the run, which must have ended with this history. */
     public Plan plan(TestOptions options, History history) {
         Settings settings = options.settings();
-        List<Plan.Call> calls =
-                history.invocations()
-                        .map(op ->
-                                new Plan.Call(
-                                        op.time(),
-                                        settings.nodeOf(op.process()),
-                                        op.process() % settings.concurrency() / settings.nodes().size(),
-                                        new Invocation(op.f(), op.value(), op.flags())))
-                        .toList();
-        return new Plan(calls, faults, mishaps, null);
+        List<Plan.Call> calls = history.invocations().map(invocation -> toCall(invocation, settings)).toList();
+        Plan.Fork noFork = null;
+        return new Plan(calls, faultChanges, messageFaults, noFork);
+    }
+
+    private static Plan.Call toCall(Op op, Settings settings) {
+        int thread = op.process() % settings.concurrency();
+        int clientOfNode = thread / settings.nodes().size(); // threads are assigned to the nodes round-robin
+        Invocation invocation = new Invocation(op.f(), op.value(), op.flags());
+        return new Plan.Call(op.time(), settings.nodeOf(op.process()), clientOfNode, invocation);
     }
 }
