@@ -4,8 +4,8 @@ import module java.base;
 import bench.check.liveness.Coordination;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
-import bench.history.Journal;
 import bench.rules.Rule;
+import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
@@ -13,295 +13,312 @@ import bench.search.Deadline;
 import bench.search.RecordedRun;
 
 /**
- * Finds a small scenario that fails like a given run, within a budget. {@link Shrinker} and then
- * {@link NodeRemover} propose the candidates, {@link PostRecoveryRequests} and {@link ScenarioRepair} complete each to a test that a
- * correct node passes, and {@link Symptoms} says whether it still shows the same bug.
+ * Shrinks a failing run to a small scenario that shows the same bug, within a budget.
+ *
+ * <p>The search tries many <i>candidates</i>, which are smaller versions of the original run. It has these phases:
+ *
+ * <ol>
+ * <li>Replay the original run if necessary, to learn what caused each of its messages.
+ * <li>Remove operations, faults and pauses, with a {@link Shrinker}.
+ * <li>Remove idle nodes, with a {@link NodeRemover}.
+ * <li>For a failure of liveness, shrink once more together with the {@link PostRecoveryRequests}.
+ * <li>Confirm that the smallest candidate also fails in the form in which it is stored.
+ * </ol>
+ *
+ * <p>A candidate "fails" only if it fails in the same way as the original run, which {@link CandidateRunner} decides.
  */
 public final class CounterexampleSearch {
-    /** However slow the nodes are, this many candidates are tried. */
-    private static final int FIRST_GUESSES = 3;
+    /**
+     * If the bug depends on elections, this fraction of the budget may go into finding a first short run that fails.
+     * The rest is kept for shrinking that run.
+     */
+    private static final double SHORT_RUN_BUDGET_FRACTION = 0.7;
 
-    /** The budget allows for this many candidates whose nodes loop or hang until a watchdog stops them. */
-    private static final int MAX_STOPPED_RUNS = 3;
-
-    /** If a bug needs a size, finding that size to within a factor of two costs as much as this many whole runs. */
-    private static final int THRESHOLD_RUNS = 6;
-
-    /** The user waits for the trace, however much such a run costs. */
-    private static final int MAX_BUDGETS = 4;
-
-    /** Most candidates miss a bug that depends on elections, so its search gets this many budgets. */
-    private static final int CONSENSUS_BUDGETS = 3;
-
-    /** The share of these that may go into finding a first short run. The rest makes that one small. */
-    private static final double EXCERPTS_SHARE = 0.7;
-
-    private final RecordedRun large;
-
-    /** The large run as a scenario. */
-    private final TestOptions whole;
-
-    /** False if somebody wrote a scenario that asks more than a run does. That is shrunk as it was written. */
-    private final boolean staysFair;
-
-    private final Optional<PostRecoveryRequests> postRecoveryRequests;
-
-    /** Whether nodes that must agree in spite of faults have given a wrong answer. */
+    private final RunResult originalRun;
+    private final TestOptions originalScenario;
+    private final Listener listener;
+    private final CandidateCompleter completer;
+    private final CandidateRunner runner;
+    private final ShrinkBudget budget;
     private final boolean dependsOnElections;
 
-    private final Symptoms symptoms;
-    private final Player player;
-    private final Listener listener;
-    private final ToDoubleFunction<RunResult> budgetShare;
-    private final BooleanSupplier isLate;
-
-    /** The result of each test that has run; empty unless it fails as the large run does. */
-    private final Map<TestOptions, Optional<Failure>> tried = new HashMap<>();
-
-    /** Each candidate that was the smallest at some time, the latest last. */
+    /** Every candidate that has been the smallest failing one. The current one is last; the others are fallbacks. */
     private final SequencedSet<TestOptions> smallestSoFar = new LinkedHashSet<>();
 
+    /** The number of operations in the smallest run that has failed so far. Only used to show progress. */
     private int fewestOperations;
-    private double spentShare;
 
-    /** Follows the progress of a search, on the thread that searches. */
+    /** Follows the progress of a search. Its methods are called on the thread that searches. */
     public interface Listener {
         /**
-         * Is told about each candidate before it runs.
+         * Called before a candidate runs.
          *
-         * @param fewestOperations those of the smallest run so far that fails. Most candidates do not fail
+         * @param fewestOperations the number of operations in the smallest run that has failed so far. This is not the
+         *     size of the candidate, because most candidates do not fail
+         * @param run the number of this run in the search, from 1
          */
         void trying(long fewestOperations, int run);
 
         /**
-         * Is told about each new smallest candidate that fails. Its scenario can be stored, but only the result of
-         * {@link CounterexampleSearch#shrink} is known to fail in that form, too.
+         * Called for each new smallest candidate that fails. Its scenario can be stored, but only the result of
+         * {@link CounterexampleSearch#shrink} is confirmed to fail in the stored form, too.
          *
          * @param run the failing run of the candidate
          */
         default void foundSmaller(ShrinkResult soFar, RunResult run) {}
     }
 
-    /** A search that ends at a moment in real time. */
-    public static CounterexampleSearch until(RecordedRun large, Player player, Listener listener, Deadline end) {
-        return new CounterexampleSearch(large, player, listener, _ -> 0, end::isOver);
+    /** Returns a search that ends at a deadline in real time. */
+    public static CounterexampleSearch until(RecordedRun original, Player player, Listener listener, Deadline end) {
+        return new CounterexampleSearch(original, player, listener, ShrinkBudget.until(end));
     }
 
-    /** A search that ends after an estimated processor time, and so finds the same on every machine. */
-    public static CounterexampleSearch withWork(RecordedRun large, Player player, Listener listener, CostModel costs) {
-        return withWork(large, player, listener, costs, () -> false);
-    }
-
-    /** A search that ends after an estimated processor time, or earlier if the user's time limit is over. */
+    /** Returns a search that ends after an estimated processor time, and so has the same result on every machine. */
     public static CounterexampleSearch withWork(
-            RecordedRun large, Player player, Listener listener, CostModel costs, BooleanSupplier isLate) {
-        double budgetMillis =
-                !large.test().follows(Rule.SHRINK_SIZES)
-                        ? costs.shrinkMillis()
-                        : Math.clamp(
-                                THRESHOLD_RUNS * costs.millis(large.result()),
-                                costs.shrinkMillis(),
-                                MAX_BUDGETS * costs.shrinkMillis());
-        return new CounterexampleSearch(
-                large,
-                player,
-                listener,
-                run -> run.wasStopped() ? 1.0 / MAX_STOPPED_RUNS : costs.millis(run) / budgetMillis,
-                isLate);
+            RecordedRun original, Player player, Listener listener, CostModel costs) {
+        BooleanSupplier neverOutOfTime = () -> false;
+        return withWork(original, player, listener, costs, neverOutOfTime);
     }
 
-    private CounterexampleSearch(
-            RecordedRun large,
-            Player player,
-            Listener listener,
-            ToDoubleFunction<RunResult> budgetShare,
-            BooleanSupplier isLate) {
-        this.large = large;
-        this.whole = asScenario(large);
-        this.fewestOperations = new ShrinkResult(whole, whole, 0, 0).operationsBefore();
-        this.staysFair = !large.test().hasPlan() || ScenarioRepair.isFair(whole, whole.settings().nodes());
-        this.postRecoveryRequests = PostRecoveryRequests.forFailure(whole, large.result().cause(), staysFair);
-        this.dependsOnElections =
-                whole.newWorkload().coordination() == Coordination.CONSENSUS
-                        && whole.availability() == null
-                        && !whole.plan().faults().isEmpty()
-                        && !whole.hasOwnRequests()
-                        && postRecoveryRequests.isEmpty()
-                        && !whole.follows(Rule.SHRINK_SIZES)
-                        && large.result().failure().isEmpty()
-                        && !large.result().isStuck();
-        this.symptoms = Symptoms.of(large);
-        this.player = player;
+    /** Returns a search that ends after an estimated processor time, or earlier if the user's time limit is over. */
+    public static CounterexampleSearch withWork(
+            RecordedRun original, Player player, Listener listener, CostModel costs, BooleanSupplier isOutOfTime) {
+        return new CounterexampleSearch(original, player, listener, ShrinkBudget.ofWork(original, costs, isOutOfTime));
+    }
+
+    private CounterexampleSearch(RecordedRun original, Player player, Listener listener, ShrinkBudget usualBudget) {
+        this.originalRun = original.result();
+        this.originalScenario = asScenario(original);
         this.listener = listener;
-        this.budgetShare = budgetShare;
-        this.isLate = isLate;
-    }
-
-    /** If a node is stuck, one failed request shows that. A correct node may fail it, too, but then recovers. */
-    private static TestOptions asScenario(RecordedRun large) {
-        boolean needsExcuse = large.result().isStuck() && !large.test().follows(Rule.TOLERATE_FAILED_REQUESTS);
-        return needsExcuse ? large.scenario().with(TestOption.ALLOW_STARVATION, true) : large.scenario();
+        this.fewestOperations = ShrinkResult.countOperations(originalScenario);
+        this.completer = new CandidateCompleter(original, originalScenario);
+        this.dependsOnElections = isWrongAnswerOfConsensus() && allowsRunWindows();
+        this.budget = dependsOnElections ? usualBudget.enlargedForElections() : usualBudget;
+        this.runner = new CandidateRunner(original, player, budget, this::announceRun);
     }
 
     /**
-     * Empty if no scenario is seen to fail. A scenario does not repeat a run that broke before its first operation.
-     * And a run that broke must first do so again: with fewer nodes, a program may end for another reason.
+     * Converts the run to a scenario. A stuck node is shrunk to a single failed request, which a correct node may also
+     * fail during a fault. So the scenario gets {@code --allow-starvation}, and only asks that the node recovers.
      */
-    public Optional<ShrinkResult> shrink() {
-        MessageFaultRecorder recorder = new MessageFaultRecorder(whole);
-        boolean isBroken = large.result().failure().isPresent();
-        boolean needsFingerprints = !whole.plan().mishaps().isEmpty() || !whole.hasFixedLatency();
-        if ((isBroken || needsFingerprints) && play(whole, recorder).isEmpty() && isBroken) {
-            return Optional.empty();
+    private static TestOptions asScenario(RecordedRun run) {
+        TestOptions scenario = run.scenario();
+        if (run.result().isStuck() && !run.test().follows(Rule.TOLERATE_FAILED_REQUESTS)) {
+            return scenario.with(TestOption.ALLOW_STARVATION, true);
         }
-        TestOptions byCause =
-                whole.withPlan(whole.plan().withMishaps(List.of()).withCausalMishaps(recorder.messageFaults()));
-        Shrinker shrinker =
-                new Shrinker(candidate -> attempt(candidate).map(Failure::evidence), this::keep, this::isOver);
-        Evidence evidence = Evidence.of(whole, large.result(), large.result().cause(), recorder::deliveryTimes);
-        TestOptions small =
-                dependsOnElections && cutOffAfterViolation(evidence)
-                        ? shrinkExcerpt(byCause, evidence, shrinker)
-                        : shrinker.shrink(staysFair ? ScenarioRepair.shrinkablePart(byCause) : byCause, evidence);
-        smallestSoFar.addLast(small);
-        if (!Shrinker.keepsAllRequests(whole)) {
-            new NodeRemover(small, this::attempt, this::keep, this::isOver).removeIdleNodes();
-        }
-        shrinkWithCalmRequests(smallestSoFar.getLast());
-        return smallestSoFar.reversed().stream().distinct().map(this::confirmed).flatMap(Optional::stream).findFirst();
+        return scenario;
     }
 
-    /** Gives the result of {@link #shrink} small keys and values if it then still fails, whatever budget is left. */
+    /** Whether the original failure is a wrong answer from nodes that must reach consensus in spite of faults. */
+    private boolean isWrongAnswerOfConsensus() {
+        boolean needsConsensus =
+                originalScenario.newWorkload().coordination() == Coordination.CONSENSUS
+                        && originalScenario.availability() == null;
+        boolean hasFaults = !originalScenario.plan().faults().isEmpty();
+        boolean hasEndedEarly = originalRun.failure().isPresent();
+        boolean isLivenessFailure = completer.addsPostRecoveryRequests() || originalRun.isStuck();
+        return needsConsensus && hasFaults && !hasEndedEarly && !isLivenessFailure;
+    }
+
+    /**
+     * Whether a few seconds from the middle of the run can stand for all of it. They cannot if the expected replies
+     * depend on earlier requests, or if the bug may need a certain amount of data.
+     */
+    private boolean allowsRunWindows() {
+        return !originalScenario.hasOwnRequests() && !originalScenario.follows(Rule.SHRINK_SIZES);
+    }
+
+    /**
+     * Runs the search, and returns the smallest scenario that is confirmed to fail. Returns empty if there is none. For
+     * example, no scenario reproduces a run that broke before its first operation.
+     */
+    public Optional<ShrinkResult> shrink() {
+        MessageFaultRecorder recorder = new MessageFaultRecorder(originalScenario);
+        boolean hasEndedEarly = originalRun.failure().isPresent();
+        if (hasEndedEarly || needsFingerprints()) {
+            boolean failsAgain = runner.run(originalScenario, recorder).isPresent(); // also fills the recorder
+            if (hasEndedEarly && !failsAgain) {
+                // A smaller run that breaks would prove nothing: with fewer nodes, a program may end for other reasons.
+                return Optional.empty();
+            }
+        }
+
+        TestOptions shrunk = removeSteps(recorder);
+        smallestSoFar.addLast(shrunk);
+        if (!Shrinker.keepsAllRequests(originalScenario)) {
+            new NodeRemover(shrunk, this::attempt, this::keep, this::isOver).removeIdleNodes();
+        }
+        shrinkWithPostRecoveryRequests(smallestSoFar.getLast());
+        return confirmSmallest();
+    }
+
+    /** Whether candidates must refer to single messages, to repeat their faults or their random latencies. */
+    private boolean needsFingerprints() {
+        return !originalScenario.plan().mishaps().isEmpty() || !originalScenario.hasFixedLatency();
+    }
+
+    /**
+     * Removes operations, faults and pauses from the original scenario, and returns the result.
+     *
+     * @param recorder has seen a replay of the original scenario, if that {@linkplain #needsFingerprints was needed}
+     */
+    private TestOptions removeSteps(MessageFaultRecorder recorder) {
+        // Numbers of messages shift when operations are removed, so message faults now go by fingerprints.
+        Plan plan = originalScenario.plan().withMishaps(List.of()).withCausalMishaps(recorder.messageFaults());
+        TestOptions fingerprinted = originalScenario.withPlan(plan);
+        Evidence evidence = Evidence.of(originalScenario, originalRun, originalRun.cause(), recorder::deliveryTimes);
+
+        if (dependsOnElections) {
+            Optional<TestOptions> truncated = findFailingTruncation(evidence);
+            if (truncated.isPresent()) {
+                keep(truncated.get());
+                return shrinkElectionBug(fingerprinted, evidence);
+            }
+        }
+        return newShrinker(this::attempt).shrink(completer.shrinkablePart(fingerprinted), evidence);
+    }
+
+    /**
+     * Returns the original scenario cut off after its violation, if that still fails. It passes if a symptom of the bug
+     * comes only later. The message faults keep their numbers here, because numbers repeat a run exactly, whereas
+     * fingerprints do so only roughly.
+     */
+    private Optional<TestOptions> findFailingTruncation(Evidence evidence) {
+        List<TestOptions> slices = WitnessSlices.of(originalScenario, evidence).toList();
+        if (slices.isEmpty()) {
+            return Optional.empty();
+        }
+        TestOptions truncated = slices.getLast(); // the widest slice has every call up to the violation
+        boolean fails = attempt(truncated).isPresent();
+        return fails ? Optional.of(truncated) : Optional.empty();
+    }
+
+    /**
+     * Shrinks a bug that depends on elections. Nearly any change to a long run elects other leaders and hides the bug,
+     * so this first looks for a short run that fails. If there is none, it shrinks the run up to its violation.
+     */
+    private TestOptions shrinkElectionBug(TestOptions scenario, Evidence evidence) {
+        List<TestOptions> slices = WitnessSlices.of(scenario, evidence).toList();
+        Stream<TestOptions> smallSlices =
+                slices.stream().filter(slice -> slice.plan().calls().size() <= Shrinker.SMALL_SLICE);
+        Iterator<TestOptions> shortRuns = Stream.concat(smallSlices, RunWindows.of(scenario, evidence)).iterator();
+
+        Shrinker shrinker = newShrinker(this::attempt);
+        while (shortRuns.hasNext() && hasBudgetForShortRuns()) {
+            TestOptions shortRun = shortRuns.next();
+            Optional<Failure> failure = attempt(shortRun);
+            if (failure.isPresent()) {
+                keep(shortRun);
+                return shrinker.shrink(shortRun, failure.get().evidence());
+            }
+        }
+        return shrinker.shrink(slices.getLast(), evidence);
+    }
+
+    private boolean hasBudgetForShortRuns() {
+        return !isOver() && budget.spentFraction() < SHORT_RUN_BUDGET_FRACTION;
+    }
+
+    /**
+     * Adds the post-recovery requests to a shrunk scenario for good, and shrinks it once more. These requests may show
+     * the bug by themselves, without the earlier requests for which they were added.
+     */
+    private void shrinkWithPostRecoveryRequests(TestOptions shrunk) {
+        TestOptions extended = completer.withPostRecoveryRequests(shrunk).orElse(shrunk);
+        if (extended.equals(shrunk)) {
+            return;
+        }
+        Optional<Failure> failure = attempt(extended);
+        if (failure.isPresent()) {
+            Shrinker shrinker = newShrinker(this::attemptWithoutAddingRequests);
+            smallestSoFar.addLast(shrinker.shrink(extended, failure.get().evidence()));
+        }
+    }
+
+    /**
+     * Returns the smallest candidate that fails again in its stored form. That form can behave differently, because it
+     * identifies messages by their numbers, so the larger candidates serve as fallbacks.
+     */
+    private Optional<ShrinkResult> confirmSmallest() {
+        for (TestOptions candidate : smallestSoFar.reversed()) {
+            Optional<Failure> failure = attempt(candidate);
+            if (failure.isEmpty()) {
+                continue;
+            }
+            TestOptions stored = storedForm(candidate, failure.get());
+            Optional<Failure> confirmation = runner.run(stored);
+            if (confirmation.isPresent()) {
+                return Optional.of(resultOf(stored, confirmation.get()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the result of {@link #shrink} with small keys and values, or unchanged if it then no longer fails. This
+     * takes at most three runs, and ignores the budget.
+     */
     public ShrinkResult withSmallNumbers(ShrinkResult shrunk) {
         for (TestOptions renamed : SmallNumbers.candidates(shrunk.after())) {
-            Optional<Failure> failure = run(renamed);
+            Optional<Failure> failure = runner.runUnlessTried(renamed);
             if (failure.isPresent()) {
-                return result(renamed, failure.get());
+                return resultOf(renamed, failure.get());
             }
         }
         return shrunk;
     }
 
+    /** Whether the search must end, because its work or its time is used up. */
+    public boolean isOver() {
+        return budget.isUsedUp(runner.triedCount());
+    }
+
+    /** Whether the limit in real time has passed. False if there is no such limit. */
+    public boolean isOutOfTime() {
+        return budget.isOutOfTime();
+    }
+
+    private Shrinker newShrinker(Function<TestOptions, Optional<Failure>> trial) {
+        return new Shrinker(candidate -> trial.apply(candidate).map(Failure::evidence), this::keep, this::isOver);
+    }
+
     /**
-     * Keeps the run up to its violation, unless a symptom comes only later. Its mishaps keep their numbers, which
-     * repeat a run exactly, whereas their causes do so only roughly.
+     * Completes a candidate to a fair test, runs it unless it has run before, and returns its failure. Returns empty if
+     * the candidate does not fail like the original run, or cannot be made fair.
      */
-    private boolean cutOffAfterViolation(Evidence evidence) {
-        Optional<TestOptions> beginning =
-                WitnessSlices.of(whole, evidence)
-                        .reduce((_, wider) -> wider)
-                        .filter(candidate -> attempt(candidate).isPresent());
-        beginning.ifPresent(this::keep);
-        return beginning.isPresent();
+    private Optional<Failure> attempt(TestOptions candidate) {
+        return completer.complete(candidate).flatMap(runner::runUnlessTried);
     }
 
-    /** Shrinks the first short run that fails, or else the run up to its violation. */
-    private TestOptions shrinkExcerpt(TestOptions byCause, Evidence evidence, Shrinker shrinker) {
-        List<TestOptions> slices = WitnessSlices.of(byCause, evidence).toList();
-        Optional<TestOptions> excerpt =
-                Stream.concat(
-                                slices.stream().filter(slice -> slice.plan().calls().size() <= Shrinker.SMALL_SLICE),
-                                RunWindows.of(byCause, evidence))
-                        .takeWhile(_ -> !isOver() && spentShare < EXCERPTS_SHARE)
-                        .filter(candidate -> attempt(candidate).isPresent())
-                        .findFirst();
-        excerpt.ifPresent(this::keep);
-        return shrinker.shrink(
-                excerpt.orElse(slices.getLast()),
-                excerpt.flatMap(this::attempt).map(Failure::evidence).orElse(evidence));
+    /** Attempts a candidate only if it already has all the post-recovery requests that it needs. */
+    private Optional<Failure> attemptWithoutAddingRequests(TestOptions candidate) {
+        boolean hasAllRequests = completer.withPostRecoveryRequests(candidate).equals(Optional.of(candidate));
+        return hasAllRequests ? attempt(candidate) : Optional.empty();
     }
 
-    /** The calm requests that a candidate has got may fail without the requests that they were added for. */
-    private void shrinkWithCalmRequests(TestOptions small) {
-        TestOptions extended = withCalmRequests(small).orElse(small);
-        if (extended.equals(small)) {
-            return;
-        }
-        Shrinker shrinker =
-                new Shrinker(
-                        candidate ->
-                                withCalmRequests(candidate)
-                                        .filter(candidate::equals)
-                                        .flatMap(this::attempt)
-                                        .map(Failure::evidence),
-                        this::keep,
-                        this::isOver);
-        attempt(extended).ifPresent(failure -> smallestSoFar.addLast(shrinker.shrink(extended, failure.evidence())));
-    }
+    /** Records a candidate that has just failed as the smallest so far, and notifies the listener. */
+    private void keep(TestOptions candidate) {
+        Failure failure = attempt(candidate).orElseThrow(); // the result is cached, so nothing runs
+        smallestSoFar.addLast(candidate);
 
-    private void keep(TestOptions smaller) {
-        Failure failure = attempt(smaller).orElseThrow(); // it has just failed, so it does not run again
-        smallestSoFar.addLast(smaller);
-        ShrinkResult soFar = result(numbered(completed(smaller).orElseThrow(), failure), failure);
+        ShrinkResult soFar = resultOf(storedForm(candidate, failure), failure);
         fewestOperations = Math.min(fewestOperations, soFar.operationsAfter());
         listener.foundSmaller(soFar, failure.run());
     }
 
-    /** Empty unless a candidate also fails again, in the form in which it is stored. */
-    private Optional<ShrinkResult> confirmed(TestOptions candidate) {
-        return attempt(candidate)
-                .map(failure -> numbered(completed(candidate).orElseThrow(), failure))
-                .flatMap(scenario ->
-                        play(scenario, new MessageFaultRecorder(scenario)).map(failure -> result(scenario, failure)));
+    private void announceRun(int runNumber) {
+        listener.trying(fewestOperations, runNumber);
     }
 
-    private ShrinkResult result(TestOptions scenario, Failure failure) {
-        return new ShrinkResult(whole, scenario, Math.max(0, failure.evidence().tries().size() - 1), tried.size());
+    /** Returns a failed candidate as it can be stored: completed, and with the numbers that its messages had. */
+    private TestOptions storedForm(TestOptions candidate, Failure failure) {
+        TestOptions completed = completer.complete(candidate).orElseThrow();
+        Plan numbered = completed.plan().withCausalMishaps(List.of()).withMishaps(failure.numberedMessageFaults());
+        return completed.withPlan(numbered);
     }
 
-    /** A candidate that has failed, as a scenario that can be stored: with the numbers that its messages had. */
-    private static TestOptions numbered(TestOptions candidate, Failure failure) {
-        return candidate.withPlan(candidate.plan().withCausalMishaps(List.of()).withMishaps(failure.mishaps()));
-    }
-
-    /** Whether the budget is used up. */
-    public boolean isOver() {
-        return isOutOfTime() || tried.size() >= FIRST_GUESSES && spentShare > 1;
-    }
-
-    /** Whether the limit in real time is over. False if there is none. */
-    public boolean isOutOfTime() {
-        return isLate.getAsBoolean();
-    }
-
-    private Optional<TestOptions> withCalmRequests(TestOptions candidate) {
-        return postRecoveryRequests.isPresent() ? postRecoveryRequests.get().addTo(candidate) : Optional.of(candidate);
-    }
-
-    /** Empty if the candidate cannot be made a fair test. */
-    private Optional<TestOptions> completed(TestOptions candidate) {
-        if (staysFair && !ScenarioRepair.hasTimeToRecover(candidate.plan())) {
-            return Optional.empty();
-        }
-        return withCalmRequests(candidate)
-                .map(part -> staysFair ? ScenarioRepair.complete(part, whole.settings().nodes()) : part);
-    }
-
-    private Optional<Failure> attempt(TestOptions candidate) {
-        return completed(candidate).flatMap(this::run);
-    }
-
-    private Optional<Failure> run(TestOptions test) {
-        return tried.containsKey(test) ? tried.get(test) : play(test, new MessageFaultRecorder(test));
-    }
-
-    private Optional<Failure> play(TestOptions test, MessageFaultRecorder recorder) {
-        listener.trying(fewestOperations, tried.size() + 1);
-        RoleRecorder roles = new RoleRecorder(test.settings().nodes());
-        RecordedRun run = RecordedRun.of(test, player, Journal.all(List.of(recorder, roles)));
-        spentShare += budgetShare.applyAsDouble(run.result()) / (dependsOnElections ? CONSENSUS_BUDGETS : 1);
-        boolean isSameBug = large.result().failsLike(run.result()) && symptoms.areKeptBy(Symptoms.of(run));
-        tried.put(
-                test,
-                !isSameBug
-                        ? Optional.empty()
-                        : Optional.of(
-                                new Failure(
-                                        run.result(),
-                                        Evidence.of(
-                                                test, run.result(), large.result().cause(), recorder::deliveryTimes),
-                                        run.schedule().mishaps(),
-                                        roles.roles())));
-        return tried.get(test);
+    private ShrinkResult resultOf(TestOptions scenario, Failure failure) {
+        int retries = Math.max(0, failure.evidence().tries().size() - 1);
+        return new ShrinkResult(originalScenario, scenario, retries, runner.triedCount());
     }
 }

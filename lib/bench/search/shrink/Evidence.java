@@ -12,12 +12,15 @@ import bench.run.result.RunResult;
 import bench.workload.model.QuietRun;
 
 /**
- * What a failing run tells about the calls of its plan. Calls are known by their indices.
+ * Says which calls of a failing scenario matter for its failure, so that the shrinker knows what to keep. A call is a
+ * client's operation, and is given by its index in the scenario's plan.
  *
- * @param proof     the calls that prove the failure. If a node has broken the run, that is the last one
- * @param tries     those of them with which a quiet run has repeated its last request
- * @param endNanos  when the last of them ended, or an invariant was broken if that is later
- * @param otherKeys the calls that use only keys which the proof does not use
+ * @param proof the calls that prove the failure. If a node ended the run early, this is the last call that began
+ * @param tries if a quiet run repeated its last request until the time was up, the calls of all these tries, which are
+ *     part of the proof. Otherwise empty
+ * @param endNanos when the last call of the proof ended, or when an invariant was broken, whichever is later
+ * @param otherKeys the calls that use none of the proof's keys, and so are probably unrelated
+ * @param timetable computes when the messages of the run arrived
  */
 public record Evidence(
         SortedSet<Integer> proof,
@@ -27,68 +30,99 @@ public record Evidence(
         Supplier<DeliveryTimes> timetable) {
 
     /**
-     * @param scenario its plan has the operations of the run
-     * @param cause    the failure that is to be kept
+     * Collects the evidence in a failing run.
+     *
+     * @param scenario a scenario whose plan has the operations of the run
+     * @param cause the failure that shrinking must preserve. The run may have other failures, too
      */
     public static Evidence of(
             TestOptions scenario, RunResult run, Reason cause, Supplier<DeliveryTimes> deliveryTimes) {
         History history = run.history();
-        ToIntFunction<Op> indexer = scenario.plan().callIndexer(scenario.settings());
-        Map<Op, Integer> calls = new TreeMap<>(Comparator.comparingInt(Op::index));
-        history.invocations().forEach(op -> calls.put(op, indexer.applyAsInt(op)));
-        List<Op> proof = witnesses(run, cause).stream().map(history::invocationOf).toList();
-        SortedSet<Integer> proving = proof.stream().map(calls::get).collect(Collectors.toCollection(TreeSet::new));
-        Set<Integer> tries =
-                QuietRun.firstTry(proof).stream()
-                        .flatMap(first -> IntStream.rangeClosed(calls.get(first), calls.get(proof.getLast())).boxed())
-                        .collect(Collectors.toSet());
-        proving.addAll(tries);
-        long brokenNanos = violation(run, cause).flatMap(Violation::moment).map(Violation.Moment::nanos).orElse(0L);
-        return new Evidence(
-                proving,
-                tries,
-                proof.stream().mapToLong(op -> history.completionOf(op).time()).reduce(brokenNanos, Math::max),
-                otherKeys(run, proof).map(calls::get).collect(Collectors.toSet()),
-                deliveryTimes);
-    }
+        Map<Op, Integer> callIndices = callIndices(scenario, history);
+        List<Op> proofInvocations = provingOperations(run, cause).stream().map(history::invocationOf).toList();
 
-    private static List<Op> witnesses(RunResult run, Reason cause) {
-        if (run.failure().isPresent()) {
-            return run.history().invocations().reduce((_, later) -> later).stream().toList();
+        Set<Integer> tries = triesOfLastRequest(proofInvocations, callIndices);
+        SortedSet<Integer> proof = new TreeSet<>(tries);
+        proofInvocations.forEach(invocation -> proof.add(callIndices.get(invocation)));
+
+        long endNanos = firstViolation(run, cause).flatMap(Violation::moment).map(Violation.Moment::nanos).orElse(0L);
+        for (Op invocation : proofInvocations) {
+            endNanos = Math.max(endNanos, history.completionOf(invocation).time());
         }
-        return violation(run, cause).stream()
-                .flatMap(first -> Stream.concat(first.premises().stream(), first.operations().stream()))
-                .toList();
+
+        Set<Integer> otherKeys =
+                invocationsOnOtherKeys(run, proofInvocations).map(callIndices::get).collect(Collectors.toSet());
+        return new Evidence(proof, tries, endNanos, otherKeys, deliveryTimes);
     }
 
-    private static Optional<Violation> violation(RunResult run, Reason cause) {
-        return cause.shownBy(run.verdicts()).values().stream().flatMap(each -> each.violations().stream()).findFirst();
+    /** Maps each invocation in the history to the index of its call in the scenario's plan. */
+    private static Map<Op, Integer> callIndices(TestOptions scenario, History history) {
+        ToIntFunction<Op> indexer = scenario.plan().callIndexer(scenario.settings());
+        Map<Op, Integer> indices = new TreeMap<>(Comparator.comparingInt(Op::index));
+        history.invocations().forEach(invocation -> indices.put(invocation, indexer.applyAsInt(invocation)));
+        return indices;
     }
 
-    /** A poll that returns nothing has no key. An operation of a kind that never has one may matter for any key. */
-    private static Stream<Op> otherKeys(RunResult run, List<Op> proof) {
+    /** Returns the operations that the checker cites, or the last invocation if a node ended the run early. */
+    private static List<Op> provingOperations(RunResult run, Reason cause) {
+        if (run.failure().isPresent()) {
+            List<Op> invocations = run.history().invocations().toList();
+            return invocations.isEmpty() ? List.of() : List.of(invocations.getLast());
+        }
+        Optional<Violation> violation = firstViolation(run, cause);
+        if (violation.isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(violation.get().premises().stream(), violation.get().operations().stream()).toList();
+    }
+
+    private static Optional<Violation> firstViolation(RunResult run, Reason cause) {
+        return cause.shownBy(run.verdicts()).values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
+                .findFirst();
+    }
+
+    /** Returns the calls from the first try of a quiet run's repeated request to the last try, if there was one. */
+    private static Set<Integer> triesOfLastRequest(List<Op> proof, Map<Op, Integer> callIndices) {
+        Set<Integer> tries = new HashSet<>();
+        Optional<Op> firstTry = QuietRun.firstTry(proof);
+        if (firstTry.isPresent()) {
+            int first = callIndices.get(firstTry.get());
+            int last = callIndices.get(proof.getLast());
+            IntStream.rangeClosed(first, last).forEach(tries::add);
+        }
+        return tries;
+    }
+
+    /**
+     * Returns the invocations that use none of the proof's keys. These include a poll that returned nothing, and so has
+     * no key. They do not include a type of operation that never has a key, because that may matter for any key.
+     */
+    private static Stream<Op> invocationsOnOtherKeys(RunResult run, List<Op> proof) {
+        History history = run.history();
         KeyAccess.Reader accesses = run.test().newWorkload()::accesses;
-        Function<Op, Stream<?>> keys = op -> keys(run.history(), accesses, op);
-        Set<Object> proven = proof.stream().flatMap(keys).collect(Collectors.toSet());
-        Set<String> kindsWithKeys =
-                run.history()
-                        .invocations()
-                        .filter(op -> keys.apply(op).findAny().isPresent())
+        Function<Op, Stream<?>> keysOf = invocation -> keys(history, accesses, invocation);
+
+        Set<Object> proofKeys = proof.stream().flatMap(keysOf).collect(Collectors.toSet());
+        if (proofKeys.isEmpty()) {
+            return Stream.empty();
+        }
+        Set<String> typesWithKeys =
+                history.invocations()
+                        .filter(invocation -> keysOf.apply(invocation).findAny().isPresent())
                         .map(Op::f)
                         .collect(Collectors.toSet());
-        return run.history()
-                .invocations()
-                .filter(op ->
-                        !proven.isEmpty()
-                                && kindsWithKeys.contains(op.f())
-                                && keys.apply(op).noneMatch(proven::contains));
+        return history.invocations()
+                .filter(invocation -> typesWithKeys.contains(invocation.f()))
+                .filter(invocation -> keysOf.apply(invocation).noneMatch(proofKeys::contains));
     }
 
+    /** Returns the keys that an operation uses, according to its reply if it succeeded, and else to its request. */
     private static Stream<?> keys(History history, KeyAccess.Reader accesses, Op invocation) {
-        if (invocation.f().equals("assign")) {
+        if (invocation.f().equals("assign")) { // Kafka's assign neither reads nor writes, but chooses the keys to poll
             return OpRecords.assignedKeys(invocation.value()).stream();
         }
-        Op end = history.completionOf(invocation);
-        return accesses.of(end.isOk() ? end : invocation).stream().map(KeyAccess::key);
+        Op completion = history.completionOf(invocation);
+        return accesses.of(completion.isOk() ? completion : invocation).stream().map(KeyAccess::key);
     }
 }

@@ -1,142 +1,174 @@
 package bench.search.shrink;
 
 import module java.base;
-import bench.net.nemesis.MessageFault;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.search.shrink.RoleRecorder.Role;
 
 /**
- * Removes the nodes that no client asks from a scenario that {@link Shrinker} has minimized.
+ * Removes idle nodes, which get no requests from clients, from a failing scenario that is otherwise minimal.
  *
- * <p>A program has to be correct only at the size of its test. With fewer nodes, its fan-out or its quorum may be 0,
- * and it loses the same value for a reason that no fix of the real bug removes. So it is not enough that a smaller
- * cluster fails. Its nodes must still do what they did, and the failure must still need what it needed.
+ * <p>A program has to be correct only at the cluster size of its test. With fewer nodes, its fan-out or its quorum may
+ * be 0. It then loses the same value, but for a reason that no fix of the real bug removes. So it is not enough that a
+ * smaller cluster fails: its nodes must still do what they did, and the failure must still need every step.
  */
 final class NodeRemover {
-    /** With such pauses between them, requests do not overlap, and messages arrive before the next step. */
+    /** With this pause of 2 s between steps, requests do not overlap, and messages arrive before the next step. */
     private static final long LONG_PAUSE_NANOS = 2_000_000_000;
 
-    private final TestOptions full;
+    private final TestOptions withAllNodes;
     private final Function<TestOptions, Optional<Failure>> trial;
     private final Consumer<TestOptions> onSmaller;
     private final BooleanSupplier isOver;
     private TestOptions smallest;
 
     /**
-     * @param full      a scenario with all nodes of the original run, which needs each of its steps to fail
-     * @param trial     runs a scenario, unless it has run before; empty unless it fails as the original run does
+     * @param withAllNodes a scenario with all nodes of the original run, which needs each of its steps to fail
+     * @param trial runs a scenario unless its result is cached. Returns empty unless it fails like the original run
      * @param onSmaller gets each scenario with fewer nodes that keeps the bug
+     * @param isOver whether the budget for shrinking is used up
      */
     NodeRemover(
-            TestOptions full,
+            TestOptions withAllNodes,
             Function<TestOptions, Optional<Failure>> trial,
             Consumer<TestOptions> onSmaller,
             BooleanSupplier isOver) {
-        this.full = full;
+        this.withAllNodes = withAllNodes;
         this.trial = trial;
         this.onSmaller = onSmaller;
         this.isOver = isOver;
-        this.smallest = full;
+        this.smallest = withAllNodes;
     }
 
     void removeIdleNodes() {
-        DeltaDebugging.reduce(this::idleNodes, this::remove, isOver);
+        DeltaDebugging.reduce(this::idleNodes, this::tryRemove, isOver);
     }
 
-    /** The last one first, because the first node is often a leader. */
+    /** Returns the nodes without requests. The last node comes first, because the first node is often a leader. */
     private List<String> idleNodes() {
         List<String> idle = new ArrayList<>(smallest.settings().nodes().reversed());
         idle.removeAll(Reductions.askedNodes(smallest));
         return idle;
     }
 
-    private boolean remove(List<String> nodes) {
+    /** Removes these nodes if the bug survives that, and returns whether it did so. */
+    private boolean tryRemove(List<String> nodes) {
         if (nodes.size() == smallest.settings().nodes().size()) {
             return false;
         }
-        TestOptions fewer = smallest;
+        TestOptions candidate = smallest;
         for (String node : nodes) {
-            fewer = Reductions.withoutNode(fewer, node);
+            candidate = Reductions.withoutNode(candidate, node);
         }
-        if (!keepsTheBug(fewer)) {
-            return false;
+
+        boolean keepsBug = testForSameBug(candidate);
+        if (keepsBug) {
+            smallest = candidate;
+            onSmaller.accept(candidate);
         }
-        smallest = fewer;
-        onSmaller.accept(fewer);
-        return true;
+        return keepsBug;
     }
 
-    private boolean keepsTheBug(TestOptions fewer) {
-        if (!kindsOfFaults(fewer.plan()).equals(kindsOfFaults(full.plan()))) {
+    /** Runs a candidate and variants of it, and returns whether it fails for the original bug and not for its size. */
+    private boolean testForSameBug(TestOptions candidate) {
+        // A node takes its faults with it, but one fault of each kind has to stay.
+        if (!kindsOfFaults(candidate.plan()).equals(kindsOfFaults(withAllNodes.plan()))) {
             return false;
         }
-        Optional<Failure> failure = trial.apply(fewer);
-        return failure.isPresent()
-                && keepsRoles(fewer.settings().nodes(), failure.get())
-                && withoutOneStep(fewer, failure.get()).allMatch(this::isSeenToPass)
-                && (isSeenToPass(withLongPauses(fewer)) || isSeenToFail(withLongPauses(full)));
+        Optional<Failure> failure = trial.apply(candidate);
+        if (failure.isEmpty() || !keepsRoles(candidate.settings().nodes(), failure.get())) {
+            return false;
+        }
+        boolean needsEveryStep = withoutEachStep(candidate, failure.get()).allMatch(this::runsAndPasses);
+        if (!needsEveryStep) {
+            return false;
+        }
+        // If the failure needs tight timing with all nodes, it must need that with fewer nodes, too.
+        return runsAndPasses(withLongPauses(candidate)) || runsAndFails(withLongPauses(withAllNodes));
     }
 
-    /** A fault or a mishap goes with its node. One of each kind has to stay. */
+    /** Returns the types of a plan's faults, together with the kinds of its message faults. */
     private static Set<Object> kindsOfFaults(Plan plan) {
-        return Stream.<Object>concat(
-                        plan.faults().stream().filter(Plan.FaultChange::begins).map(Plan.FaultChange::fault),
-                        plan.causalMishaps().stream().map(MessageFault::kind))
-                .collect(Collectors.toSet());
+        Set<Object> kinds = new HashSet<>();
+        for (Plan.FaultChange change : plan.faults()) {
+            if (change.begins()) {
+                kinds.add(change.fault());
+            }
+        }
+        plan.causalMishaps().forEach(messageFault -> kinds.add(messageFault.kind()));
+        return kinds;
     }
 
-    private boolean keepsRoles(List<String> nodes, Failure failure) {
-        Optional<Failure> ofFull = trial.apply(full);
-        return ofFull.isPresent()
-                && nodes.stream()
-                        .allMatch(node ->
-                                keepsRole(
-                                        ofFull.get().roles().get(full.settings().nodes().indexOf(node)),
-                                        failure.roles().get(nodes.indexOf(node)),
-                                        nodes.size() - 1));
-    }
-
-    /**
-     * A smaller cluster shows that it works by passing without its faults. If the failure needs none, a lower fan-out
-     * may be all that is wrong with it, so each type of message must go to as many peers as before, or to all.
-     */
-    private boolean keepsRole(Role before, Role after, int peerCount) {
-        boolean needsFault = !kindsOfFaults(full.plan()).isEmpty();
-        for (String type : before.sends().keySet()) {
-            int fanOut = after.sends().getOrDefault(type, Set.of()).size();
-            if (fanOut == 0 || !needsFault && fanOut < Math.min(before.sends().get(type).size(), peerCount)) {
+    /** Whether each of the remaining nodes does in this failing run what it did in the run with all nodes. */
+    private boolean keepsRoles(List<String> remainingNodes, Failure failure) {
+        Optional<Failure> failureWithAllNodes = trial.apply(withAllNodes);
+        if (failureWithAllNodes.isEmpty()) {
+            return false;
+        }
+        List<String> allNodes = withAllNodes.settings().nodes();
+        int peerCount = remainingNodes.size() - 1;
+        for (String node : remainingNodes) {
+            Role before = failureWithAllNodes.get().roles().get(allNodes.indexOf(node));
+            Role after = failure.roles().get(remainingNodes.indexOf(node));
+            if (!keepsRole(before, after, peerCount)) {
                 return false;
             }
         }
-        return after.waitsFor().containsAll(before.waitsFor());
+        return true;
     }
 
-    /** The scenario without each of its faults, mishaps and calls in turn, except for calls that always stay. */
-    private static Stream<TestOptions> withoutOneStep(TestOptions scenario, Failure failure) {
+    /**
+     * Whether a node still sends each type of message, and still waits before the same replies.
+     *
+     * <p>If the failure needs a fault, a smaller cluster shows that it works by passing without that fault. Otherwise a
+     * lower fan-out may be all that is wrong with it. So each type of message must then go to as many peers as before,
+     * or to all that are left.
+     */
+    private boolean keepsRole(Role before, Role after, int peerCount) {
+        boolean needsFault = !kindsOfFaults(withAllNodes.plan()).isEmpty();
+        for (String type : before.receiversByType().keySet()) {
+            int fanOut = after.fanOut(type);
+            boolean hasLowerFanOut = fanOut < Math.min(before.fanOut(type), peerCount);
+            if (fanOut == 0 || (hasLowerFanOut && !needsFault)) {
+                return false;
+            }
+        }
+        return after.delayedReplyTypes().containsAll(before.delayedReplyTypes());
+    }
+
+    /**
+     * Returns the scenario without each of its faults, message faults and calls in turn. The tries of a quiet run's
+     * last request always stay, and a scenario that ends with a final read keeps one.
+     */
+    private static Stream<TestOptions> withoutEachStep(TestOptions scenario, Failure failure) {
         Plan plan = scenario.plan();
-        Stream<TestOptions> faults =
+        Stream<TestOptions> withoutFault =
                 Reductions.faults(plan).stream().map(fault -> Reductions.withoutFaults(scenario, List.of(fault)));
-        Stream<TestOptions> mishaps =
-                plan.causalMishaps().stream()
-                        .map(messageFault -> Reductions.withoutMishaps(scenario, List.of(messageFault)));
-        Stream<TestOptions> calls =
+        Stream<TestOptions> withoutMessageFault =
+                plan.causalMishaps().stream().map(fault -> Reductions.withoutMishaps(scenario, List.of(fault)));
+        Stream<TestOptions> withoutCall =
                 IntStream.range(0, plan.calls().size())
                         .filter(call -> !failure.evidence().tries().contains(call))
-                        .mapToObj(call -> Reductions.withCalls(scenario, other -> other != call))
-                        .filter(rest -> rest.plan().endsWithFinalRead() || !plan.endsWithFinalRead());
-        return Stream.of(faults, mishaps, calls).flatMap(each -> each);
+                        .mapToObj(call -> withoutCall(scenario, call))
+                        .filter(variant -> variant.plan().endsWithFinalRead() || !plan.endsWithFinalRead());
+        return Stream.concat(Stream.concat(withoutFault, withoutMessageFault), withoutCall);
+    }
+
+    private static TestOptions withoutCall(TestOptions scenario, int removedCall) {
+        return Reductions.withCalls(scenario, call -> call != removedCall);
     }
 
     private static TestOptions withLongPauses(TestOptions scenario) {
         return Reductions.retimed(scenario, pause -> Math.max(pause, LONG_PAUSE_NANOS));
     }
 
-    private boolean isSeenToPass(TestOptions scenario) {
+    /** Runs a scenario, and returns whether it lacks the bug. Returns false if there is no budget left to find out. */
+    private boolean runsAndPasses(TestOptions scenario) {
         return !isOver.getAsBoolean() && trial.apply(scenario).isEmpty();
     }
 
-    private boolean isSeenToFail(TestOptions scenario) {
+    /** Runs a scenario, and returns whether it shows the bug. Returns false if there is no budget left to find out. */
+    private boolean runsAndFails(TestOptions scenario) {
         return !isOver.getAsBoolean() && trial.apply(scenario).isPresent();
     }
 }

@@ -18,15 +18,18 @@ import bench.workload.Workload;
 import bench.workload.generator.Invocation;
 
 /**
- * Keeps a failure of liveness from shrinking to requests that a correct node fails, too: during a fault or an election,
- * in a conflict, or on a follower. A request is <i>calm</i> if it comes after all faults and elections, and has no
- * conflict. A candidate gets one of each kind that it has, on every node if there may be a leader. A correct cluster
- * serves these, and so does one that had only been hindered.
+ * Adds requests that a correct cluster must serve to each candidate while a failure of liveness is shrunk.
+ *
+ * <p>Without them, "no write ever succeeds" would shrink to a single write that a correct node fails, too: during a
+ * fault or an election, in a conflict, or on a follower. A <i>post-recovery request</i> has none of these excuses. It
+ * comes after all faults and elections, and conflicts with no other request. A candidate gets one for each kind of
+ * request that it has, and on every node if there may be a leader. So a cluster that was only hindered by faults
+ * passes, and a cluster that has the bug still fails.
  */
 final class PostRecoveryRequests {
 
-    /** The last one is what the checkers of logs and transactions say if none of their requests succeeds. */
-    private static final Set<String> ANOMALIES =
+    /** The anomalies that mean that requests were not served. */
+    private static final Set<String> LIVENESS_ANOMALIES =
             Set.of(
                     Stats.NEVER_SUCCEEDED,
                     Stats.UNAVAILABLE,
@@ -34,6 +37,7 @@ final class PostRecoveryRequests {
                     LivenessChecker.FAILED_REQUESTS,
                     MajorityChecker.STALLED_MAJORITY,
                     RequirementChecker.DEAF_NODE,
+                    // The checkers of logs and transactions report this if none of their requests succeeds.
                     Violation.NOTHING_TO_JUDGE);
 
     /** Requests that are this far apart do not conflict: five round trips at the highest latency of a level. */
@@ -41,106 +45,155 @@ final class PostRecoveryRequests {
 
     private final Workload workload;
     private final Coordination coordination;
+
+    /** Whether {@link ScenarioRepair} adds a final phase to the candidates afterwards. */
     private final boolean getsFinalPhase;
 
-    /** Added requests come from the whole run, so that they have values which its checker accepts. */
-    private final Map<Kind, List<Plan.Call>> ofWholeRun;
+    /** The calls of the original run. Added requests are copies of these, so the checker accepts their values. */
+    private final Map<RequestKind, List<Plan.Call>> originalCalls;
 
-    private final Map<KeyAccess, Integer> writeCounts;
+    /** How often the original run writes each value to each key. */
+    private final Map<KeyAccess, Integer> originalWriteCounts;
 
-    /** As for the liveness checker, transactions that write and those that only read are two kinds. */
-    private record Kind(String f, boolean writes) {}
+    /**
+     * A kind of request. As for the liveness checker, transactions that write and those that only read are two kinds.
+     *
+     * @param operation the name of the operation, such as {@code txn}
+     */
+    private record RequestKind(String operation, boolean writes) {}
 
-    private PostRecoveryRequests(TestOptions whole, boolean getsFinalPhase) {
-        this.workload = whole.newWorkload();
+    private PostRecoveryRequests(TestOptions original, boolean getsFinalPhase) {
+        this.workload = original.newWorkload();
         this.coordination = workload.coordination();
         this.getsFinalPhase = getsFinalPhase;
-        this.ofWholeRun = byKind(whole.plan().calls());
-        this.writeCounts =
-                whole.plan().calls().stream()
+        this.originalCalls = groupByKind(original.plan().calls());
+        this.originalWriteCounts =
+                original.plan().calls().stream()
                         .flatMap(this::writes)
                         .collect(Collectors.toMap(write -> write, _ -> 1, Integer::sum));
     }
 
     /**
-     * Empty if the failure needs none. The quiet run and the options that allow failed requests repeat those by
-     * themselves, and total availability excuses no failure of a node that runs.
+     * Returns the post-recovery requests for shrinking a failure, or empty if the failure needs none.
      *
-     * @param getsFinalPhase whether {@link ScenarioRepair} completes the candidates
+     * @param original the failing run as a scenario
+     * @param getsFinalPhase whether {@link ScenarioRepair} adds a final phase to the candidates afterwards
      */
-    static Optional<PostRecoveryRequests> forFailure(TestOptions whole, Reason cause, boolean getsFinalPhase) {
-        boolean hasNoExcuse =
-                Objects.equals(whole.availability(), 1.0)
-                        && whole.plan().faults().stream().noneMatch(change -> change.fault().has(Property.STOPS_NODE));
-        boolean isLiveness = cause.anomalies().stream().limit(1).anyMatch(ANOMALIES::contains);
-        boolean getsRepeated =
-                whole.follows(Rule.TOLERATE_FAILED_REQUESTS)
-                        || whole.follows(Rule.TOLERATE_STARVATION)
-                        || whole.hasOwnRequests();
-        return !isLiveness || hasNoExcuse || getsRepeated
-                ? Optional.empty()
-                : Optional.of(new PostRecoveryRequests(whole, getsFinalPhase));
+    static Optional<PostRecoveryRequests> forFailure(TestOptions original, Reason cause, boolean getsFinalPhase) {
+        List<String> anomalies = cause.anomalies();
+        boolean isLivenessFailure = !anomalies.isEmpty() && LIVENESS_ANOMALIES.contains(anomalies.getFirst());
+        if (!isLivenessFailure || mustServeEveryRequest(original) || repeatsFailedRequests(original)) {
+            return Optional.empty();
+        }
+        return Optional.of(new PostRecoveryRequests(original, getsFinalPhase));
+    }
+
+    /** Whether any failed request is a bug: the test asks for total availability, and all nodes keep running. */
+    private static boolean mustServeEveryRequest(TestOptions scenario) {
+        boolean needsTotalAvailability = Objects.equals(scenario.availability(), 1.0);
+        boolean stopsNodes =
+                scenario.plan().faults().stream().anyMatch(change -> change.fault().has(Property.STOPS_NODE));
+        return needsTotalAvailability && !stopsNodes;
+    }
+
+    /** Whether the test repeats failed requests by itself, as a quiet run does, or a test that tolerates them. */
+    private static boolean repeatsFailedRequests(TestOptions scenario) {
+        return scenario.follows(Rule.TOLERATE_FAILED_REQUESTS)
+                || scenario.follows(Rule.TOLERATE_STARVATION)
+                || scenario.hasOwnRequests();
     }
 
     /**
-     * Adds the calm requests that a candidate lacks. Empty if the whole run has no values left for them, or if they
-     * are too few for the share of {@code --availability}.
+     * Returns the candidate with the post-recovery requests that it lacks. Returns empty if the original run has no
+     * values left for them, or if they are too few to reach the fraction that {@code --availability} asks for.
      */
     Optional<TestOptions> addTo(TestOptions candidate) {
-        Plan plan =
-                ScenarioRepair.healed(candidate.plan())
-                        .withCausalMishaps(ScenarioRepair.beforeRecovery(candidate.plan()));
-        List<Plan.Call> calls = new ArrayList<>(plan.calls());
-        List<Plan.Call> finalReads = new ArrayList<>();
-        while (!calls.isEmpty() && calls.getLast().isFinal()) {
-            finalReads.addFirst(calls.removeLast());
-        }
-        Set<Plan.Call> calm = calmAmong(calls, calmNanos(plan));
-        long nanos =
-                Math.max(
-                        calmNanos(plan),
-                        plan.calls().stream().mapToLong(Plan.Call::nanos).max().orElse(0) + PAUSE_NANOS);
-        Set<String> exempt = exemptOperations(candidate);
-        for (List<Plan.Call> same : byKind(calls).values()) {
-            if (exempt.contains(same.getLast().invocation().f())) {
-                continue;
-            }
-            for (String node : nodesToAsk(candidate, same, calm)) {
-                Optional<Invocation> another = anotherLike(same.getLast(), calls);
-                if (another.isEmpty()) {
+        List<MessageFault> messageFaults = ScenarioRepair.messageFaultsBeforeRecovery(candidate.plan());
+        Plan plan = ScenarioRepair.withFaultsEnded(candidate.plan()).withCausalMishaps(messageFaults);
+        int finalReadsStart = startOfFinalReads(plan.calls());
+        List<Plan.Call> calls = new ArrayList<>(plan.calls().subList(0, finalReadsStart));
+        List<Plan.Call> finalReads = plan.calls().subList(finalReadsStart, plan.calls().size());
+
+        long recoveredNanos = recoveredNanos(plan);
+        Set<Plan.Call> postRecoveryCalls = postRecoveryCallsAmong(calls, recoveredNanos);
+        long lastCallNanos = plan.calls().stream().mapToLong(Plan.Call::nanos).max().orElse(0);
+        long nextNanos = Math.max(recoveredNanos, lastCallNanos + PAUSE_NANOS);
+        for (List<Plan.Call> callsOfKind : kindsToServe(candidate, calls)) {
+            for (String node : nodesToAsk(candidate, callsOfKind, postRecoveryCalls)) {
+                Optional<Invocation> request = findSimilarRequest(callsOfKind.getLast(), calls);
+                if (request.isEmpty()) {
                     return Optional.empty();
                 }
-                calls.add(new Plan.Call(nanos, node, 0, another.get()));
-                calm.add(calls.getLast());
-                nanos += PAUSE_NANOS;
+                Plan.Call added = new Plan.Call(nextNanos, node, /* worker= */ 0, request.get());
+                calls.add(added);
+                postRecoveryCalls.add(added);
+                nextNanos += PAUSE_NANOS;
             }
         }
-        int askedNodes = coordination == Coordination.CONSENSUS ? candidate.settings().nodesWithClients() : 1;
-        if (candidate.availability() instanceof Double share && calm.size() < share * calls.size() * askedNodes) {
+
+        if (missesAvailability(candidate, postRecoveryCalls.size(), calls.size())) {
             return Optional.empty();
-        } else if (calls.size() + finalReads.size() == plan.calls().size()) {
+        }
+        boolean hasAddedCalls = calls.size() > finalReadsStart;
+        if (!hasAddedCalls) {
             return Optional.of(candidate);
         }
-        long finalNanos = calls.getLast().nanos() + LivenessChecker.RECOVERY_NANOS;
-        finalReads.forEach(read -> calls.add(new Plan.Call(finalNanos, read.node(), read.worker(), read.invocation())));
-        return Optional.of(candidate.withPlan(plan.withCalls(calls)));
+        return Optional.of(candidate.withPlan(plan.withCalls(followedByFinalReads(calls, finalReads))));
     }
 
-    /** Those that need not succeed, and those of the final phase, which is calm. */
-    private Set<String> exemptOperations(TestOptions candidate) {
-        Set<String> exempt = new HashSet<>(workload.checkers().mayAlwaysFail().inAnyRun());
-        if (getsFinalPhase) {
-            ScenarioRepair.finalOperations(candidate).forEach(operation -> exempt.add(operation.f()));
+    /** Returns the index of the first of the final reads with which the calls end, or their count if there are none. */
+    private static int startOfFinalReads(List<Plan.Call> calls) {
+        int start = calls.size();
+        while (start > 0 && calls.get(start - 1).isFinal()) {
+            start--;
         }
-        return exempt;
+        return start;
     }
 
-    /** When nodes have recovered from all faults and mishaps, and have had the time to elect a leader. */
-    private long calmNanos(Plan plan) {
+    /** Returns the calls and then the final reads, which move so that nodes have time to recover before them. */
+    private static List<Plan.Call> followedByFinalReads(List<Plan.Call> calls, List<Plan.Call> finalReads) {
+        long finalNanos = calls.getLast().nanos() + LivenessChecker.RECOVERY_NANOS;
+        List<Plan.Call> result = new ArrayList<>(calls);
+        for (Plan.Call read : finalReads) {
+            result.add(new Plan.Call(finalNanos, read.node(), read.worker(), read.invocation()));
+        }
+        return result;
+    }
+
+    /**
+     * Whether a correct cluster could miss {@code --availability}. It is only sure to serve the post-recovery requests,
+     * and under consensus only those that go to the leader.
+     */
+    private boolean missesAvailability(TestOptions candidate, int postRecoveryCount, int callCount) {
+        Double requiredFraction = candidate.availability();
+        if (requiredFraction == null) {
+            return false;
+        }
+        int askedNodes = coordination == Coordination.CONSENSUS ? candidate.settings().nodesWithClients() : 1;
+        return postRecoveryCount < requiredFraction * callCount * askedNodes;
+    }
+
+    /**
+     * Returns the calls of each kind that needs a post-recovery request. Operations that may always fail need none. Nor
+     * do the operations of the final phase, because that phase comes after the recovery anyway.
+     */
+    private List<List<Plan.Call>> kindsToServe(TestOptions candidate, List<Plan.Call> calls) {
+        Set<String> exemptOperations = new HashSet<>(workload.checkers().mayAlwaysFail().inAnyRun());
+        if (getsFinalPhase) {
+            ScenarioRepair.finalOperations(candidate).forEach(operation -> exemptOperations.add(operation.f()));
+        }
+        return groupByKind(calls).values().stream()
+                .filter(callsOfKind -> !exemptOperations.contains(callsOfKind.getLast().invocation().f()))
+                .toList();
+    }
+
+    /** Returns when the nodes have recovered from all faults and message faults, and had time to elect a leader. */
+    private long recoveredNanos(Plan plan) {
         long nanos = coordination == Coordination.NONE ? 0 : LivenessChecker.RECOVERY_NANOS;
         for (List<Plan.FaultChange> fault : Reductions.faults(plan)) {
-            long duration = fault.getLast().nanos() - fault.getFirst().nanos(); // a backoff may take as long again
-            nanos = Math.max(nanos, fault.getLast().nanos() + Math.max(LivenessChecker.RECOVERY_NANOS, duration));
+            long endNanos = fault.getLast().nanos();
+            long durationNanos = endNanos - fault.getFirst().nanos(); // a node's backoff may take as long again
+            nanos = Math.max(nanos, endNanos + Math.max(LivenessChecker.RECOVERY_NANOS, durationNanos));
         }
         for (MessageFault messageFault : plan.causalMishaps()) {
             nanos = Math.max(nanos, messageFault.nanos() + LivenessChecker.RECOVERY_NANOS);
@@ -148,54 +201,66 @@ final class PostRecoveryRequests {
         return nanos;
     }
 
-    /** The last calls, as far back as they are calm. */
-    private Set<Plan.Call> calmAmong(List<Plan.Call> calls, long calmNanos) {
-        Set<Plan.Call> calm = new HashSet<>();
-        for (int i = calls.size() - 1; i >= 0 && calls.get(i).nanos() >= calmNanos; i--) {
-            boolean isClose = i > 0 && calls.get(i).nanos() - calls.get(i - 1).nanos() < PAUSE_NANOS;
-            if (isClose && coordination != Coordination.NONE) {
+    /** Returns the last calls, as far back as they come after the recovery and cannot conflict with the call before. */
+    private Set<Plan.Call> postRecoveryCallsAmong(List<Plan.Call> calls, long recoveredNanos) {
+        Set<Plan.Call> postRecoveryCalls = new HashSet<>();
+        for (int i = calls.size() - 1; i >= 0; i--) {
+            Plan.Call call = calls.get(i);
+            boolean followsClosely = i > 0 && call.nanos() - calls.get(i - 1).nanos() < PAUSE_NANOS;
+            boolean mayConflict = followsClosely && coordination != Coordination.NONE;
+            if (call.nanos() < recoveredNanos || mayConflict) {
                 break;
             }
-            calm.add(calls.get(i));
+            postRecoveryCalls.add(call);
         }
-        return calm;
+        return postRecoveryCalls;
     }
 
-    /** Any node may be the leader. It must be asked last, or its followers seem to refuse for no reason. */
-    private List<String> nodesToAsk(TestOptions candidate, List<Plan.Call> ofKind, Set<Plan.Call> calm) {
+    /**
+     * Returns the nodes that must get another request of this kind, or none if the kind's last calls already do that.
+     *
+     * <p>Under consensus, any node may be the leader, so all nodes are asked. The leader must be among the last nodes
+     * that are asked, or its followers seem to refuse for no reason.
+     */
+    private List<String> nodesToAsk(
+            TestOptions candidate, List<Plan.Call> callsOfKind, Set<Plan.Call> postRecoveryCalls) {
         List<String> nodes =
-                coordination != Coordination.CONSENSUS
-                        ? List.of(ofKind.getLast().node())
-                        : candidate.settings().nodes().subList(0, candidate.settings().nodesWithClients());
-        boolean areAsked =
-                ofKind.reversed().stream()
+                coordination == Coordination.CONSENSUS
+                        ? candidate.settings().nodes().subList(0, candidate.settings().nodesWithClients())
+                        : List.of(callsOfKind.getLast().node());
+        List<String> askedLast =
+                callsOfKind.reversed().stream()
                         .limit(nodes.size())
-                        .filter(calm::contains)
+                        .filter(postRecoveryCalls::contains)
                         .map(Plan.Call::node)
-                        .toList()
-                        .containsAll(nodes);
-        return areAsked ? List.of() : nodes;
+                        .toList();
+        return askedLast.containsAll(nodes) ? List.of() : nodes;
     }
 
-    /** A request of the same kind that writes no value more often than the whole run does; the same one, if it may. */
-    private Optional<Invocation> anotherLike(Plan.Call model, List<Plan.Call> calls) {
-        List<Plan.Call> ofKind = ofWholeRun.getOrDefault(kindOf(model), List.of());
-        Map<KeyAccess, Integer> unused = new HashMap<>(writeCounts);
-        calls.stream().flatMap(this::writes).forEach(write -> unused.merge(write, -1, Integer::sum));
-        return Stream.concat(Stream.of(model), ofKind.stream())
-                .filter(call -> writes(call).allMatch(write -> unused.get(write) > 0))
+    /**
+     * Returns a request of the model's kind that can be added to these calls, preferably the model itself. No value may
+     * be written more often than in the original run. Returns empty if all values are used up.
+     */
+    private Optional<Invocation> findSimilarRequest(Plan.Call model, List<Plan.Call> calls) {
+        Map<KeyAccess, Integer> writesLeft = new HashMap<>(originalWriteCounts);
+        calls.stream().flatMap(this::writes).forEach(write -> writesLeft.merge(write, -1, Integer::sum));
+
+        List<Plan.Call> alternatives = originalCalls.getOrDefault(kindOf(model), List.of());
+        return Stream.concat(Stream.of(model), alternatives.stream())
+                .filter(call -> writes(call).allMatch(write -> writesLeft.get(write) > 0))
                 .map(Plan.Call::invocation)
                 .findFirst();
     }
 
-    private Map<Kind, List<Plan.Call>> byKind(List<Plan.Call> calls) {
+    /** Groups the calls that are not final. The kinds are in the order of their first calls. */
+    private Map<RequestKind, List<Plan.Call>> groupByKind(List<Plan.Call> calls) {
         return calls.stream()
                 .filter(call -> !call.isFinal())
                 .collect(Collectors.groupingBy(this::kindOf, LinkedHashMap::new, Collectors.toList()));
     }
 
-    private Kind kindOf(Plan.Call call) {
-        return new Kind(call.invocation().f(), writes(call).findAny().isPresent());
+    private RequestKind kindOf(Plan.Call call) {
+        return new RequestKind(call.invocation().f(), writes(call).findAny().isPresent());
     }
 
     private Stream<KeyAccess> writes(Plan.Call call) {

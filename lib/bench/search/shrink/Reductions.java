@@ -2,11 +2,9 @@ package bench.search.shrink;
 
 import module java.base;
 import bench.check.KeyAccess;
-import bench.check.RequestExpectation;
 import bench.history.FaultType;
 import bench.history.Op;
 import bench.history.Partition;
-import bench.history.format.Edn;
 import bench.net.nemesis.Faults;
 import bench.net.nemesis.Fingerprint;
 import bench.net.nemesis.MessageFault;
@@ -14,114 +12,256 @@ import bench.run.Plan;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.simulation.StartTimes;
-import bench.scenario.ScenarioValidator;
 import bench.workload.Workload;
 import bench.workload.generator.Invocation;
 
-/** The ways to make a scenario smaller. None of them runs it. */
+/**
+ * Pure functions that make a scenario smaller or simpler. Each returns a changed copy, and the shrinker then runs that
+ * copy to see whether it still fails.
+ *
+ * <p>A call is given by its index in the scenario's plan. A <i>message fault</i> is the loss, duplication or delay of a
+ * single message; {@link Plan} calls it a mishap. Only the message faults that go by fingerprints are changed here.
+ */
 final class Reductions {
-    private static final long MILLI = 1_000_000;
-
-    /** A quarter of it has several parts. */
-    private static final int LONG_LIST = 8;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private Reductions() {}
 
-    /** Keeps the calls with these indices in the order of time, and the mishaps of their messages. */
+    // ---- calls ----
+
+    /** Keeps only the chosen calls, sorted by time. The message faults that the other calls caused are removed, too. */
     static TestOptions withCalls(TestOptions scenario, IntPredicate isKept) {
         Plan plan = scenario.plan();
         Comparator<Integer> byTime = Comparator.comparingLong(index -> plan.calls().get(index).nanos());
+        List<Integer> kept = IntStream.range(0, plan.calls().size()).filter(isKept).boxed().sorted(byTime).toList();
+
         List<Plan.Call> calls = new ArrayList<>();
         Map<Integer, Integer> newIndices = new HashMap<>();
-        IntStream.range(0, plan.calls().size())
-                .filter(isKept)
-                .boxed()
-                .sorted(byTime)
-                .forEach(index -> {
-                    newIndices.put(index, calls.size());
-                    calls.add(plan.calls().get(index));
-                });
-        List<MessageFault> messageFaults = new ArrayList<>();
-        for (MessageFault messageFault : plan.causalMishaps()) {
-            if (!(messageFault.message().cause() instanceof Fingerprint.Operation(int call))) {
-                messageFaults.add(messageFault);
-            } else if (newIndices.containsKey(call)) {
-                messageFaults.add(
-                        messageFault.with(
-                                messageFault.message().with(new Fingerprint.Operation(newIndices.get(call)))));
-            }
+        for (int oldIndex : kept) {
+            newIndices.put(oldIndex, calls.size());
+            calls.add(plan.calls().get(oldIndex));
         }
-        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(messageFaults));
+        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(reindexed(plan.causalMishaps(), newIndices)));
     }
 
-    /** Each fault of a plan: its beginning, any further targets, and its end if it has one. */
+    /** Updates the index of the call that caused each faulty message, and removes the fault if that call is gone. */
+    private static List<MessageFault> reindexed(List<MessageFault> messageFaults, Map<Integer, Integer> newIndices) {
+        List<MessageFault> result = new ArrayList<>();
+        for (MessageFault fault : messageFaults) {
+            Fingerprint message = fault.message();
+            if (message.cause() instanceof Fingerprint.Operation(int oldIndex)) {
+                Integer newIndex = newIndices.get(oldIndex);
+                if (newIndex != null) {
+                    result.add(fault.with(message.with(new Fingerprint.Operation(newIndex))));
+                }
+            } else {
+                result.add(fault); // a timer caused the message
+            }
+        }
+        return result;
+    }
+
+    /**
+     * Returns a scenario for each way to leave out one part of a call, such as a step of a transaction, or a key of a
+     * poll.
+     *
+     * @param equalCalls the call, or several calls with the same request, which all lose the same part
+     */
+    static List<TestOptions> withoutAPart(TestOptions scenario, Set<Integer> equalCalls) {
+        Invocation request = scenario.plan().calls().get(Collections.min(equalCalls)).invocation();
+        return ShorterValues.of(scenario, request).stream()
+                .map(value -> withRequest(scenario, equalCalls, new Invocation(request.f(), value, request.flags())))
+                .toList();
+    }
+
+    private static TestOptions withRequest(TestOptions scenario, Set<Integer> changedCalls, Invocation request) {
+        List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
+        for (int index : changedCalls) {
+            Plan.Call call = calls.get(index);
+            calls.set(index, new Plan.Call(call.nanos(), call.node(), call.worker(), request));
+        }
+        return scenario.withPlan(scenario.plan().withCalls(calls));
+    }
+
+    static List<Object> writtenKeys(Workload workload, Plan.Call call) {
+        return writes(workload, call).map(KeyAccess::key).toList();
+    }
+
+    /** Returns what a call asks to write. */
+    static Stream<KeyAccess> writes(Workload workload, Plan.Call call) {
+        // A workload finds the accesses in an entry of a history. Only the entry's name and value matter for that.
+        Invocation request = call.invocation();
+        Op entry = new Op(0, 0, Op.Type.INVOKE, 0, request.f(), request.value(), /* error= */ null, List.of());
+        return workload.accesses(entry).stream().filter(KeyAccess::isWrite);
+    }
+
+    // ---- faults ----
+
+    /**
+     * Groups a plan's fault changes into faults. Each list has the fault's beginning, then any further beginnings of
+     * the same type on other targets, and then its end if it has one.
+     */
     static List<List<Plan.FaultChange>> faults(Plan plan) {
         List<List<Plan.FaultChange>> faults = new ArrayList<>();
-        Map<FaultType, List<Plan.FaultChange>> active = new HashMap<>();
+        Map<FaultType, List<Plan.FaultChange>> activeFaults = new HashMap<>();
         for (Plan.FaultChange change : plan.faults()) {
-            if (change.begins() && active.putIfAbsent(change.fault(), new ArrayList<>()) == null) {
-                faults.add(active.get(change.fault()));
-            }
-            if (active.containsKey(change.fault())) {
-                (change.begins() ? active.get(change.fault()) : active.remove(change.fault())).add(change);
+            FaultType type = change.fault();
+            if (change.begins()) {
+                if (!activeFaults.containsKey(type)) {
+                    faults.add(new ArrayList<>());
+                    activeFaults.put(type, faults.getLast());
+                }
+                activeFaults.get(type).add(change);
+            } else if (activeFaults.containsKey(type)) {
+                activeFaults.remove(type).add(change);
             }
         }
         return faults;
     }
 
+    /** Keeps only these faults, which are grouped as by {@link #faults}. */
     static TestOptions withFaults(TestOptions scenario, List<List<Plan.FaultChange>> faults) {
         Set<Plan.FaultChange> kept = faults.stream().flatMap(List::stream).collect(Collectors.toSet());
         Plan plan = scenario.plan();
         return scenario.withPlan(plan.withFaults(plan.faults().stream().filter(kept::contains).toList()));
     }
 
+    static TestOptions withoutFaults(TestOptions scenario, List<List<Plan.FaultChange>> removed) {
+        return withFaults(scenario, without(faults(scenario.plan()), removed));
+    }
+
+    /** Removes these beginnings of faults, and each end that is left without a beginning. */
+    static TestOptions withoutChanges(TestOptions scenario, List<Plan.FaultChange> removed) {
+        Plan remaining = scenario.plan().withFaults(without(scenario.plan().faults(), removed));
+        return withFaults(scenario, faults(remaining));
+    }
+
+    /** Replaces the scenario's message faults. */
     static TestOptions withMishaps(TestOptions scenario, List<MessageFault> messageFaults) {
         return scenario.withPlan(scenario.plan().withCausalMishaps(messageFaults));
     }
 
-    static TestOptions withoutFaults(TestOptions scenario, List<List<Plan.FaultChange>> dropped) {
-        return withFaults(scenario, without(faults(scenario.plan()), dropped));
+    /** Removes these message faults. */
+    static TestOptions withoutMishaps(TestOptions scenario, List<MessageFault> removed) {
+        return withMishaps(scenario, without(scenario.plan().causalMishaps(), removed));
     }
 
-    /** Leaves out beginnings of faults, and each end that then has none. */
-    static TestOptions withoutChanges(TestOptions scenario, List<Plan.FaultChange> dropped) {
-        return withFaults(scenario, faults(scenario.plan().withFaults(without(scenario.plan().faults(), dropped))));
+    /** Keeps only the faults that are active at some time in this span, and those of the messages sent in it. */
+    static TestOptions withFaultsDuring(TestOptions scenario, long beginNanos, long endNanos) {
+        Plan plan = scenario.plan();
+        List<List<Plan.FaultChange>> faults =
+                faults(plan).stream().filter(fault -> isActiveDuring(fault, beginNanos, endNanos)).toList();
+        List<MessageFault> messageFaults =
+                plan.causalMishaps().stream().filter(fault -> isSentDuring(fault, beginNanos, endNanos)).toList();
+        return withMishaps(withFaults(scenario, faults), messageFaults);
     }
 
-    static TestOptions withoutMishaps(TestOptions scenario, List<MessageFault> dropped) {
-        return withMishaps(scenario, without(scenario.plan().causalMishaps(), dropped));
+    private static boolean isActiveDuring(List<Plan.FaultChange> fault, long beginNanos, long endNanos) {
+        boolean beginsInTime = fault.getFirst().nanos() <= endNanos;
+        boolean neverEnds = fault.getLast().begins();
+        return beginsInTime && (neverEnds || fault.getLast().nanos() > beginNanos);
     }
 
-    /** Keeps the faults that are active at some time in this span, and the mishaps of the messages sent in it. */
-    static TestOptions during(TestOptions scenario, long beginNanos, long endNanos) {
-        TestOptions fewer =
-                withFaults(
-                        scenario,
-                        faults(scenario.plan()).stream()
-                                .filter(fault ->
-                                        fault.getFirst().nanos() <= endNanos
-                                                && (fault.getLast().begins() || fault.getLast().nanos() > beginNanos))
-                                .toList());
-        return withMishaps(
-                fewer,
-                scenario.plan().causalMishaps().stream()
-                        .filter(messageFault -> {
-                            long sentNanos = messageFault.nanos() - messageFault.transitNanos();
-                            return beginNanos <= sentNanos && sentNanos <= endNanos;
-                        })
-                        .toList());
+    private static boolean isSentDuring(MessageFault fault, long beginNanos, long endNanos) {
+        long sentNanos = fault.nanos() - fault.transitNanos();
+        return beginNanos <= sentNanos && sentNanos <= endNanos;
     }
 
-    private static <T> List<T> without(List<T> all, List<T> dropped) {
-        return all.stream().filter(Predicate.not(new HashSet<>(dropped)::contains)).toList();
+    private static <T> List<T> without(List<T> elements, List<T> removed) {
+        Set<T> removedSet = new HashSet<>(removed);
+        return elements.stream().filter(element -> !removedSet.contains(element)).toList();
     }
 
-    /** Lets each operation begin when it reached its node, and each message arrive when it did. Final reads stay. */
+    // ---- nodes and clients ----
+
+    /** Returns the nodes that get requests from clients, in the order of the nodes. */
+    static List<String> askedNodes(TestOptions scenario) {
+        Set<String> asked = scenario.plan().calls().stream().map(Plan.Call::node).collect(Collectors.toSet());
+        return scenario.settings().nodes().stream().filter(asked::contains).toList();
+    }
+
+    /** Removes a node that gets no requests, together with its faults and the faults of its messages. */
+    static TestOptions withoutNode(TestOptions scenario, String node) {
+        Plan plan = scenario.plan();
+        List<String> otherNodes = without(scenario.settings().nodes(), List.of(node));
+
+        List<Plan.FaultChange> faults = new ArrayList<>();
+        for (Plan.FaultChange change : plan.faults()) {
+            if (change.target() instanceof Partition partition) {
+                Partition smaller = partition.without(node);
+                faults.add(new Plan.FaultChange(change.nanos(), change.fault(), change.begins(), smaller));
+            } else if (!change.target().nodes().contains(node)) {
+                faults.add(change);
+            }
+        }
+
+        List<MessageFault> messageFaults =
+                plan.causalMishaps().stream().filter(fault -> !involves(fault.message(), node)).toList();
+        return scenario.withNodes(otherNodes).withPlan(plan.withFaults(faults).withCausalMishaps(messageFaults));
+    }
+
+    private static boolean involves(Fingerprint message, String node) {
+        return message.src().equals(node) || message.dest().equals(node);
+    }
+
+    /** Moves all calls of one node, and the faults of its messages, to another node. */
+    static TestOptions moved(TestOptions scenario, String fromNode, String toNode) {
+        Plan plan = scenario.plan();
+        UnaryOperator<String> newName = node -> node.equals(fromNode) ? toNode : node;
+        List<Plan.Call> calls = plan.calls().stream().map(call -> sentTo(newName.apply(call.node()), call)).toList();
+        List<MessageFault> messageFaults =
+                plan.causalMishaps().stream().map(fault -> fault.with(fault.message().renamed(newName))).toList();
+        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(messageFaults));
+    }
+
+    /** Moves the last final read to this node. Changes nothing if the scenario has no such read, or no such node. */
+    static TestOptions withFinalReadAt(TestOptions scenario, String node) {
+        List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
+        if (scenario.plan().endsWithFinalRead() && scenario.settings().nodes().contains(node)) {
+            Plan.Call read = calls.removeLast();
+            calls.add(sentTo(node, read));
+        }
+        return scenario.withPlan(scenario.plan().withCalls(calls));
+    }
+
+    private static Plan.Call sentTo(String node, Plan.Call call) {
+        return new Plan.Call(call.nanos(), node, call.worker(), call.invocation());
+    }
+
+    /**
+     * Gives the calls of each node to its first few clients, and lowers {@code --added-clients} to what is still used.
+     * For example, with two clients per node, the calls of a node's clients 1, 4 and 5 go to its clients 0, 1 and 0.
+     */
+    static TestOptions withClients(TestOptions scenario, int clientsPerNode) {
+        Plan plan = scenario.plan();
+        Map<String, SortedSet<Integer>> workersByNode = new HashMap<>();
+        for (Plan.Call call : plan.calls()) {
+            workersByNode.computeIfAbsent(call.node(), _ -> new TreeSet<>()).add(call.worker());
+        }
+
+        List<Plan.Call> calls = new ArrayList<>();
+        for (Plan.Call call : plan.calls()) {
+            int rank = workersByNode.get(call.node()).headSet(call.worker()).size();
+            calls.add(new Plan.Call(call.nanos(), call.node(), rank % clientsPerNode, call.invocation()));
+        }
+
+        int usualClientsPerNode = scenario.settings().ownClients() / scenario.settings().nodes().size();
+        int addedClients = Math.clamp(clientsPerNode - usualClientsPerNode, 0, scenario.get(TestOption.ADDED_CLIENTS));
+        return scenario.withPlan(plan.withCalls(calls)).with(TestOption.ADDED_CLIENTS, addedClients);
+    }
+
+    // ---- times ----
+
+    /** Makes each request and each message arrive when it did in a recorded run. Final reads keep their times. */
     static TestOptions keepingTo(DeliveryTimes deliveryTimes, TestOptions scenario) {
         return keepingTo(deliveryTimes, scenario, _ -> true);
     }
 
-    /** @param isKept which calls stay, by the indices that they have before their order changes */
+    /**
+     * Makes everything arrive when it did in a recorded run, and keeps only some calls.
+     *
+     * @param isKept chooses the calls by their indices in the given scenario, before the new times reorder them
+     */
     static TestOptions keepingTo(DeliveryTimes deliveryTimes, TestOptions scenario, IntPredicate isKept) {
         List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
         for (int i = 0; i < calls.size(); i++) {
@@ -129,192 +269,46 @@ final class Reductions {
             long nanos = call.isFinal() ? call.nanos() : deliveryTimes.callNanos().getOrDefault(i, call.nanos());
             calls.set(i, new Plan.Call(nanos, call.node(), call.worker(), call.invocation()));
         }
-        return withCalls(
-                scenario.withPlan(scenario.plan().withCalls(calls).withCausalMishaps(deliveryTimes.messageFaults())),
-                isKept);
+        Plan plan = scenario.plan().withCalls(calls).withCausalMishaps(deliveryTimes.messageFaults());
+        return withCalls(scenario.withPlan(plan), isKept);
     }
 
-    /** The nodes that have operations, in the order of the nodes. */
-    static List<String> askedNodes(TestOptions scenario) {
-        Set<String> asked = scenario.plan().calls().stream().map(Plan.Call::node).collect(Collectors.toSet());
-        return scenario.settings().nodes().stream().filter(asked::contains).toList();
-    }
-
-    /** Leaves out a node that has no operations, with its faults and the mishaps of its messages. */
-    static TestOptions withoutNode(TestOptions scenario, String node) {
-        Plan plan = scenario.plan();
-        List<String> nodes = scenario.settings().nodes().stream().filter(each -> !each.equals(node)).toList();
-        return scenario.withNodes(nodes)
-                .withPlan(
-                        plan.withFaults(plan.faults().stream().flatMap(change -> withoutNode(change, node)).toList())
-                                .withCausalMishaps(
-                                        plan.causalMishaps().stream()
-                                                .filter(messageFault ->
-                                                        !messageFault.message().src().equals(node)
-                                                                && !messageFault.message().dest().equals(node))
-                                                .toList()));
-    }
-
-    private static Stream<Plan.FaultChange> withoutNode(Plan.FaultChange change, String node) {
-        if (change.target() instanceof Partition partition) {
-            return Stream.of(
-                    new Plan.FaultChange(change.nanos(), change.fault(), change.begins(), partition.without(node)));
-        }
-        return change.target().nodes().contains(node) ? Stream.empty() : Stream.of(change);
-    }
-
-    /** Gives the operations of a node, and the mishaps of its messages, to another one. */
-    static TestOptions moved(TestOptions scenario, String node, String heir) {
-        Plan plan = scenario.plan();
-        List<Plan.Call> calls =
-                plan.calls().stream()
-                        .map(call ->
-                                !call.node().equals(node)
-                                        ? call
-                                        : new Plan.Call(call.nanos(), heir, call.worker(), call.invocation()))
-                        .toList();
-        List<MessageFault> messageFaults =
-                plan.causalMishaps().stream()
-                        .map(messageFault ->
-                                messageFault.with(
-                                        messageFault.message().renamed(name -> name.equals(node) ? heir : name)))
-                        .toList();
-        return scenario.withPlan(plan.withCalls(calls).withCausalMishaps(messageFaults));
-    }
-
-    /** Gives the operations of each node to its first few clients, and leaves out the added ones that remain idle. */
-    static TestOptions withClients(TestOptions scenario, int count) {
-        Map<String, SortedSet<Integer>> workers = new HashMap<>();
-        scenario.plan()
-                .calls()
-                .forEach(call -> workers.computeIfAbsent(call.node(), _ -> new TreeSet<>()).add(call.worker()));
-        List<Plan.Call> calls =
-                scenario.plan().calls().stream()
-                        .map(call ->
-                                new Plan.Call(
-                                        call.nanos(),
-                                        call.node(),
-                                        workers.get(call.node()).headSet(call.worker()).size() % count,
-                                        call.invocation()))
-                        .toList();
-        int own = scenario.settings().ownClients() / scenario.settings().nodes().size();
-        return scenario.withPlan(scenario.plan().withCalls(calls))
-                .with(TestOption.ADDED_CLIENTS, Math.clamp(count - own, 0, scenario.get(TestOption.ADDED_CLIENTS)));
-    }
-
-    static List<Object> writtenKeys(Workload workload, Plan.Call call) {
-        return writes(workload, call).map(KeyAccess::key).toList();
-    }
-
-    static Stream<KeyAccess> writes(Workload workload, Plan.Call call) {
-        Op op = new Op(0, 0, Op.Type.INVOKE, 0, call.invocation().f(), call.invocation().value(), null, List.of());
-        return workload.accesses(op).stream().filter(KeyAccess::isWrite);
-    }
-
-    /** Lets a node take the last final read. The scenario stays as it is if it has no such read, or no such node. */
-    static TestOptions withFinalReadAt(TestOptions scenario, String node) {
-        List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
-        if (scenario.plan().endsWithFinalRead() && scenario.settings().nodes().contains(node)) {
-            Plan.Call read = calls.removeLast();
-            calls.add(new Plan.Call(read.nanos(), node, read.worker(), read.invocation()));
-        }
-        return scenario.withPlan(scenario.plan().withCalls(calls));
-    }
-
-    /** Each way to leave out one part of equal calls, such as a step of a transaction, or a key of a poll. */
-    static List<TestOptions> withoutAPart(TestOptions scenario, Set<Integer> indices) {
-        Invocation whole = scenario.plan().calls().get(Collections.min(indices)).invocation();
-        return shorterValues(scenario, whole)
-                .map(value -> {
-                    List<Plan.Call> calls = new ArrayList<>(scenario.plan().calls());
-                    indices.forEach(index ->
-                            calls.set(
-                                    index,
-                                    new Plan.Call(
-                                            calls.get(index).nanos(),
-                                            calls.get(index).node(),
-                                            calls.get(index).worker(),
-                                            new Invocation(whole.f(), value, whole.flags()))));
-                    return scenario.withPlan(scenario.plan().withCalls(calls));
-                })
-                .toList();
-    }
-
-    private static Stream<?> shorterValues(TestOptions scenario, Invocation invocation) {
-        if (scenario.isQuietRun() && RequestExpectation.of(invocation.value()).body() instanceof Map<?, ?> body) {
-            return body.keySet().stream()
-                    .flatMap(field ->
-                            withoutOne(body.get(field))
-                                    .map(rest -> {
-                                        Map<Object, Object> shorter = new LinkedHashMap<>(body);
-                                        shorter.put(field, rest);
-                                        return new RequestExpectation(shorter, List.of(), false).value();
-                                    }));
-        }
-        boolean canBeShorter =
-                Edn.read(scenario.newWorkload().operation(invocation.f()).example()) instanceof List<?> example
-                        && ScenarioValidator.hasAnyLength(example);
-        return canBeShorter
-                ? Stream.concat(withoutAQuarter(invocation.value()), withoutOne(invocation.value()))
-                : Stream.empty();
-    }
-
-    /** A long list without each quarter of its parts in turn. */
-    private static Stream<?> withoutAQuarter(Object value) {
-        if (!(value instanceof List<?> list) || list.size() < LONG_LIST) {
-            return Stream.empty();
-        }
-        return IntStream.range(0, 4)
-                .mapToObj(quarter -> {
-                    List<?> rest = new ArrayList<>(list);
-                    rest.subList(quarter * list.size() / 4, (quarter + 1) * list.size() / 4).clear();
-                    return rest;
-                });
-    }
-
-    /** A list or a map without each of its parts in turn, if it has several. */
-    private static Stream<?> withoutOne(Object value) {
-        return switch (value) {
-            case List<?> list when list.size() > 1 ->
-                    IntStream.range(0, list.size())
-                            .mapToObj(index -> {
-                                List<?> rest = new ArrayList<>(list);
-                                rest.remove(index);
-                                return rest;
-                            });
-            case Map<?, ?> map when map.size() > 1 ->
-                    map.keySet().stream()
-                            .map(key -> {
-                                Map<?, ?> rest = new LinkedHashMap<>(map);
-                                rest.remove(key);
-                                return rest;
-                            });
-            case null, default -> Stream.empty();
-        };
-    }
-
-    /** The same steps at whole milliseconds, with other pauses between them, except around final reads. */
+    /**
+     * Changes the pauses between the steps that follow the start of the last node. Each new pause is rounded up to
+     * whole milliseconds. The pause before and after a group of final reads becomes the usual time to recover.
+     *
+     * @param newPause maps the length of a pause to its new length, both in nanoseconds
+     */
     static TestOptions retimed(TestOptions scenario, LongUnaryOperator newPause) {
         Plan plan = scenario.plan();
+        Set<Long> finalReadTimes =
+                plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos).collect(Collectors.toSet());
+        long startNanos = StartTimes.lastNanos(scenario);
+
+        Map<Long, Long> newTimes = new HashMap<>();
+        long previousTime = startNanos;
+        long newTime = startNanos;
+        for (long time : timesOfSteps(plan).tailSet(startNanos)) {
+            boolean bordersOnFinalReads = finalReadTimes.contains(previousTime) != finalReadTimes.contains(time);
+            if (bordersOnFinalReads) {
+                newTime += Faults.RECOVERY_NANOS;
+            } else {
+                long pauseNanos = newPause.applyAsLong(time - previousTime);
+                newTime += Math.ceilDiv(pauseNanos, NANOS_PER_MILLI) * NANOS_PER_MILLI;
+            }
+            newTimes.put(time, newTime);
+            previousTime = time;
+        }
+        return scenario.withPlan(plan.retimed(time -> newTimes.getOrDefault(time, time)));
+    }
+
+    /** Returns every time that {@link Plan#retimed} would change, by letting it visit them all. */
+    private static SortedSet<Long> timesOfSteps(Plan plan) {
         SortedSet<Long> times = new TreeSet<>();
         plan.retimed(nanos -> {
             times.add(nanos);
             return nanos;
         });
-        Set<Long> reads =
-                plan.calls().stream().filter(Plan.Call::isFinal).map(Plan.Call::nanos).collect(Collectors.toSet());
-        Map<Long, Long> moved = new HashMap<>();
-        long last = StartTimes.lastNanos(scenario);
-        long lastMoved = last;
-        for (long time : times.tailSet(last)) {
-            boolean bordersOnReads = reads.contains(last) != reads.contains(time);
-            lastMoved +=
-                    bordersOnReads
-                            ? Faults.RECOVERY_NANOS
-                            : Math.ceilDiv(newPause.applyAsLong(time - last), MILLI) * MILLI;
-            last = time;
-            moved.put(time, lastMoved);
-        }
-        return scenario.withPlan(plan.retimed(time -> moved.getOrDefault(time, time)));
+        return times;
     }
 }

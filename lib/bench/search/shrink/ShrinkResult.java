@@ -3,19 +3,27 @@ package bench.search.shrink;
 import bench.run.TestOptions;
 
 /**
- * A failing run before and after shrinking, both as tests with a plan.
+ * A failing run before and after shrinking, both as scenarios.
  *
- * @param retries how many calls afterwards only repeat the last request of a quiet run
- * @param runs    how many candidates were tried
+ * @param retries how many calls of the shrunk scenario only repeat the last request of a quiet run. They do not count
+ *     as operations
+ * @param runs how many candidates were tried
  */
 public record ShrinkResult(TestOptions before, TestOptions after, int retries, int runs) {
 
-    /** Final reads count, but not a longer final phase, which follows from the other operations. */
     public int operationsBefore() {
-        return ScenarioRepair.shrinkablePart(before).plan().calls().size() - retries;
+        return countOperations(before) - retries;
     }
 
     public int operationsAfter() {
-        return ScenarioRepair.shrinkablePart(after).plan().calls().size() - retries;
+        return countOperations(after) - retries;
+    }
+
+    /**
+     * Returns the size of a scenario as the user is shown it. Final reads count. A longer final phase, such as Kafka's,
+     * does not, because it follows from the other operations.
+     */
+    static int countOperations(TestOptions scenario) {
+        return ScenarioRepair.shrinkablePart(scenario).plan().calls().size();
     }
 }

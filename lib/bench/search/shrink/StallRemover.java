@@ -16,109 +16,136 @@ import bench.search.RecordedRun;
 import bench.search.why.RaceDiagnosis;
 
 /**
- * Finds the few stalls of a Java program's threads that a run needs to fail. Without the others, a trace shows the race
- * and little else. An edit moves their lines, so the result is for showing, and not for keeping.
+ * Finds the few thread stalls that a Java program's race condition needs. A <i>stall</i> is a short pause that the
+ * simulator forces on a thread, so that other threads overtake it. A stressed run has many of them. Without the
+ * unnecessary ones, its trace shows the race and little else.
+ *
+ * <p>The result names stalls by their source lines, which any edit moves. So it is shown to the user, but not stored as
+ * a regression test.
  */
 public final class StallRemover {
-    /** The share of the budget for shrinking that this may take besides. */
-    private static final double EFFORT = 0.8;
+    /** This search may take this fraction of the usual budget for shrinking, in addition to that budget. */
+    private static final double BUDGET_FRACTION = 0.8;
 
-    /** One stall of this length can stand in for several that only add up to it. A search has such stalls, too. */
-    private static final long LONG_NANOS = 20_000_000;
+    /** One stall of 20 ms can replace several that only add up to it. Randomized runs have stalls this long, too. */
+    private static final long LONG_STALL_NANOS = 20_000_000;
 
-    /** More tell a reader nothing, and make a command too long. */
+    /** More stalls than this tell a reader nothing, and make the command too long. */
     private static final int MAX_STALLS = 10;
 
-    /** About the steps that two other threads make on one line. */
-    private static final int MAX_SHIFT = 8;
+    /** How many step numbers are tried for a single stall: about the steps that two other threads make on one line. */
+    private static final int STEP_NUMBERS_TO_TRY = 8;
 
     private final SimEngine engine;
     private final Request request;
-    private final RecordedRun failing;
     private final CostModel costs;
-    private final BooleanSupplier isLate;
-    private List<ExactStall> stalls = new ArrayList<>();
+    private final BooleanSupplier isOutOfTime;
+    private final RecordedRun originalRun;
+
+    /** The fewest stalls with which the run has failed. At first, these are all stalls of the original run. */
+    private List<ExactStall> stalls;
+
     private double spentMillis;
 
-    private StallRemover(SimEngine engine, Request request, ThreadedProgram program, BooleanSupplier isLate) {
+    /**
+     * Returns the failing test with a {@code --stall-at} for each stall that it needs. Returns the test unchanged if
+     * its failure is no race between Java's threads, or if no short list of stalls reproduces the failure.
+     *
+     * @param isOutOfTime whether the user's time limit for shrinking is over
+     */
+    public static TestOptions withFewStalls(SimEngine engine, Request request, BooleanSupplier isOutOfTime) {
+        TestOptions original = request.options();
+        if (isOutOfTime.getAsBoolean()) {
+            return original;
+        }
+        if (!(engine.runtime(request) instanceof NodeRuntime.ThreadedJvm jvm) || !original.stallAt().isEmpty()) {
+            return original;
+        }
+        boolean isRace = RaceDiagnosis.of(engine, request).isPresent(); // runs the test without stalls
+        if (!isRace) {
+            return original;
+        }
+        return new StallRemover(engine, request, jvm.program(), isOutOfTime).minimize();
+    }
+
+    /** Replays the failing test, to record its stalls. */
+    private StallRemover(SimEngine engine, Request request, ThreadedProgram program, BooleanSupplier isOutOfTime) {
         this.engine = engine;
         this.request = request;
         this.costs = CostModel.of(engine, request);
-        this.isLate = isLate;
-        NodeFactory watched = program.stallingAt(StallPlaces.watched(stalls::add));
-        this.failing =
-                RecordedRun.of(
-                        request.options(),
-                        new Player(
-                                watched,
-                                engine.context().patience(),
-                                engine.invariants(),
-                                Optional.empty(),
-                                engine.longTurns()));
+        this.isOutOfTime = isOutOfTime;
+
+        List<ExactStall> recordedStalls = new ArrayList<>();
+        NodeFactory recordingNodes = program.stallingAt(StallPlaces.watched(recordedStalls::add));
+        this.originalRun = RecordedRun.of(request.options(), playerFor(recordingNodes));
+        this.stalls = recordedStalls;
     }
 
-    /**
-     * A test with {@code --stall-at} that fails like this one, or else this one.
-     *
-     * @param isLate whether the user's time limit for shrinking is over
-     */
-    public static TestOptions withFewStalls(SimEngine engine, Request request, BooleanSupplier isLate) {
-        if (isLate.getAsBoolean()
-                || !(engine.runtime(request) instanceof NodeRuntime.ThreadedJvm jvm)
-                || !request.options().stallAt().isEmpty()
-                || RaceDiagnosis.of(engine, request).isEmpty()) {
-            return request.options();
-        }
-        return new StallRemover(engine, request, jvm.program(), isLate).reduce();
+    private Player playerFor(NodeFactory nodes) {
+        Duration timeout = engine.context().patience();
+        return new Player(nodes, timeout, engine.invariants(), /* fallback= */ Optional.empty(), engine.longTurns());
     }
 
-    private TestOptions reduce() {
-        if (!attempt(stalls)) {
+    private TestOptions minimize() {
+        boolean failsWithRecordedStalls = tryStalls(stalls);
+        if (!failsWithRecordedStalls) {
             return request.options();
         }
-        int before;
+
+        int countBefore;
         do {
-            before = stalls.size();
-            DeltaDebugging.reduce(() -> stalls, this::remove, this::isOver);
-        } while (stalls.size() < before);
+            countBefore = stalls.size();
+            DeltaDebugging.reduce(() -> stalls, this::tryRemove, this::isOver);
+        } while (stalls.size() < countBefore);
+
         for (ExactStall stall : stalls.reversed()) {
-            tryAlone(stall.step());
+            trySingleLongStall(stall.step());
         }
         return stalls.size() <= MAX_STALLS ? testWith(stalls) : request.options();
     }
 
-    private boolean remove(List<ExactStall> group) {
-        return attempt(stalls.stream().filter(Predicate.not(Set.copyOf(group)::contains)).toList());
+    private boolean tryRemove(List<ExactStall> group) {
+        Set<ExactStall> removed = Set.copyOf(group);
+        return tryStalls(stalls.stream().filter(stall -> !removed.contains(stall)).toList());
     }
 
-    /** Without the other stalls, its thread may come to the line earlier, so that the step has a lower number. */
-    private void tryAlone(ExactStall.Step step) {
-        for (int number = step.number(); number > Math.max(0, step.number() - MAX_SHIFT); number--) {
-            if (stalls.size() > 1 && !isOver()) {
-                attempt(List.of(new ExactStall(new ExactStall.Step(step.line(), step.node(), number), LONG_NANOS)));
+    /**
+     * Tries to replace all stalls with one long stall at this step. The steps on a line are numbered across all
+     * threads. Without the other stalls, the thread may reach the line earlier, so lower numbers are tried, too.
+     */
+    private void trySingleLongStall(ExactStall.Step step) {
+        int lowestNumber = Math.max(1, step.number() - STEP_NUMBERS_TO_TRY + 1);
+        for (int number = step.number(); number >= lowestNumber; number--) {
+            if (stalls.size() <= 1 || isOver()) {
+                return;
             }
+            ExactStall.Step shifted = new ExactStall.Step(step.line(), step.node(), number);
+            tryStalls(List.of(new ExactStall(shifted, LONG_STALL_NANOS)));
         }
+    }
+
+    /** Runs the test with exactly these stalls. If it fails like the original run, adopts them and returns true. */
+    private boolean tryStalls(List<ExactStall> candidateStalls) {
+        if (candidateStalls.isEmpty()) {
+            return false;
+        }
+        TestOptions candidate = testWith(candidateStalls);
+        RecordedRun run = RecordedRun.of(candidate, engine.player(request.withOptions(candidate)));
+        spentMillis += costs.millis(run.result());
+
+        boolean showsSameBug =
+                originalRun.result().failsLike(run.result()) && Symptoms.of(originalRun).areKeptBy(Symptoms.of(run));
+        if (showsSameBug) {
+            stalls = candidateStalls;
+        }
+        return showsSameBug;
+    }
+
+    private TestOptions testWith(List<ExactStall> exactStalls) {
+        return request.options().with(TestOption.STALL_AT, exactStalls.stream().map(ExactStall::toString).toList());
     }
 
     private boolean isOver() {
-        return isLate.getAsBoolean() || spentMillis > EFFORT * costs.shrinkMillis();
-    }
-
-    private TestOptions testWith(List<ExactStall> some) {
-        return request.options().with(TestOption.STALL_AT, some.stream().map(ExactStall::toString).toList());
-    }
-
-    private boolean attempt(List<ExactStall> fewer) {
-        if (fewer.isEmpty()) {
-            return false;
-        }
-        TestOptions candidate = testWith(fewer);
-        RecordedRun run = RecordedRun.of(candidate, engine.player(request.withOptions(candidate)));
-        spentMillis += costs.millis(run.result());
-        boolean fails = failing.result().failsLike(run.result()) && Symptoms.of(failing).areKeptBy(Symptoms.of(run));
-        if (fails) {
-            stalls = fewer;
-        }
-        return fails;
+        return isOutOfTime.getAsBoolean() || spentMillis > BUDGET_FRACTION * costs.shrinkMillis();
     }
 }

@@ -14,68 +14,98 @@ import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 
 /**
- * What nodes did wrong in a run, whatever the checkers made of it. A value may be lost because a handler throws, or
- * because of a wrong address, so the anomaly alone does not say whether two runs show the same bug.
+ * What the nodes did wrong in a run, apart from the checkers' verdict. The shrinker compares symptoms, so that it does
+ * not slip from one bug to another.
  *
- * @param mistakes     why nodes went deaf, how their handlers failed, and which exceptions they logged
- * @param consequences how else they let clients down, as by silence
- * @param failure      how a node ended the run early, if one did
- * @param limits       those that the run was measured to exceed, if that is all that is wrong with it
- * @param isStuck      whether it fails because a repeated request was never served
+ * <p>The anomaly alone does not say whether two runs show the same bug. For example, a value may be lost because a
+ * handler throws, or because a message has a wrong address.
+ *
+ * @param nodeErrors a key for each error of a node: an invalid message for which it was disconnected, a handler that
+ *     failed, or an exception that it logged. The same error has an equal key in every run
+ * @param protocolViolations the codes of the other ways in which nodes let clients down, such as by not replying
+ * @param earlyEnd how a node ended the run early; empty if none did
+ * @param exceededLimits the names of the limits that the run exceeded; empty if anything else is wrong with the run
+ * @param isStuck whether the run fails because a request was never served, although it was repeated
  */
 record Symptoms(
-        Set<Object> mistakes,
-        Set<String> consequences,
-        Optional<NodeFailure.Kind> failure,
-        Set<String> limits,
+        Set<Object> nodeErrors,
+        Set<String> protocolViolations,
+        Optional<NodeFailure.Kind> earlyEnd,
+        Set<String> exceededLimits,
         boolean isStuck) {
 
-    /** The error codes not-supported, malformed-request and crash, with which libraries report a failed handler. */
-    private static final Set<Integer> HANDLER_ERRORS = Set.of(10, 12, 13);
+    // Maelstrom's error codes with which libraries report a failed handler.
+    private static final int NOT_SUPPORTED = 10;
+    private static final int MALFORMED_REQUEST = 12;
+    private static final int CRASH = 13;
+    private static final Set<Integer> HANDLER_ERROR_CODES = Set.of(NOT_SUPPORTED, MALFORMED_REQUEST, CRASH);
 
     static Symptoms of(RecordedRun recorded) {
         RunResult run = recorded.result();
-        LoggedNodeErrors log = new LoggedNodeErrors();
-        recorded.log().lines().forEach(line -> log.record(0, line));
-        Stream<Object> deafness = run.findings(Finding.Kind.DEAF_NODE).stream().map(Symptoms::deafness);
-        Stream<String> errors = run.history().clientOps().flatMap(op -> handlerError(op).stream());
-        return new Symptoms(
-                Stream.of(deafness, errors, log.exceptionKeys())
-                        .<Object>flatMap(each -> each)
-                        .collect(Collectors.toSet()),
-                run.findings(Finding.Kind.PROTOCOL).stream().map(Finding::code).collect(Collectors.toSet()),
-                run.failure().map(NodeFailure::kind),
-                run.cause().isOnlyLimits() ? exceededLimits(run) : Set.of(),
-                run.isStuck());
+        Set<String> protocolViolations =
+                run.findings(Finding.Kind.PROTOCOL).stream().map(Finding::code).collect(Collectors.toSet());
+        Optional<NodeFailure.Kind> earlyEnd = run.failure().map(NodeFailure::kind);
+        Set<String> exceededLimits = run.cause().isOnlyLimits() ? exceededLimitsOf(run) : Set.of();
+        return new Symptoms(nodeErrorsOf(recorded), protocolViolations, earlyEnd, exceededLimits, run.isStuck());
     }
 
-    /** A run that is too short to measure anything fails its limits, too, but for another reason. */
-    private static Set<String> exceededLimits(RunResult run) {
+    /** Whether a smaller run, which has the given symptoms, still shows the bug that has these symptoms. */
+    boolean areKeptBy(Symptoms smaller) {
+        boolean endsAlike = earlyEnd.equals(smaller.earlyEnd);
+        boolean staysStuck = !isStuck || smaller.isStuck;
+        boolean keepsALimit = exceededLimits.isEmpty() || !Collections.disjoint(exceededLimits, smaller.exceededLimits);
+        return endsAlike && staysStuck && keepsALimit && errorsAreKeptBy(smaller);
+    }
+
+    /**
+     * Whether a smaller run has at least one of these node errors, and no new one. If there are no node errors, it must
+     * have none either, and no new protocol violation.
+     */
+    private boolean errorsAreKeptBy(Symptoms smaller) {
+        if (nodeErrors.isEmpty()) {
+            return smaller.nodeErrors.isEmpty() && protocolViolations.containsAll(smaller.protocolViolations);
+        }
+        return !smaller.nodeErrors.isEmpty() && nodeErrors.containsAll(smaller.nodeErrors);
+    }
+
+    private static Set<Object> nodeErrorsOf(RecordedRun recorded) {
+        RunResult run = recorded.result();
+        Set<Object> keys = new HashSet<>();
+        run.findings(Finding.Kind.DEAF_NODE).forEach(finding -> keys.add(disconnectionKey(finding)));
+        run.history().clientOps().map(Symptoms::handlerErrorKey).flatMap(Optional::stream).forEach(keys::add);
+
+        LoggedNodeErrors logged = new LoggedNodeErrors();
+        recorded.log().lines().forEach(line -> logged.record(/* nanos= */ 0, line));
+        logged.exceptionKeys().forEach(keys::add);
+        return keys;
+    }
+
+    /**
+     * Returns why a node was disconnected. All errors about a client's address share one key: clients are numbered as
+     * they appear, so the same client has another name in a smaller run.
+     */
+    private static Object disconnectionKey(Finding deafNode) {
+        Detail.Deafness reason = deafNode.detail(Detail.Deafness.class).orElseThrow();
+        return reason.namesClient() ? "client" : reason.mistake();
+    }
+
+    /** Returns the operation's type, error code and error text without values, if its handler failed. */
+    private static Optional<String> handlerErrorKey(Op op) {
+        if (op.error() instanceof OpError.Reply(int code, String text) && HANDLER_ERROR_CODES.contains(code)) {
+            return Optional.of(op.f() + " " + code + " " + Phrases.withoutValues(text));
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the limits that the run was measured to exceed. A run that is too short to measure anything fails its
+     * limits, too, but for another reason, so those do not count.
+     */
+    private static Set<String> exceededLimitsOf(RunResult run) {
         Verdict limits = run.verdicts().get(Judge.LIMITS);
         return limits.violations().stream()
                 .map(violation -> violation.values().getFirst().toString())
-                .filter(name -> limits.fields().child(name).get("reached") != null)
+                .filter(limitName -> limits.fields().child(limitName).get("reached") != null)
                 .collect(Collectors.toSet());
-    }
-
-    /** Whether a smaller run adds no symptom of its own, and keeps one of the mistakes if there are any. */
-    boolean areKeptBy(Symptoms smaller) {
-        return failure.equals(smaller.failure)
-                && (smaller.isStuck || !isStuck)
-                && mistakes.containsAll(smaller.mistakes)
-                && (limits.isEmpty() || !Collections.disjoint(limits, smaller.limits))
-                && (mistakes.isEmpty() ? consequences.containsAll(smaller.consequences) : !smaller.mistakes.isEmpty());
-    }
-
-    /** Clients are numbered as they appear, so the same one has another name in a smaller run. */
-    private static Object deafness(Finding deaf) {
-        Detail.Deafness why = deaf.detail(Detail.Deafness.class).orElseThrow();
-        return why.namesClient() ? "client" : why.mistake();
-    }
-
-    private static Optional<String> handlerError(Op op) {
-        return op.error() instanceof OpError.Reply(int code, String text) && HANDLER_ERRORS.contains(code)
-                ? Optional.of(op.f() + " " + code + " " + Phrases.withoutValues(text))
-                : Optional.empty();
     }
 }
