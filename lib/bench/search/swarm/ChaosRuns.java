@@ -10,33 +10,47 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 
 /**
- * The runs for nodes that must agree in spite of faults, or survive kills. Faults follow each other at the pace of the
- * nodes' own timeouts, and latencies come near these. Correct nodes may then make no progress, so only safety counts,
- * and that they recover afterwards.
+ * Defines the randomized runs with {@code --chaos}, which look for bugs in consensus and in recovery after a kill.
+ *
+ * <p>Such bugs need faults that interrupt an election or a commit. So faults follow each other at the pace of the
+ * nodes' own timeouts, and latencies come close to those timeouts. Even correct nodes may then make no progress. These
+ * runs therefore check only safety, and that the nodes recover afterwards.
  */
 public final class ChaosRuns {
 
-    /** Mean latencies, as shares of a timeout. They are exponential, so some messages take several times as long. */
-    private static final List<Double> LATENCIES = List.of(0.05, 0.2);
+    /** Mean latencies, as fractions of a timeout. They are exponential, so some messages take several times as long. */
+    private static final List<Double> LATENCY_FRACTIONS = List.of(0.05, 0.2);
 
-    /** Between two changes of a fault, in timeouts: often enough for an election and a few commits, but not always. */
-    private static final int FAULT_INTERVAL = 3;
+    /** The time between two changes of a fault, in timeouts. It often suffices for an election and a few commits. */
+    private static final int TIMEOUTS_PER_FAULT_CHANGE = 3;
 
-    private static final int FAULT_CHANGES = 30;
-    private static final double OPERATIONS = 400;
+    /** A run lasts for about this many changes of a fault, however long the nodes' timeouts are. */
+    private static final int FAULT_CHANGES_PER_RUN = 30;
 
-    /** A run at the level's full rate is this many times shorter, so that it does not cost the work of all others. */
-    private static final int BUSY_PART = 4;
+    /** The rate is lowered to about this many operations per run, which limits a run's cost. */
+    private static final double OPERATIONS_PER_RUN = 400;
 
+    /**
+     * A <i>busy</i> run keeps the official rate. For consensus it is this many times shorter, so that it does not cost
+     * as much as all other runs together.
+     */
+    private static final int BUSY_RUN_SHORTENING = 4;
+
+    /** Limits the cost of a busy run for nodes with long timeouts. */
     private static final int MAX_BUSY_SECONDS = 30;
+
+    private static final double MILLIS_PER_SECOND = 1e3;
 
     private ChaosRuns() {}
 
-    /** Whether a test asks its nodes to agree on an order in spite of faults. */
+    /** Whether a test asks its nodes to agree on an order of operations in spite of faults. */
     public static boolean needsConsensus(TestOptions official) {
-        return official.required().contains(Requirement.SAFETY)
-                && !official.nemesis().isEmpty()
-                && official.availability() == null
+        boolean requiresSafety = official.required().contains(Requirement.SAFETY);
+        boolean hasFaults = !official.nemesis().isEmpty();
+        boolean mayRefuseRequests = official.availability() == null;
+        return requiresSafety
+                && hasFaults
+                && mayRefuseRequests
                 && official.newWorkload().coordination() == Coordination.CONSENSUS;
     }
 
@@ -45,44 +59,62 @@ public final class ChaosRuns {
         return official.required().contains(Requirement.SAFETY) && official.killsNodes();
     }
 
+    /** Returns the kinds of chaos runs for a test, if it needs any. Runs the nodes once, to measure their timeout. */
     static List<RunKind> of(TestOptions official, Player player) {
         if (!needsConsensus(official) && !needsDurability(official)) {
             return List.of();
         }
         long timeoutMillis = TimeoutEstimator.millis(official, player);
-        double interval = FAULT_INTERVAL * timeoutMillis / 1e3;
-        long seconds = Math.round(FAULT_CHANGES * interval);
+        TestOptions chaos = withChaos(official, timeoutMillis);
+        return needsConsensus(official) ? forConsensus(official, chaos, timeoutMillis) : forDurability(official, chaos);
+    }
+
+    /** Returns the official test with faults at the pace of this timeout, and without the checks of liveness. */
+    private static TestOptions withChaos(TestOptions official, long timeoutMillis) {
+        double faultIntervalSeconds = TIMEOUTS_PER_FAULT_CHANGE * timeoutMillis / MILLIS_PER_SECOND;
+        long seconds = Math.round(FAULT_CHANGES_PER_RUN * faultIntervalSeconds);
+        double rate = Math.min(official.rate(), Math.ceil(OPERATIONS_PER_RUN / seconds));
+
         Set<Requirement> required = EnumSet.copyOf(official.required());
         required.removeAll(Set.of(Requirement.LIVENESS, Requirement.MAJORITY));
-        TestOptions test =
-                official.stressed(seconds, Math.min(official.rate(), Math.ceil(OPERATIONS / seconds)), interval)
-                        .with(TestOption.CHAOS, true)
-                        .with(TestOption.REQUIRE, required)
-                        .with(TestOption.ALLOW_STARVATION, official.follows(Rule.RECOVERY_PHASE));
-        if (!needsConsensus(official)) { // final reads need progress, which a slow network may prevent
-            TestOptions busy = test.stressed(Math.min(seconds, MAX_BUSY_SECONDS), official.rate(), interval);
-            return List.of(RunKind.near("chaos", official.canAim() ? busy : test, official).aimed());
+        return official.stressed(seconds, rate, faultIntervalSeconds)
+                .with(TestOption.CHAOS, true)
+                .with(TestOption.REQUIRE, required)
+                .with(TestOption.ALLOW_STARVATION, official.follows(Rule.RECOVERY_PHASE));
+    }
+
+    /** Returns one kind, without added latency: final reads need progress, which a slow network may prevent. */
+    private static List<RunKind> forDurability(TestOptions official, TestOptions chaos) {
+        TestOptions options = official.canAim() ? busy(chaos, chaos.timeLimitSeconds(), official) : chaos;
+        return List.of(RunKind.near("chaos", options, official).aimed());
+    }
+
+    private static List<RunKind> forConsensus(TestOptions official, TestOptions chaos, long timeoutMillis) {
+        List<RunKind> withLatency = new ArrayList<>();
+        for (double fraction : LATENCY_FRACTIONS) {
+            long millis = Math.round(fraction * timeoutMillis);
+            TestOptions options = chaos.withLatency(new Latency(Latency.Distribution.EXPONENTIAL, millis));
+            withLatency.add(RunKind.near("chaos, " + millis + " ms", options, official));
         }
-        List<RunKind> slow =
-                LATENCIES.stream()
-                        .map(share -> Math.round(share * timeoutMillis))
-                        .map(millis ->
-                                RunKind.near(
-                                        "chaos, " + millis + " ms",
-                                        test.withLatency(new Latency(Latency.Distribution.EXPONENTIAL, millis)),
-                                        official))
-                        .toList();
+
+        List<RunKind> kinds = new ArrayList<>();
         if (!official.canAim()) {
-            return Stream.concat(Stream.of(RunKind.near("chaos", test, official)), slow.stream()).toList();
+            kinds.add(RunKind.near("chaos", chaos, official));
+            kinds.addAll(withLatency);
+            return kinds;
         }
-        // Proposers collide in busy runs. The others have four times the changes of leader for the same work.
-        TestOptions busy =
-                slow.getFirst()
-                        .test()
-                        .stressed(Math.min(seconds / BUSY_PART, MAX_BUSY_SECONDS), official.rate(), interval);
-        return Stream.of(List.of(RunKind.near("busy chaos", busy, official)), slow, slow)
-                .flatMap(List::stream)
-                .map(RunKind::aimed)
-                .toList();
+
+        // Proposers collide in busy runs. The other kinds have four times as many changes of leader for the same work.
+        // Each of those is listed twice, which gives it two parts of the budget.
+        long busySeconds = chaos.timeLimitSeconds() / BUSY_RUN_SHORTENING;
+        kinds.add(RunKind.near("busy chaos", busy(withLatency.getFirst().test(), busySeconds, official), official));
+        kinds.addAll(withLatency);
+        kinds.addAll(withLatency);
+        return kinds.stream().map(RunKind::aimed).toList();
+    }
+
+    /** Returns a chaos run at the official rate, which lasts at most this long. */
+    private static TestOptions busy(TestOptions chaos, long seconds, TestOptions official) {
+        return chaos.stressed(Math.min(seconds, MAX_BUSY_SECONDS), official.rate(), chaos.nemesisIntervalSeconds());
     }
 }

@@ -12,168 +12,236 @@ import bench.workload.larger.LogScale;
 import bench.workload.larger.Sizes;
 
 /**
- * The runs that go beyond the sizes of a test, within its workload's {@link Ranges}. They keep its nodes and its kinds
- * of faults, and have {@code --allow-slow}. Some go to the end of a range, and the others draw every size.
+ * Defines the randomized runs that are larger than the official test: with more clients, writes or keys, or with longer
+ * transactions. The workload gives a maximum for each such {@link Dimension}. Some runs go to a maximum, and the others
+ * draw every size at random. All keep the test's nodes and kinds of faults, and have {@code --allow-slow}.
  *
  * <p>An official run has one or two clients per node, and Kafka logs of at most 16 messages, so it misses bugs that
  * need more. No level asks for speed at the larger sizes. A node fails there only for a wrong or malformed answer, an
- * exit, lost data, an exception that costs a reply, or a request that it cannot serve even after the load has ended.
- * In a test without {@code --require}, such a failure is only a warning.
+ * exit, lost data, an exception that leaves a request unanswered, or a request that it cannot serve even after the load
+ * has ended. In a test without {@code --require}, such a failure is only a warning.
  */
 public record LargerRuns(TestOptions official) {
 
     /** Operations per second: about what one client can do, so that a long run takes little virtual time. */
-    private static final int RATE = 1_000;
+    private static final int FULL_RATE = 1_000;
 
+    /** The lowest rate that a run with drawn sizes can get, in operations per second. */
     private static final int MIN_RATE = 30;
 
+    /** No larger run has fewer writes. */
     private static final int MIN_WRITES = 10;
 
-    /** About ten bursts. Only runs up to this size have slow services: a poll may need a request for each message. */
+    /**
+     * The writes of a small run, which are about ten bursts of requests. Only runs up to this size have slow services,
+     * because a poll may need a request to a service for each message.
+     */
     private static final int FEW_WRITES = 60;
 
-    /** The mean of the draws. */
-    private static final int TYPICAL_WRITES = 200;
+    /** The mean number of writes in runs with drawn sizes. The budget estimates their cost with it. */
+    private static final int MEAN_DRAWN_WRITES = 200;
 
-    /** The time limit has room for an election, and then for a node that takes this few writes per second. */
-    private static final int SLOW_RATE = 20;
+    /** A run that costs too much is tried again with this many times fewer writes. */
+    private static final int RETRY_DIVISOR = 4;
 
+    /** The fewest clients per node whose requests can overlap. The search's other runs cover a single client. */
+    private static final int MIN_OVERLAP = 2;
+
+    /** A run's time limit allows this long for an election, before any write succeeds. */
     private static final int ELECTION_SECONDS = 10;
 
-    private boolean exist() {
-        return ends().has(Dimension.OVERLAP) && turnedOffBy().isEmpty();
-    }
+    /** After the election, the time limit suffices for a node that accepts only this many writes per second. */
+    private static final int SLOW_WRITES_PER_SECOND = 20;
 
-    /** The options for which a search has none of these runs. A test that sets a size of its own keeps it. */
+    /** Faults other than a lone partition change this often, so that nodes restart while they have data. */
+    private static final double FAULT_INTERVAL_SECONDS = 1.0;
+
+    /**
+     * Returns the options of the test that turn off the larger runs; empty if none does. A test that sets a size of its
+     * own keeps that size.
+     */
     public List<String> turnedOffBy() {
-        List<String> options = new ArrayList<>();
-        TestOption.OF_LARGER_RUNS.stream().filter(official::has).forEach(option -> options.add(option.flag));
+        List<String> flags = new ArrayList<>();
+        for (TestOption<?> option : TestOption.OF_LARGER_RUNS) {
+            if (official.has(option)) {
+                flags.add(option.flag);
+            }
+        }
         if (!official.follows(Rule.LARGER_RUNS)) {
-            options.add("--sim-version 1");
+            flags.add("--sim-version 1");
         }
         if (official.rate() == 0) {
-            options.add("--rate 0");
+            flags.add("--rate 0");
         }
-        return options;
+        return flags;
     }
 
-    private Sizes ends() {
+    private boolean areEnabled() {
+        return maxima().has(Dimension.OVERLAP) && turnedOffBy().isEmpty();
+    }
+
+    /** Returns the largest size to test in each dimension that the test has. */
+    private Sizes maxima() {
         return official.ranges().ends();
     }
 
-    /** The runs that together reach the end of each range. A costly node gets only the first ones. */
-    List<RunKind> toTheEnds() {
-        if (!exist()) {
+    // ---- runs at the maximum sizes ----
+
+    /** Returns runs that together reach the maximum of each dimension. A costly node gets only the first few. */
+    List<RunKind> atMaximumSizes() {
+        if (!areEnabled()) {
             return List.of();
         }
-        Sizes ends = ends();
-        List<RunKind> runs = new ArrayList<>();
-        TestOptions overlapping =
-                withOverlap(writing(FEW_WRITES), ends.get(Dimension.OVERLAP))
-                        .with(TestOption.SERVICE_LATENCY, ends.get(Dimension.SERVICE_LATENCY));
-        runs.add(end("most overlap", hasLeader() ? overlapping : withHotNode(overlapping)));
-        if (!ends.has(Dimension.KEY_WRITES)) {
-            runs.add(runs.getFirst()); // a duplicate id in a single run may be chance
+        Sizes maxima = maxima();
+        List<RunKind> kinds = new ArrayList<>();
+        RunKind mostOverlap = mostOverlap();
+        kinds.add(mostOverlap);
+        if (maxima.has(Dimension.KEY_WRITES)) {
+            kinds.addAll(withMostWrites());
         } else {
-            TestOptions longest = withOverlap(withTxnLength(writing(ends.get(Dimension.KEY_WRITES)), 1), 2);
-            // Later writes to one key would cover up what a fault has lost.
-            TestOptions manyKeys = withKeys(longest, ends.get(Dimension.KEYS));
-            if (ends.has(Dimension.BACKLOG)) {
-                runs.add(end("largest backlog", withHotNode(withFaults(manyKeys, List.of(FaultType.PARTITION)))));
-            }
-            // Without partitions, this is the run in which one node takes them all.
-            boolean lacksBacklog = !ends.equals(official.newWorkload().requests().ranges().ends());
-            runs.add(end("most writes", lacksBacklog ? withHotNode(longest) : longest));
-            List<FaultType> otherFaults =
-                    official.nemesis().stream()
-                            .filter(fault -> fault != FaultType.PARTITION || !ends.has(Dimension.BACKLOG))
-                            .toList();
-            if (!otherFaults.isEmpty() || ends.has(Dimension.KEYS) && !ends.has(Dimension.BACKLOG)) {
-                runs.add(end("most keys", withFaults(manyKeys, otherFaults)));
-            }
+            kinds.add(mostOverlap); // a second run, because a duplicate id in a single run may be chance
         }
-        if (ends.has(Dimension.TXN_LENGTH)) {
-            runs.add(
-                    end(
-                            "longest transactions",
-                            withTxnLength(
-                                    withKeys(writing(FEW_WRITES), ends.get(Dimension.KEYS)),
-                                    ends.get(Dimension.TXN_LENGTH))));
+        if (maxima.has(Dimension.TXN_LENGTH)) {
+            TestOptions manyKeys = withKeys(baseRun(FEW_WRITES), maxima.get(Dimension.KEYS));
+            kinds.add(atMaximum("longest transactions", withTxnLength(manyKeys, maxima.get(Dimension.TXN_LENGTH))));
         }
-        return runs;
+        return kinds;
     }
 
-    /** This run with as many clients as a node must serve at once; the same if a search has no larger runs. */
-    TestOptions withMostOverlap(TestOptions run) {
-        return !exist()
-                ? run
-                : withOverlap(run.allowingSlow().reset(TestOption.AVAILABILITY), ends().get(Dimension.OVERLAP));
-    }
-
-    /** Where nodes agree on an order, a hot node may be a follower that refuses everything. */
-    private boolean hasLeader() {
-        return official.newWorkload().coordination() == Coordination.CONSENSUS;
-    }
-
-    private static RunKind end(String name, TestOptions test) {
-        return RunKind.drawn(name, test, RunKind.Size.END_OF_RANGE, random -> drawHotNode(test, random));
-    }
-
-    List<RunKind> withDrawnSizes(int runs) {
-        TestOptions typical = writing(ends().has(Dimension.KEY_WRITES) ? TYPICAL_WRITES : FEW_WRITES);
-        return Collections.nCopies(
-                exist() ? runs : 0,
-                RunKind.drawn(
-                        "drawn sizes", typical, RunKind.Size.DRAWN, random -> drawHotNode(drawSizes(random), random)));
-    }
-
-    private static TestOptions drawHotNode(TestOptions run, RandomGenerator random) {
-        Settings settings = run.settings();
-        return run.hotNode().isEmpty()
-                ? run
-                : run.with(TestOption.HOT_NODE, settings.nodes().get(random.nextInt(settings.nodesWithClients())));
-    }
-
-    private TestOptions drawSizes(RandomGenerator random) {
-        Sizes ends = ends();
-        ToIntFunction<Dimension> size = dimension -> LogScale.draw(random, 1, Math.max(1, ends.get(dimension)));
-        int steps = LogScale.draw(random, MIN_WRITES, Math.max(FEW_WRITES, ends.get(Dimension.KEY_WRITES)));
-        int txnLength = size.applyAsInt(Dimension.TXN_LENGTH);
+    /** Returns a small run with the most clients per node and the slowest services. */
+    private RunKind mostOverlap() {
         TestOptions run =
-                withTxnLength(writing(Math.max(MIN_WRITES, steps / txnLength)), txnLength)
-                        .with(TestOption.RATE, (double) LogScale.draw(random, MIN_RATE, RATE));
-        run = withKeys(run, LogScale.draw(random, 1, Math.clamp(ends.get(Dimension.KEYS), 1, steps)));
-        run = withOverlap(run, LogScale.draw(random, 2, ends.get(Dimension.OVERLAP))); // other runs have one client
-        if (steps <= FEW_WRITES && random.nextBoolean()) {
-            run = run.with(TestOption.SERVICE_LATENCY, size.applyAsInt(Dimension.SERVICE_LATENCY));
-        }
-        if (random.nextBoolean()) {
-            run = withFaults(run, official.get(TestOption.NEMESIS));
-        }
-        return random.nextBoolean() && !ChaosRuns.needsConsensus(run) ? withHotNode(run) : run;
+                withClientsPerNode(baseRun(FEW_WRITES), maxima().get(Dimension.OVERLAP))
+                        .with(TestOption.SERVICE_LATENCY, maxima().get(Dimension.SERVICE_LATENCY));
+        // Where nodes elect a leader, a hot node may be a follower that refuses everything.
+        boolean mayHaveLeader = official.newWorkload().coordination() == Coordination.CONSENSUS;
+        return atMaximum("most overlap", mayHaveLeader ? run : withHotNode(run));
     }
 
-    /** What to try if a run to the end of a range costs too much; empty if it is small already. */
-    static Optional<TestOptions> smaller(TestOptions run) {
-        int writes = run.get(TestOption.WRITES) / 4;
+    /** Returns the runs with the maximum number of writes: during a partition, on one key, and on many keys. */
+    private List<RunKind> withMostWrites() {
+        Sizes maxima = maxima();
+        boolean testsBacklog = maxima.has(Dimension.BACKLOG);
+        TestOptions singleWrites = withTxnLength(baseRun(maxima.get(Dimension.KEY_WRITES)), 1);
+        TestOptions oneKey = withClientsPerNode(singleWrites, MIN_OVERLAP);
+        // Runs with faults use many keys, because later writes to the same key would cover up what a fault has lost.
+        TestOptions manyKeys = withKeys(oneKey, maxima.get(Dimension.KEYS));
+
+        List<RunKind> kinds = new ArrayList<>();
+        if (testsBacklog) {
+            kinds.add(atMaximum("largest backlog", withHotNode(withFaults(manyKeys, List.of(FaultType.PARTITION)))));
+        }
+
+        // A test's maxima differ from its workload's if it has no partitions, and so no run with the largest backlog.
+        // This is then the run in which one node takes all writes.
+        boolean lacksPartitions = !maxima.equals(official.newWorkload().requests().ranges().ends());
+        kinds.add(atMaximum("most writes", lacksPartitions ? withHotNode(oneKey) : oneKey));
+
+        // The run with the largest backlog already covers partitions and many keys.
+        List<FaultType> untestedFaults =
+                official.nemesis().stream().filter(fault -> fault != FaultType.PARTITION || !testsBacklog).toList();
+        boolean hasUntestedKeys = maxima.has(Dimension.KEYS) && !testsBacklog;
+        if (!untestedFaults.isEmpty() || hasUntestedKeys) {
+            kinds.add(atMaximum("most keys", withFaults(manyKeys, untestedFaults)));
+        }
+        return kinds;
+    }
+
+    private static RunKind atMaximum(String name, TestOptions run) {
+        return RunKind.drawn(name, run, RunKind.Size.END_OF_RANGE, random -> drawHotNode(run, random));
+    }
+
+    /** Returns a run with as many clients as a node must serve at once; unchanged if larger runs are turned off. */
+    TestOptions withMostOverlap(TestOptions run) {
+        if (!areEnabled()) {
+            return run;
+        }
+        TestOptions tolerant = run.allowingSlow().reset(TestOption.AVAILABILITY);
+        return withClientsPerNode(tolerant, maxima().get(Dimension.OVERLAP));
+    }
+
+    /** Returns what to try if a run at a maximum size costs too much, or empty if the run is small already. */
+    static Optional<TestOptions> withFewerWrites(TestOptions run) {
+        int writes = run.get(TestOption.WRITES) / RETRY_DIVISOR;
         return writes < MIN_WRITES ? Optional.empty() : Optional.of(withWrites(run, writes));
     }
 
-    /** A run on one key, without faults. */
-    private TestOptions writing(int writes) {
-        return withWrites(official.withoutFaults().stressed(1, RATE, 1), writes)
+    // ---- runs with drawn sizes ----
+
+    /** Returns this many runs whose sizes are drawn at random, or none if larger runs are turned off. */
+    List<RunKind> withDrawnSizes(int runCount) {
+        if (!areEnabled()) {
+            return List.of();
+        }
+        TestOptions typical = baseRun(maxima().has(Dimension.KEY_WRITES) ? MEAN_DRAWN_WRITES : FEW_WRITES);
+        Function<RandomGenerator, TestOptions> draw = random -> drawHotNode(drawSizes(random), random);
+        return Collections.nCopies(runCount, RunKind.drawn("drawn sizes", typical, RunKind.Size.DRAWN, draw));
+    }
+
+    /**
+     * Draws each size on a logarithmic scale. Slow services, faults and a hot node each come with a chance of one half.
+     * Released seeds depend on the order of these draws.
+     */
+    private TestOptions drawSizes(RandomGenerator random) {
+        Sizes maxima = maxima();
+        // A step is a single write, or one part of a transaction.
+        int steps = LogScale.draw(random, MIN_WRITES, Math.max(FEW_WRITES, maxima.get(Dimension.KEY_WRITES)));
+        int txnLength = drawSize(Dimension.TXN_LENGTH, random);
+        double rate = LogScale.draw(random, MIN_RATE, FULL_RATE);
+        int keys = LogScale.draw(random, 1, Math.clamp(maxima.get(Dimension.KEYS), 1, steps));
+        int clientsPerNode = LogScale.draw(random, MIN_OVERLAP, maxima.get(Dimension.OVERLAP));
+
+        TestOptions run = baseRun(Math.max(MIN_WRITES, steps / txnLength));
+        run = withTxnLength(run, txnLength).with(TestOption.RATE, rate);
+        run = withKeys(run, keys);
+        run = withClientsPerNode(run, clientsPerNode);
+
+        boolean hasSlowServices = steps <= FEW_WRITES && random.nextBoolean();
+        if (hasSlowServices) {
+            run = run.with(TestOption.SERVICE_LATENCY, drawSize(Dimension.SERVICE_LATENCY, random));
+        }
+        boolean hasFaults = random.nextBoolean();
+        if (hasFaults) {
+            run = withFaults(run, official.get(TestOption.NEMESIS));
+        }
+        boolean hasHotNode = random.nextBoolean() && !ChaosRuns.needsConsensus(run);
+        return hasHotNode ? withHotNode(run) : run;
+    }
+
+    /** Draws a size from 1 to a dimension's maximum. It is 1 if the test lacks that dimension. */
+    private int drawSize(Dimension dimension, RandomGenerator random) {
+        return LogScale.draw(random, 1, Math.max(1, maxima().get(dimension)));
+    }
+
+    /** Replaces the run's hot node, if it has one, with a random node that has clients. */
+    private static TestOptions drawHotNode(TestOptions run, RandomGenerator random) {
+        if (run.hotNode().isEmpty()) {
+            return run;
+        }
+        Settings settings = run.settings();
+        return run.with(TestOption.HOT_NODE, settings.nodes().get(random.nextInt(settings.nodesWithClients())));
+    }
+
+    // ---- options ----
+
+    /** Returns the run from which all larger runs are made: this many writes to one key, without faults. */
+    private TestOptions baseRun(int writes) {
+        // withWrites replaces the time limit.
+        TestOptions fast = official.withoutFaults().stressed(1, FULL_RATE, FAULT_INTERVAL_SECONDS);
+        return withWrites(fast, writes)
                 .allowingSlow()
                 .reset(TestOption.AVAILABILITY, TestOption.KEY_COUNT, TestOption.MAX_WRITES_PER_KEY);
     }
 
     private static TestOptions withWrites(TestOptions run, int writes) {
-        return run.with(TestOption.WRITES, writes)
-                .with(TestOption.TIME_LIMIT, (long) ELECTION_SECONDS + writes / SLOW_RATE);
+        long timeLimitSeconds = ELECTION_SECONDS + writes / SLOW_WRITES_PER_SECOND;
+        return run.with(TestOption.WRITES, writes).with(TestOption.TIME_LIMIT, timeLimitSeconds);
     }
 
-    private static TestOptions withOverlap(TestOptions run, int clients) {
-        int own = Math.ceilDiv(run.settings().ownClients(), run.get(TestOption.NODE_COUNT));
-        return run.with(TestOption.ADDED_CLIENTS, Math.max(0, clients - own));
+    /** Adds clients until each node has this many. */
+    private static TestOptions withClientsPerNode(TestOptions run, int clients) {
+        int usualClients = Math.ceilDiv(run.settings().ownClients(), run.get(TestOption.NODE_COUNT));
+        return run.with(TestOption.ADDED_CLIENTS, Math.max(0, clients - usualClients));
     }
 
     private static TestOptions withKeys(TestOptions run, int keys) {
@@ -181,19 +249,19 @@ public record LargerRuns(TestOptions official) {
     }
 
     private TestOptions withTxnLength(TestOptions run, int steps) {
-        return ends().has(Dimension.TXN_LENGTH) ? run.with(TestOption.MAX_TXN_LENGTH, steps) : run;
+        return maxima().has(Dimension.TXN_LENGTH) ? run.with(TestOption.MAX_TXN_LENGTH, steps) : run;
     }
 
+    /** Gives the run a <i>hot node</i>, which gets all writes. {@link #drawHotNode} later chooses which node it is. */
     private static TestOptions withHotNode(TestOptions run) {
         List<String> nodes = run.settings().nodes();
         return nodes.size() > 1 ? run.with(TestOption.HOT_NODE, nodes.getFirst()) : run;
     }
 
-    /** A partition lasts, so that a backlog grows. Other faults change each second, so that nodes restart with data. */
+    /** Sets the run's faults. If these are only partitions, one partition lasts, so that a backlog of writes grows. */
     private static TestOptions withFaults(TestOptions run, List<FaultType> faults) {
-        return run.with(TestOption.NEMESIS, faults)
-                .with(
-                        TestOption.NEMESIS_INTERVAL,
-                        faults.equals(List.of(FaultType.PARTITION)) ? RunKind.UNBROKEN : 1.0);
+        boolean isOnlyPartition = faults.equals(List.of(FaultType.PARTITION));
+        double intervalSeconds = isOnlyPartition ? RunKind.ENDLESS_FAULT_SECONDS : FAULT_INTERVAL_SECONDS;
+        return run.with(TestOption.NEMESIS, faults).with(TestOption.NEMESIS_INTERVAL, intervalSeconds);
     }
 }

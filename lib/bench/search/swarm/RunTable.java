@@ -1,293 +1,216 @@
 package bench.search.swarm;
 
+import static bench.search.swarm.RunKind.ENDLESS_FAULT_SECONDS;
+
 import module java.base;
 import bench.check.Requirement;
 import bench.engine.CostModel;
 import bench.engine.sim.Player;
-import bench.history.FaultType;
-import bench.net.nemesis.Fates.Latency;
 import bench.rules.Rule;
 import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.stress.Stress;
 import bench.search.swarm.BudgetSlice.Position;
 import bench.search.swarm.BudgetSlice.Split;
-import bench.workload.Broadcast;
-import bench.workload.Counter;
 import bench.workload.Echo;
-import bench.workload.Kafka;
-import bench.workload.LinKv;
-import bench.workload.Transactions;
-import bench.workload.UniqueIds;
 import bench.workload.larger.Dimension;
 
 /**
- * All kinds of randomized runs of a test. Soak files depend on them, so a new or changed kind needs a {@link Rule} of
- * a new version. A cap is a few times the runs that any node of {@code tests/broken} needs in {@code Detections}.
+ * Lists all kinds of randomized runs for a test, and divides the search's budget among them.
  *
+ * <p>{@link MainRuns}, {@link LargerRuns} and {@link ChaosRuns} define the three large groups. The smaller groups are
+ * defined here. Released seeds and soak files depend on all of them, so a new or changed kind needs a {@link Rule} of a
+ * new version. In this file, rates are in operations per second, and fault intervals are in seconds.
+ *
+ * @param player runs the nodes, if chaos runs need to know their timeouts
  * @param hasShortIds whether the node's random ids look too short, so that a duplicate is within reach
  */
 record RunTable(TestOptions official, Player player, CostModel costs, boolean hasShortIds) {
 
-    private static final double UNLIMITED = Double.POSITIVE_INFINITY;
+    // The effort of each budget slice, as a multiple of the usual budget of a search. More effort finds rarer bugs, but
+    // makes every passing test slower.
+    private static final double MAIN_EFFORT = 1;
+    private static final double MAIN_EFFORT_WITHOUT_STATE = 0.5;
+    private static final double MAIN_EFFORT_FOR_CONSENSUS = 0.25;
+    private static final double CHAOS_EFFORT = 0.5;
+    private static final double CHAOS_EFFORT_FOR_CONSENSUS = 1.8;
+    private static final double STALLS_EFFORT = 0.5;
+    private static final double MAXIMUM_SIZES_EFFORT = 0.6;
+    private static final double DRAWN_SIZES_EFFORT = 0.09;
+    private static final double SINGLE_USE_KEYS_EFFORT = 0.25;
+    private static final double OFFICIAL_REPEATS_EFFORT = 1;
+    private static final double LAST_RUNS_LOW_EFFORT = 0.05;
+    private static final double UNLIMITED_EFFORT = Double.POSITIVE_INFINITY;
 
-    /** The most operations per second in a brief run. A test with more is busy. */
-    private static final int BRIEF_RATE = 100;
+    // How many runs some kinds get, if the effort of their slice pays for that many.
+    private static final int DRAWN_SIZES_RUNS = 8;
+    private static final int SINGLE_USE_KEYS_RUNS = 4;
+    private static final int RECOVERY_RUNS = 4;
 
-    /** Ten seconds for an election, and ten in which nodes must serve. */
+    /** Runs of each kind with stalls. A rare race fails one run in about ten, or in five with four clients per node. */
+    private static final int STALL_RUNS = 15;
+
+    /**
+     * Two of nine partitions isolate a given one of three nodes. With this many runs, fewer than 1 % of searches never
+     * isolate that node.
+     */
+    private static final int MAJORITY_RUNS = 20;
+
+    /** A node that passes half of all official runs passes the first one and these repeats only once in 32 tries. */
+    private static final int OFFICIAL_REPEATS = 4;
+
+    /** An official run with more operations costs too much to be worth repeating. */
+    private static final int MAX_OPERATIONS_TO_REPEAT = 10_000;
+
+    /** A period without a change of faults: ten seconds for an election, and ten in which the nodes must serve. */
     private static final int STEADY_SECONDS = 20;
 
-    /** In that time, it gives every node dozens of requests of each type. */
+    /** During a steady period, this rate gives every node dozens of requests of each type. */
     private static final int STEADY_RATE = 20;
 
+    /** Returns the slices of the search's budget. Slices with the same position keep this order in the plan. */
     List<BudgetSlice> slices() {
+        List<RunKind> mainKinds = new MainRuns(official, hasShortIds).kinds();
+        List<RunKind> chaosKinds = ChaosRuns.of(official, player);
+        double chaosEffort = favoursChaos() ? CHAOS_EFFORT_FOR_CONSENSUS : CHAOS_EFFORT;
         LargerRuns larger = new LargerRuns(official);
-        boolean isStateless = official.newWorkload() instanceof Echo;
-        // The main kinds show a simple bug in their first runs. Only aimed chaos reaches the deep bugs of consensus.
-        boolean favoursChaos = official.canAim() && ChaosRuns.needsConsensus(official);
-        double usualEffort = isStateless ? 0.5 : 1;
-        double mainEffort = favoursChaos ? 0.25 : usualEffort;
-        double chaosEffort = favoursChaos ? 1.8 : 0.5;
+        List<RunKind> drawnSizes = larger.withDrawnSizes(DRAWN_SIZES_RUNS);
+
         return List.of(
-                new BudgetSlice(Position.MAIN, Split.EVENLY, mainEffort, ofWorkload()),
-                new BudgetSlice(Position.EARLY, Split.IN_ORDER, 0.5, stalls()),
-                new BudgetSlice(Position.EARLY, Split.IN_ORDER, 0.6, larger.toTheEnds()),
-                new BudgetSlice(Position.LAST, Split.IN_ORDER, 0.09, larger.withDrawnSizes(8)),
-                new BudgetSlice(Position.LAST, Split.EVENLY, chaosEffort, ChaosRuns.of(official, player)),
-                new BudgetSlice(Position.LAST, Split.IN_ORDER, UNLIMITED, forLiveness()),
-                new BudgetSlice(Position.FIRST, Split.IN_ORDER, UNLIMITED, forMajority()),
-                lastRuns(),
-                new BudgetSlice(Position.LAST, Split.IN_ORDER, 0.25, singleUseKeys()));
+                new BudgetSlice(Position.MAIN, Split.EVENLY, mainEffort(), mainKinds),
+                new BudgetSlice(Position.EARLY, Split.IN_ORDER, STALLS_EFFORT, withThreadStalls()),
+                new BudgetSlice(Position.EARLY, Split.IN_ORDER, MAXIMUM_SIZES_EFFORT, larger.atMaximumSizes()),
+                new BudgetSlice(Position.LAST, Split.IN_ORDER, DRAWN_SIZES_EFFORT, drawnSizes),
+                new BudgetSlice(Position.LAST, Split.EVENLY, chaosEffort, chaosKinds),
+                new BudgetSlice(Position.LAST, Split.IN_ORDER, UNLIMITED_EFFORT, forLiveness()),
+                new BudgetSlice(Position.FIRST, Split.IN_ORDER, UNLIMITED_EFFORT, forMajority()),
+                officialRepeatsOrLongFault(),
+                new BudgetSlice(Position.LAST, Split.IN_ORDER, SINGLE_USE_KEYS_EFFORT, withSingleUseKeys()));
     }
 
-    /** The kinds that show a bug soonest. A slow node gets only the first few, so these differ most. */
-    private List<RunKind> ofWorkload() {
-        RunKind brief = stressed("brief", 2, BRIEF_RATE, 1);
-        RunKind tiny = stressed("tiny", 1, 20, 10);
-        return switch (official.newWorkload()) {
-            case Echo _ when official.follows(Rule.CAP_STATELESS_RUNS) -> // about what a node with threads gets
-                    extended(List.of(brief.atMost(25), tiny.atMost(100)));
-            case UniqueIds _ -> { // ids that depend on the clock need many requests at once
-                RunKind dense = stressed("dense", hasShortIds ? 10 : 1, 100_000, 1);
-                yield hasShortIds
-                        ? List.of(brief, dense, dense)
-                        : concat(List.of(brief.atMost(6)), Collections.nCopies(6, dense));
-            }
-            case Broadcast _ -> ofBroadcast(brief.atMost(10));
-            case Counter _ -> extended(Collections.nCopies(4, stressed("tiny", 1, 20, 1).atMost(48)));
-            case Kafka _ -> {
-                RunKind second = stressed("brief", 1, BRIEF_RATE, 1);
-                yield extended(List.of(onOneKey(tiny).atMost(40), onOneKey(second).atMost(30), second.atMost(10)));
-            }
-            case LinKv _ -> ofRegisters(brief);
-            case Transactions _ when looksForWriteCycles() -> {
-                RunKind pairs = onFewKeys(2, official.stressed(10, 20, 1).withoutFaults()).atMost(hasFaults() ? 13 : 9);
-                // During a partition, neither node knows of the other's writes.
-                RunKind apart = onFewKeys(3, official.stressed(5, 40, RunKind.UNBROKEN)).atMost(4);
-                yield concat(extended(List.of(brief.atMost(3))), List.of(pairs, pairs, apart));
-            }
-            // Some anomalies need thousands of transactions. Brief runs must add up to those unless the test has them.
-            case Transactions _ when isBusy() -> extended(List.of(brief.atMost(8), tiny.atMost(20)));
-            default -> extended(List.of(brief, tiny));
-        };
+    /**
+     * Whether most of the work goes to chaos runs. The main kinds show a simple bug in their first runs, and only aimed
+     * chaos reaches the deep bugs of consensus.
+     */
+    private boolean favoursChaos() {
+        return official.canAim() && ChaosRuns.needsConsensus(official);
     }
 
-    /** Tiny runs pay off with partitions. An official run at a high rate fills queues of a hundred values by itself. */
-    private List<RunKind> ofBroadcast(RunKind brief) {
-        boolean hasLimits = !official.limits().none();
-        return extended(
-                List.of(
-                        brief,
-                        hasLimits ? RunKind.exactly("official, shortened", official.shortened(2)) : brief,
-                        stressed("tiny", 1, 10, 10).atMost(hasLimits ? 0 : hasFaults() ? 80 : 10),
-                        stressed("full queues", 10, BRIEF_RATE, 20).atMost(official.rate() < BRIEF_RATE ? 1 : 0)));
-    }
-
-    /** These outlast a timeout, whose effect shows later. Bugs of consensus need faults, and then all runs. */
-    private List<RunKind> ofRegisters(RunKind brief) {
-        if (official.killsNodes()) {
-            return List.of(stressed("quick restarts", 5, BRIEF_RATE, 0.3), stressed("restarts", 5, 50, 0.5).aimed());
+    private double mainEffort() {
+        if (favoursChaos()) {
+            return MAIN_EFFORT_FOR_CONSENSUS;
         }
-        return concat(
-                Stream.of(brief, stressed("medium", 5, 50, 1), stressed("long", 10, 50, 2))
-                        .map(kind -> kind.atMost(hasFaults() ? Integer.MAX_VALUE : 10))
-                        .toList(),
-                reordered());
+        return official.newWorkload() instanceof Echo ? MAIN_EFFORT_WITHOUT_STATE : MAIN_EFFORT;
     }
 
-    /** A workload's brief kinds, with those that the test's faults and rate call for. */
-    private List<RunKind> extended(List<RunKind> brief) {
-        if (official.killsNodes()) { // after a long absence, clients ask for other keys
-            // Few kills, because peers that restart may send again what a node has lost.
-            RunKind few = stressed("few restarts", 3, BRIEF_RATE, 0.7).aimed();
-            return concat(
-                    List.of(
-                            stressed("quick restarts", 5, BRIEF_RATE, 0.3).atMost(8),
-                            stressed("slow restarts", 30, 3, 2).atMost(14)),
-                    official.canAim() ? List.of(few) : List.of());
+    /**
+     * Returns the runs for races between Java's threads. Handlers overlap only with two clients on a node. Those added
+     * clients must not change the verdict of a test without requirements, so such a test gets none of these runs.
+     */
+    private List<RunKind> withThreadStalls() {
+        if (!costs.hasSimulatedThreads() || official.required().isEmpty()) {
+            return List.of();
         }
-        List<RunKind> kinds = new ArrayList<>(brief);
-        if (official.nemesis().contains(FaultType.PARTITION)) { // a node may give up, or retry more and more slowly
-            kinds.add(
-                    1,
-                    stressed("long partition", 20, Math.min(official.rate(), 10), RunKind.UNBROKEN).aimed().atMost(5));
-            int maxRuns = looksForWriteCycles() ? 1 : 3; // the runs on few keys find more
-            kinds.add(
-                    Math.min(3, kinds.size()),
-                    stressed("very long partition", 100, 0.3, RunKind.UNBROKEN).atMost(maxRuns));
+        int clients = Math.max(2 * official.get(TestOption.NODE_COUNT), official.settings().ownClients());
+        long seconds = 10; // long enough to ask a node again after a timeout
+        TestOptions run = official.stressed(seconds, /* rate= */ 10, official.nemesisIntervalSeconds());
+        TestOptions overlapping = run.withClients(clients);
+
+        List<RunKind> kinds = new ArrayList<>(stallKinds("stalls", overlapping));
+        if (official.follows(Rule.STALL_ANYWHERE)) {
+            kinds.addAll(stallKinds("stalls, most overlap", new LargerRuns(official).withMostOverlap(overlapping)));
         }
-        kinds.addAll(reordered());
-        if (isBusy()) {
-            concat(brief, brief).forEach(kind -> kinds.add(onOneKey(kind)));
-            // For what happens once in thousands of operations. Larger runs find the same, so the caps are 0.
-            kinds.add(onOneKey(withoutFaults("busy", official.stressed(10, official.rate(), 1))).atMost(0));
-            if (hasFaults()) {
-                kinds.add(stressed("busy partition", 5, official.rate(), RunKind.UNBROKEN).atMost(0));
-            }
+        return Collections.nCopies(STALL_RUNS, kinds).stream().flatMap(List::stream).toList();
+    }
+
+    /** Returns two kinds in which threads stall. The first often moves on to a new key, whose first use often races. */
+    private List<RunKind> stallKinds(String name, TestOptions run) {
+        RunKind plain = RunKind.near(name, run.withoutFaults(), official);
+        RunKind newKeys = plain;
+        if (official.ranges().ends().has(Dimension.KEYS)) {
+            TestOptions shortLivedKeys = run.with(TestOption.MAX_WRITES_PER_KEY, 4).withoutFaults();
+            newKeys = RunKind.near(name, shortLivedKeys, official).onOneKey();
+        }
+        return List.of(newKeys.withSeedsWhere(Stress::stallsThreads), plain.withSeedsWhere(Stress::stallsThreads));
+    }
+
+    /**
+     * Returns runs in which each key gets only a few writes. They find lost writes that later writes would cover up.
+     * They are long, so that even a slow timer fires several times.
+     */
+    private List<RunKind> withSingleUseKeys() {
+        TestOptions run = official.stressed(/* seconds= */ 20, /* rate= */ 8, /* faultInterval= */ 1).withoutFaults();
+        if (!run.allowsSingleUseKeys()) {
+            return List.of();
+        }
+        RunKind kind = RunKind.near("single-use keys", run, official).withSeedsWhere(Stress::hasSingleUseKeys);
+        return Collections.nCopies(SINGLE_USE_KEYS_RUNS, kind);
+    }
+
+    /** Returns the runs that check liveness. That needs a steady period, which no other run is sure to have. */
+    private List<RunKind> forLiveness() {
+        if (!official.required().contains(Requirement.LIVENESS) || official.availability() != null) {
+            return List.of();
+        }
+        List<RunKind> kinds = new ArrayList<>();
+        if (hasFaults() || official.timeLimitSeconds() < STEADY_SECONDS) {
+            kinds.add(RunKind.exactly("steady", official.withoutFaults().shortened(STEADY_SECONDS)));
+        }
+
+        // A node may get stuck when a fault ends. Final reads would show that, but a recovery phase does not, because
+        // it repeats only requests that have failed. So without final reads, clients must go on after the fault.
+        if (hasFaults() && official.newWorkload().requests().finalPhase().isEmpty()) {
+            TestOptions run = official.stressed(2 * STEADY_SECONDS, steadyRate(), /* faultInterval= */ STEADY_SECONDS);
+            kinds.addAll(Collections.nCopies(RECOVERY_RUNS, RunKind.near("recovery", run, official)));
         }
         return kinds;
     }
 
-    /** Only with a latency of its own does a message overtake an earlier one from the same sender. */
-    private List<RunKind> reordered() {
-        double rate = Math.min(official.rate(), 300); // keeps several messages on one link
-        TestOptions test =
-                official.stressed(1, rate, official.nemesisIntervalSeconds())
-                        .withLatency(new Latency(Latency.Distribution.EXPONENTIAL, 2)); // too short for any timeout
-        boolean hasPeers = official.get(TestOption.NODE_COUNT) > 1;
-        return hasPeers ? List.of(onOneKey(withoutFaults("reordered", test)).atMost(8)) : List.of();
-    }
-
     /**
-     * Runs for races between Java's threads. Handlers overlap only with two clients on a node, which must not change
-     * the verdict of a test without requirements. A run has time to ask a node again after a timeout. A rare race
-     * fails about one run in ten, and twice as many with four clients on a node.
-     */
-    private List<RunKind> stalls() {
-        if (!costs.hasSimulatedThreads() || official.required().isEmpty()) {
-            return List.of();
-        }
-        TestOptions test =
-                official.stressed(10, 10, official.nemesisIntervalSeconds())
-                        .withClients(
-                                Math.max(2 * official.get(TestOption.NODE_COUNT), official.settings().ownClients()));
-        List<RunKind> kinds = new ArrayList<>(stallsIn("stalls", test));
-        if (official.follows(Rule.STALL_ANYWHERE)) {
-            kinds.addAll(stallsIn("stalls, most overlap", new LargerRuns(official).withMostOverlap(test)));
-        }
-        return Collections.nCopies(15, kinds).stream().flatMap(List::stream).toList();
-    }
-
-    /** A key's first use often races. */
-    private List<RunKind> stallsIn(String name, TestOptions test) {
-        RunKind plain = withoutFaults(name, test);
-        RunKind newKeys =
-                !official.ranges().ends().has(Dimension.KEYS)
-                        ? plain
-                        : onOneKey(withoutFaults(name, test.with(TestOption.MAX_WRITES_PER_KEY, 4)));
-        return List.of(newKeys.where(Stress::stallsThreads), plain.where(Stress::stallsThreads));
-    }
-
-    /** These find lost writes that later ones would cover up. They are long, so that even a slow timer repeats. */
-    private List<RunKind> singleUseKeys() {
-        RunKind kind = withoutFaults("single-use keys", official.stressed(20, 8, 1));
-        return Collections.nCopies(kind.test().allowsSingleUseKeys() ? 4 : 0, kind.where(Stress::hasSingleUseKeys));
-    }
-
-    /**
-     * Liveness shows only in a long period without a change of faults, which no other run need have. A recovery phase
-     * repeats only requests that have failed, so a node that a heal gets stuck needs clients that go on after it.
-     */
-    private List<RunKind> forLiveness() {
-        List<RunKind> runs = new ArrayList<>();
-        if (official.required().contains(Requirement.LIVENESS) && official.availability() == null) {
-            if (hasFaults() || official.timeLimitSeconds() < STEADY_SECONDS) {
-                runs.add(RunKind.exactly("steady", official.withoutFaults().shortened(STEADY_SECONDS)));
-            }
-            if (hasFaults() && official.newWorkload().requests().finalPhase().isEmpty()) { // that would show recovery
-                runs.addAll(
-                        Collections.nCopies(
-                                4,
-                                stressed(
-                                        "recovery",
-                                        2 * STEADY_SECONDS,
-                                        Math.min(official.rate(), STEADY_RATE),
-                                        STEADY_SECONDS)));
-            }
-        }
-        return runs;
-    }
-
-    /**
-     * No other runs can show that a majority does not serve, so even a short search needs these. Two of nine partitions
-     * isolate a given one of three nodes, so fewer than 1 % of searches never do.
+     * Returns the runs that check that a majority serves during a partition. No other runs can show that it does not,
+     * so these come first, and even a short search has them.
      */
     private List<RunKind> forMajority() {
-        return Collections.nCopies(
-                official.required().contains(Requirement.MAJORITY) && hasFaults() ? 20 : 0,
-                stressed("majority", STEADY_SECONDS, Math.min(official.rate(), STEADY_RATE), RunKind.UNBROKEN));
-    }
-
-    /**
-     * Repeats of the official test detect nothing that denser runs miss, except for an exceeded limit. At a level,
-     * their place goes to an aimed fault of up to 100 s, after which clients go on while the nodes catch up.
-     */
-    private BudgetSlice lastRuns() {
-        if (!official.follows(Rule.FEW_OFFICIAL_REPEATS) || !official.limits().none()) {
-            return new BudgetSlice(Position.LAST, Split.IN_ORDER, 1, repeats());
+        if (!official.required().contains(Requirement.MAJORITY) || !hasFaults()) {
+            return List.of();
         }
-        boolean aims = official.canAim() && !official.required().isEmpty();
-        RunKind longest = stressed("very long fault", 110, 0.5, RunKind.UNBROKEN).aimed();
-        return new BudgetSlice(Position.LAST, Split.IN_ORDER, 0.05, aims ? List.of(longest) : repeats());
-    }
-
-    /** A node that passes half of the official runs passes five once in 32 tries. A large test is not worth that. */
-    private List<RunKind> repeats() {
-        double operations = official.rate() * official.timeLimitSeconds();
-        return Collections.nCopies(operations > 10_000 ? 0 : 4, RunKind.exactly("official", official));
-    }
-
-    private RunKind stressed(String name, long seconds, double operationsPerSecond, double faultIntervalSeconds) {
-        return RunKind.near(name, official.stressed(seconds, operationsPerSecond, faultIntervalSeconds), official);
-    }
-
-    private RunKind withoutFaults(String name, TestOptions stressed) {
-        return RunKind.near(name, stressed.withoutFaults(), official);
+        TestOptions run = official.stressed(STEADY_SECONDS, steadyRate(), ENDLESS_FAULT_SECONDS);
+        return Collections.nCopies(MAJORITY_RUNS, RunKind.near("majority", run, official));
     }
 
     /**
-     * Bursts of transactions overlap on three keys. Only a key's final value orders its writes, so a new key takes its
-     * place after a few. The rate is low, so that a key is still in use when its value arrives from a peer.
+     * Returns the slice for repeats of the official test. Repeats detect nothing that denser runs miss, except for an
+     * exceeded limit. So newer versions spend little on them if the test has no limits. At a level, they are then
+     * replaced by one aimed fault of up to 100 s, after which clients go on while the nodes catch up.
      */
-    private RunKind onFewKeys(int writesPerKey, TestOptions stressed) {
-        return RunKind.near(
-                "few keys, " + writesPerKey + " writes each",
-                stressed.with(TestOption.KEY_COUNT, 3).with(TestOption.MAX_WRITES_PER_KEY, writesPerKey),
-                official);
+    private BudgetSlice officialRepeatsOrLongFault() {
+        boolean hasLimits = !official.limits().none();
+        if (hasLimits || !official.follows(Rule.FEW_OFFICIAL_REPEATS)) {
+            return new BudgetSlice(Position.LAST, Split.IN_ORDER, OFFICIAL_REPEATS_EFFORT, officialRepeats());
+        }
+        boolean getsLongFault = official.canAim() && !official.required().isEmpty();
+        List<RunKind> kinds = getsLongFault ? List.of(veryLongFault()) : officialRepeats();
+        return new BudgetSlice(Position.LAST, Split.IN_ORDER, LAST_RUNS_LOW_EFFORT, kinds);
     }
 
-    private boolean looksForWriteCycles() {
-        return official.newWorkload() instanceof Transactions transactions
-                && !transactions.ofLists()
-                && isBusy()
-                && official.follows(Rule.CHECK_FINAL_WRITES)
-                && official.required().contains(Requirement.SAFETY);
+    private RunKind veryLongFault() {
+        TestOptions run = official.stressed(/* seconds= */ 110, /* rate= */ 0.5, ENDLESS_FAULT_SECONDS);
+        return RunKind.near("very long fault", run, official).aimed();
     }
 
-    /** All clients use the same key, so that their operations conflict. */
-    private static RunKind onOneKey(RunKind kind) {
-        return kind.changed("one key", test -> test.with(TestOption.KEY_COUNT, 1));
+    private List<RunKind> officialRepeats() {
+        double operations = official.rate() * official.timeLimitSeconds();
+        if (operations > MAX_OPERATIONS_TO_REPEAT) {
+            return List.of();
+        }
+        return Collections.nCopies(OFFICIAL_REPEATS, RunKind.exactly("official", official));
+    }
+
+    private double steadyRate() {
+        return Math.min(official.rate(), STEADY_RATE);
     }
 
     private boolean hasFaults() {
         return !official.nemesis().isEmpty();
-    }
-
-    private boolean isBusy() {
-        return official.rate() > BRIEF_RATE;
-    }
-
-    private static List<RunKind> concat(List<RunKind> first, List<RunKind> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
     }
 }

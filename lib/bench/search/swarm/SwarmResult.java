@@ -3,27 +3,30 @@ package bench.search.swarm;
 import module java.base;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.run.result.Reason;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.workload.larger.Sizes;
 
 /**
- * What randomized runs have shown so far.
+ * What the randomized runs of a search have shown so far.
  *
- * @param played   how many runs have ended
- * @param unjudged how many of them came to no verdict
- * @param givenUp  how many of those the simulator gave up on
- * @param cutShort how many of those were stopped for their cost
- * @param remade   how many others it gave up on in the bench's JVM, and found valid on processes, without stalls
- * @param leftOut  how many runs of the plan were not made after large messages had spent their budget
- * @param reached  the largest sizes of the valid runs
+ * @param played how many runs have ended
+ * @param unjudged how many of the ended runs came to no verdict
+ * @param givenUp how many runs have no verdict because the simulator could not go on
+ * @param cutShort how many runs have no verdict because they were stopped for their cost
+ * @param remade how many runs could not be simulated in-process, and were valid when repeated with separate processes.
+ *     Threads do not stall in processes, so these runs say nothing about races
+ * @param leftOut how many runs of the plan were skipped after large messages had used up their part of the budget
+ * @param reached the largest size that any valid run had, in each dimension
  * @param failures the runs that failed, in the order of the plan
- * @param warnings the {@link LargerRuns} that failed, if they do not decide the test
- * @param excused  the first valid run with an exception that only its wording excuses
- * @param raftFindings the rules of Raft that valid runs have stopped checking, and their needless elections
+ * @param warnings the {@link LargerRuns} that failed in a test without requirements, where they do not decide
+ * @param excused the first valid run in which an exception left a request unanswered, and was tolerated only because
+ *     its text suggests a timeout
+ * @param raftFindings the notes of valid runs about Raft: rules that were no longer checked, and needless elections
  * @param hasTornWrites whether a valid run with {@code --power-loss} has tested torn writes
- * @param isChance whether a correct node can fail that often, too
- * @param shortIds evidence against the node that needs no failing run
+ * @param isChance whether the only failure is one that a correct node can have by chance: a single duplicate id
+ * @param shortIds the evidence that the node's random ids are too short, which needs no failing run
  */
 public record SwarmResult(
         int played,
@@ -42,63 +45,81 @@ public record SwarmResult(
         Optional<IdEntropyEstimator> shortIds) {
 
     /**
-     * @param number which run it was, from 1
-     * @param index  its index in the {@link SwarmPlan}, which also counts the runs that the budget left out
+     * A randomized run that failed.
+     *
+     * @param number the run's number among the runs that were made, from 1
+     * @param index the run's index in the {@link SwarmPlan}, which also counts the runs that the budget skipped
      */
     public record Failure(int number, int index, RecordedRun run) {
 
+        /** Whether the run only exceeded a limit, and gave no wrong answer. */
         boolean isOnlyLimits() {
-            return run.result().cause().isOnlyLimits();
+            return cause().isOnlyLimits();
+        }
+
+        private Reason cause() {
+            return run.result().cause();
+        }
+
+        /** Returns a finding that names this run by its number. */
+        private Finding asFinding(Code code) {
+            return Finding.of(code).with("number", number);
         }
     }
 
-    /** How many runs got a verdict. */
+    /** Returns how many runs got a verdict. */
     public int judged() {
         return played - unjudged;
     }
 
+    /** Returns how many runs were valid, not counting the {@link #remade} ones. */
     public int valid() {
         return judged() - remade - failures.size() - warnings.size();
     }
 
+    /** Whether the node certainly has a bug: a run has failed beyond chance, or its ids are proven to be too short. */
     public boolean showsBug() {
-        return failure().isPresent() || shortIds.filter(IdEntropyEstimator::areProven).isPresent();
+        boolean hasProvenShortIds = shortIds.isPresent() && shortIds.get().areProven();
+        return failure().isPresent() || hasProvenShortIds;
     }
 
-    /** The failure for which the node is to blame. */
+    /** Returns the latest failure, unless it may be chance. */
     public Optional<Failure> failure() {
         return isChance || failures.isEmpty() ? Optional.empty() : Optional.of(failures.getLast());
     }
 
-    /** The failure that may be chance. */
+    /** Returns the only failure if it may be chance, and otherwise empty. */
     public Optional<Failure> suspect() {
         return isChance ? failures.stream().findFirst() : Optional.empty();
     }
 
-    /** The first failure that only a run beyond the test's sizes has shown, if such runs do not decide. */
+    /** Returns the first failure of a larger run, in a test whose verdict such runs do not decide. */
     public Optional<Failure> warning() {
         return warnings.stream().findFirst();
     }
 
-    /** What speaks most against the node. It is an error if it {@linkplain #showsBug shows a bug}. */
+    /** Returns the strongest evidence against the node, if any. It is an error if {@link #showsBug} is true. */
     public Optional<Finding> evidence() {
-        return failure()
-                .map(run -> Finding.of(Code.RANDOMIZED_RUN_FAILS).with("number", run.number))
-                .or(() ->
-                        suspect()
-                                .map(run ->
-                                        Finding.of(Code.SUSPECT_RUN)
-                                                .with("number", run.number)
-                                                .with("cause", run.run.result().cause())))
-                .or(() -> shortIds.map(ids -> Finding.of(Code.SHORT_IDS).with("odds", ids.describe())))
-                .or(() ->
-                        warning()
-                                .map(run ->
-                                        Finding.of(Code.WIDE_RUN_FAILS)
-                                                .with("number", run.number)
-                                                .with("cause", run.run.result().cause())
-                                                .with("sizes", run.run.result().describeSizes().orElse("other sizes"))))
-                .or(() -> excused.map(run -> run.findings(Finding.Kind.EXCEPTION).getFirst()))
-                .map(finding -> showsBug() ? finding.with(Finding.Severity.ERROR) : finding);
+        return strongestFinding().map(finding -> showsBug() ? finding.with(Finding.Severity.ERROR) : finding);
+    }
+
+    private Optional<Finding> strongestFinding() {
+        if (failure().isPresent()) {
+            return Optional.of(failure().get().asFinding(Code.RANDOMIZED_RUN_FAILS));
+        }
+        if (suspect().isPresent()) {
+            Failure suspect = suspect().get();
+            return Optional.of(suspect.asFinding(Code.SUSPECT_RUN).with("cause", suspect.cause()));
+        }
+        if (shortIds.isPresent()) {
+            return Optional.of(Finding.of(Code.SHORT_IDS).with("odds", shortIds.get().describe()));
+        }
+        if (warning().isPresent()) {
+            Failure warning = warning().get();
+            String sizes = warning.run.result().describeSizes().orElse("other sizes");
+            Finding finding = warning.asFinding(Code.WIDE_RUN_FAILS).with("cause", warning.cause());
+            return Optional.of(finding.with("sizes", sizes));
+        }
+        return excused.map(run -> run.findings(Finding.Kind.EXCEPTION).getFirst());
     }
 }

@@ -1,7 +1,5 @@
 package bench.search.swarm;
 
-import static java.util.function.Predicate.not;
-
 import module java.base;
 import bench.engine.sim.Player;
 import bench.history.Event;
@@ -13,58 +11,84 @@ import bench.net.nemesis.Faults;
 import bench.run.Plan;
 import bench.run.TestOptions;
 import bench.workload.generator.Generator;
+import bench.workload.generator.Invocation;
 
 /**
- * Measures how long nodes wait for each other. It lets a cluster settle, separates all nodes, and gives each a request.
- * The first timer that then makes a node send is that of an election, a retry, or a request that it gives up.
+ * Measures how long a program's nodes wait for each other before they time out, so that a search can inject faults at
+ * that pace.
+ *
+ * <p>It makes one run: the cluster settles, all nodes are then isolated from each other, and each gets a request. The
+ * first timer that then makes a node send something is the timeout of an election, of a retry, or of a request.
  */
 final class TimeoutEstimator implements Journal {
 
-    private static final long SPLIT_NANOS = Faults.RECOVERY_NANOS;
+    /** When the nodes are isolated. Until then, they have the usual time to settle. */
+    private static final long ISOLATION_NANOS = Faults.RECOVERY_NANOS;
 
-    /** For nodes whose timers send nothing. It is the usual election timeout of Raft. */
+    /** When each node gets a request: as it is isolated, and again after it has been isolated for a while. */
+    private static final List<Long> REQUEST_NANOS = List.of(ISOLATION_NANOS, 2 * ISOLATION_NANOS);
+
+    /** The estimate for nodes whose timers send nothing. It is the usual election timeout of Raft. */
     private static final long DEFAULT_MILLIS = 200;
 
-    /** A shorter timer is a heartbeat or a batch, and with a longer one, runs would cost too much. */
+    /** The lowest estimate. A shorter timer is for heartbeats or batches, and is no timeout. */
     private static final long MIN_MILLIS = 100;
 
+    /** The highest estimate. Runs at a slower pace would cost too much. */
     private static final long MAX_MILLIS = 4_000;
 
+    /** For each node, when it last received a message. */
     private final Map<String, Long> lastArrivalNanos = new HashMap<>();
+
+    /** For each isolated node, the time from its last arrival to the first message that one of its timers sent. */
     private final Map<String, Long> waitedMillis = new HashMap<>();
 
     private TimeoutEstimator() {}
 
-    /** The longest wait of any node, because a leader's is only its heartbeat. */
+    /** Runs the nodes, and returns the longest wait of any node, because a leader only waits for its heartbeat. */
     static long millis(TestOptions official, Player player) {
-        List<String> nodes = official.settings().nodes();
-        Map<String, Set<String>> drops = new LinkedHashMap<>();
-        nodes.forEach(node -> drops.put(node, Set.copyOf(nodes.stream().filter(not(node::equals)).toList())));
-        Generator requests = official.newWorkload().requests().official().create(new SplittableRandom(official.seed()));
-        List<Plan.Call> calls =
-                LongStream.of(SPLIT_NANOS, 2 * SPLIT_NANOS)
-                        .boxed()
-                        .flatMap(nanos ->
-                                nodes.stream().map(node -> new Plan.Call(nanos, node, 0, requests.next(0, nanos))))
-                        .toList();
-        var split = new Plan.FaultChange(SPLIT_NANOS, FaultType.PARTITION, true, new Partition("cut", drops));
         TimeoutEstimator estimator = new TimeoutEstimator();
-        player.play(
-                official.withClients(2 * nodes.size()).withPlan(new Plan(calls, List.of(split), List.of(), null)),
-                estimator);
-        return Math.clamp(
-                estimator.waitedMillis.values().stream().max(Long::compare).orElse(DEFAULT_MILLIS),
-                MIN_MILLIS,
-                MAX_MILLIS);
+        player.play(isolationScenario(official), estimator);
+
+        long longestMillis = estimator.waitedMillis.values().stream().max(Long::compare).orElse(DEFAULT_MILLIS);
+        return Math.clamp(longestMillis, MIN_MILLIS, MAX_MILLIS);
+    }
+
+    private static TestOptions isolationScenario(TestOptions official) {
+        List<String> nodes = official.settings().nodes();
+        Generator requests = official.newWorkload().requests().official().create(new SplittableRandom(official.seed()));
+        List<Plan.Call> calls = new ArrayList<>();
+        for (long nanos : REQUEST_NANOS) {
+            for (String node : nodes) {
+                Invocation request = requests.next(/* thread= */ 0, nanos);
+                calls.add(new Plan.Call(nanos, node, /* worker= */ 0, request));
+            }
+        }
+
+        Plan.FaultChange isolation =
+                new Plan.FaultChange(ISOLATION_NANOS, FaultType.PARTITION, /* begins= */ true, isolatingAll(nodes));
+        Plan plan = new Plan(calls, List.of(isolation), /* mishaps= */ List.of(), /* fork= */ null);
+        return official.withClients(2 * nodes.size()).withPlan(plan);
+    }
+
+    /** Returns a partition in which no node hears any other. */
+    private static Partition isolatingAll(List<String> nodes) {
+        Map<String, Set<String>> drops = new LinkedHashMap<>();
+        for (String node : nodes) {
+            List<String> peers = nodes.stream().filter(peer -> !peer.equals(node)).toList();
+            drops.put(node, Set.copyOf(peers));
+        }
+        return new Partition("cut", drops);
     }
 
     @Override
     public void record(long nanos, Event event) {
         if (event instanceof Event.Recv recv && !Message.isClient(recv.dest())) {
             lastArrivalNanos.put(recv.dest(), nanos);
-        } else if (event instanceof Event.Send send && nanos > SPLIT_NANOS) {
+        } else if (event instanceof Event.Send send && nanos > ISOLATION_NANOS) {
             long millis = TimeUnit.NANOSECONDS.toMillis(nanos - lastArrivalNanos.getOrDefault(send.src(), nanos));
-            if (millis > 0) { // simulated work takes no time, so a timer has sent it
+            boolean isSentByTimer = millis > 0; // a handler's work takes no simulated time
+            if (isSentByTimer) {
                 waitedMillis.putIfAbsent(send.src(), millis);
             }
         }

@@ -2,170 +2,197 @@ package bench.search.swarm;
 
 import module java.base;
 import bench.engine.CostModel;
-import bench.history.Event;
-import bench.history.Journal;
 import bench.rules.Rule;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
 /**
- * The account of a search's work. It turns each {@link BudgetSlice} into runs by their estimated cost, and then charges what
- * they really cost. A node that sends its whole state to every peer can cost fifty times the estimate, and so gets
- * fewer runs of each kind. Work is counted in messages and bytes, so a seed gives the same runs on every machine.
+ * Decides how many randomized runs each kind gets, and keeps an account of their work.
+ *
+ * <p>Before the search, {@link #grant} turns each {@link BudgetSlice} into runs by their estimated cost, and credits
+ * that cost to their kinds. During the search, {@link #charge} subtracts what each run really cost, and a kind without
+ * credit gets no more runs. For example, a node that sends its whole state to every peer can cost fifty times the
+ * estimate, and so gets fewer runs of each kind.
+ *
+ * <p>Work is given in milliseconds of processor time. It is calculated from messages and bytes, and not measured, so a
+ * seed gives the same runs on every machine.
  */
 final class WorkBudget {
 
-    /** Runs vary around their estimate. With this much room, a node that sends few messages gets all of its runs. */
+    /**
+     * A run is credited this multiple of its estimate. Runs vary around their estimate, and a node that sends few
+     * messages should still get all of its runs.
+     */
     private static final double TOLERANCE = 1.25;
 
-    /** Kinds that cost more than their part run once, until their share has cost this many budgets. */
-    private static final int MAX_BUDGETS = 2;
+    /**
+     * A kind that costs more than its part of a slice still runs once, but only until the slice has cost this many
+     * times the usual budget.
+     */
+    private static final int MAX_BUDGETS_PER_SLICE = 2;
 
-    private static final int MIN_RUNS_OF_SHARE = 2;
+    /** A slice that is split evenly gets this many runs, even beyond {@link #MAX_BUDGETS_PER_SLICE}. */
+    private static final int MIN_RUNS_PER_SLICE = 2;
 
-    /** A run that gets to its final reads goes on only if values are missing. That is worth more work. */
-    private static final int CATCH_UP_FACTOR = 4;
+    /** The single run of a kind that exceeds its part waits until the middle of the slice, after cheaper kinds. */
+    private static final double COSTLY_RUN_POSITION = 0.5;
 
-    /** The part of the budget for the size of messages: 30 MB for a script. */
-    private static final double BYTES_SHARE = 0.5;
+    /** The fraction of the usual budget that large messages may cost. For a script, that is 30 MB. */
+    private static final double LARGE_MESSAGES_FRACTION = 0.5;
 
     final CostModel costs;
     private final TestOptions official;
 
-    // The threads that make runs read these.
-    private final Map<RunKind, Integer> runs = new ConcurrentHashMap<>();
-    private final Map<RunKind, Double> millisLeft = new ConcurrentHashMap<>();
-    private volatile double sizeMillis;
+    // Only the searching thread changes these three, but the threads that make runs read them.
+    private final Map<RunKind, Integer> runCounts = new ConcurrentHashMap<>();
+    private final Map<RunKind, Double> creditMillis = new ConcurrentHashMap<>();
+    private volatile double spentSizeMillis;
 
     /**
      * What a run has cost.
      *
-     * @param sizeMillis what the size of messages has cost, also in earlier attempts
+     * @param millis the whole cost of the run's last attempt
+     * @param sizeMillis the cost of messages beyond their usual size, summed over all attempts at the run
      */
     record Cost(double millis, double sizeMillis) {}
 
-    /** @param position from 0 to 1: where among the runs of its share it belongs */
+    /**
+     * One run of a slice that is split evenly.
+     *
+     * @param position where the run belongs among the slice's runs, from 0 to 1. Sorting by it interleaves the kinds
+     */
     private record Slot(RunKind kind, double position) {}
-
-    /** Thrown out of a run that has cost too much. */
-    static final class ExceededException extends RuntimeException {}
 
     WorkBudget(CostModel costs, TestOptions official) {
         this.official = official;
         this.costs = costs;
     }
 
+    // ---- planning ----
+
     /**
-     * Returns the kind of each run that a share pays for, and credits their work.
+     * Returns the kind of each run that a slice pays for, in order, and credits the work of these runs.
      *
-     * @param others runs that count against what its costly kinds may take beyond their parts
+     * @param otherRuns runs of other slices, whose cost counts against this slice's {@link #MAX_BUDGETS_PER_SLICE}
      */
-    List<RunKind> grant(BudgetSlice slice, List<RunKind> others) {
-        double millis = slice.effort() * costs.searchMillis();
-        double part = millis / slice.kinds().size();
-        List<RunKind> granted =
-                switch (slice.split()) {
-                    case IN_ORDER -> slice.kinds().subList(0, countWithin(millis, slice.kinds()));
-                    case EVENLY -> spread(slice.kinds(), part, others.stream().mapToDouble(this::estimate).sum());
-                };
-        granted.forEach(kind -> millisLeft.merge(kind, TOLERANCE * estimate(kind), Double::sum));
-        for (RunKind kind : slice.kinds()) {
-            if (slice.split() == BudgetSlice.Split.EVENLY && kind.maxRuns().isPresent()) { // a cap takes no work away
-                millisLeft.merge(kind, TOLERANCE * part * Collections.frequency(slice.kinds(), kind), Math::max);
+    List<RunKind> grant(BudgetSlice slice, List<RunKind> otherRuns) {
+        double sliceMillis = slice.effort() * costs.searchMillis();
+        return switch (slice.split()) {
+            case IN_ORDER -> grantInOrder(slice.kinds(), sliceMillis);
+            case EVENLY -> grantEvenly(slice.kinds(), sliceMillis, otherRuns);
+        };
+    }
+
+    private List<RunKind> grantInOrder(List<RunKind> entries, double sliceMillis) {
+        List<RunKind> granted = entries.subList(0, countAffordable(sliceMillis, entries));
+        granted.forEach(this::creditOneRun);
+        return granted;
+    }
+
+    private List<RunKind> grantEvenly(List<RunKind> entries, double sliceMillis, List<RunKind> otherRuns) {
+        double millisPerEntry = sliceMillis / entries.size();
+        List<RunKind> wanted = interleavedRuns(entries, millisPerEntry);
+
+        double otherMillis = otherRuns.stream().mapToDouble(this::estimateMillis).sum();
+        int affordable = countAffordable(MAX_BUDGETS_PER_SLICE * costs.searchMillis() - otherMillis, wanted);
+        List<RunKind> granted = wanted.stream().limit(Math.max(MIN_RUNS_PER_SLICE, affordable)).toList();
+        granted.forEach(this::creditOneRun);
+
+        // A cap limits the runs of a kind, but not its work. So a capped kind is credited its whole part of the slice.
+        for (RunKind kind : entries) {
+            if (kind.maxRuns().isPresent()) {
+                double wholePartMillis = TOLERANCE * millisPerEntry * Collections.frequency(entries, kind);
+                creditMillis.merge(kind, wholePartMillis, Math::max);
             }
         }
         return granted;
     }
 
-    private List<RunKind> spread(List<RunKind> kinds, double partMillis, double spentMillis) {
+    /** Returns as many runs for each entry as this work pays for, with the runs of all entries evenly mixed. */
+    private List<RunKind> interleavedRuns(List<RunKind> entries, double millisPerEntry) {
         List<Slot> slots = new ArrayList<>();
-        for (int i = 0; i < kinds.size(); i++) {
-            RunKind kind = kinds.get(i);
-            int count = (int) (partMillis / estimate(kind));
-            if (kind.maxRuns().isEmpty()) { // one that exceeds its part waits until others have had a chance
-                slots.addAll(count == 0 ? List.of(new Slot(kind, 0.5)) : slots(kind, count));
-            } else if (kinds.indexOf(kind) == i) {
-                int uncapped = Math.max(1, count) * Collections.frequency(kinds, kind);
-                slots.addAll(slots(kind, Math.min(uncapped, kind.maxRuns().getAsInt())));
+        for (int i = 0; i < entries.size(); i++) {
+            RunKind kind = entries.get(i);
+            int runsPerEntry = (int) (millisPerEntry / estimateMillis(kind));
+            if (kind.maxRuns().isPresent()) {
+                boolean isFirstEntryOfKind = entries.indexOf(kind) == i; // one cap covers all entries of a kind
+                if (isFirstEntryOfKind) {
+                    int uncappedRuns = Math.max(1, runsPerEntry) * Collections.frequency(entries, kind);
+                    slots.addAll(evenlySpaced(kind, Math.min(uncappedRuns, kind.maxRuns().getAsInt())));
+                }
+            } else if (runsPerEntry == 0) {
+                slots.add(new Slot(kind, COSTLY_RUN_POSITION));
+            } else {
+                slots.addAll(evenlySpaced(kind, runsPerEntry));
             }
         }
-        List<RunKind> all = slots.stream().sorted(Comparator.comparingDouble(Slot::position)).map(Slot::kind).toList();
-        int affordable = countWithin(MAX_BUDGETS * costs.searchMillis() - spentMillis, all);
-        return all.stream().limit(Math.max(MIN_RUNS_OF_SHARE, affordable)).toList();
+        return slots.stream().sorted(Comparator.comparingDouble(Slot::position)).map(Slot::kind).toList();
     }
 
-    private static List<Slot> slots(RunKind kind, int count) {
-        return IntStream.range(0, count).mapToObj(i -> new Slot(kind, (double) i / count)).toList();
+    private static List<Slot> evenlySpaced(RunKind kind, int runs) {
+        return IntStream.range(0, runs).mapToObj(i -> new Slot(kind, (double) i / runs)).toList();
     }
 
-    /** How many of the first runs cost no more than this together. */
-    int countWithin(double millis, List<RunKind> planned) {
-        return (int)
-                planned.stream()
-                        .gather(Gatherers.scan(() -> 0.0, (sum, kind) -> sum + estimate(kind)))
-                        .takeWhile(sum -> sum <= millis)
-                        .count();
+    /** Returns how many of the first runs together have an estimated cost of at most this many milliseconds. */
+    int countAffordable(double millis, List<RunKind> runs) {
+        double totalMillis = 0;
+        for (int i = 0; i < runs.size(); i++) {
+            totalMillis += estimateMillis(runs.get(i));
+            if (totalMillis > millis) {
+                return i;
+            }
+        }
+        return runs.size();
     }
 
-    private double estimate(RunKind kind) {
+    private void creditOneRun(RunKind kind) {
+        creditMillis.merge(kind, TOLERANCE * estimateMillis(kind), Double::sum);
+    }
+
+    private double estimateMillis(RunKind kind) {
         return costs.millis(kind.test());
     }
 
-    /** Once this is false for a kind, it stays false. */
+    // ---- accounting ----
+
+    /** Whether a kind may have another run. Once this is false for a kind, it stays false. */
     boolean allows(RunKind kind) {
-        if (hasSpentBytes()) { // the official run has tested its own kind, whose messages are the largest
-            return millisLeft.get(kind) > 0 && !kind.test().equals(official);
+        if (hasSpentBytes()) {
+            // Repeats of the official test have the largest messages, and the official run has already tested them.
+            return hasCredit(kind) && !kind.test().equals(official);
         }
-        return runs.getOrDefault(kind, 0) < kind.size().minRuns || millisLeft.get(kind) > 0;
+        boolean isGuaranteed = runCounts.getOrDefault(kind, 0) < kind.size().guaranteedRuns;
+        return isGuaranteed || hasCredit(kind);
     }
 
-    /** Whether large messages have cost so much that only the first run of a kind is guaranteed. */
+    private boolean hasCredit(RunKind kind) {
+        return creditMillis.get(kind) > 0;
+    }
+
+    /** Whether large messages have used up their part of the budget. A kind is then sure of only its first run. */
     boolean hasSpentBytes() {
-        return official.follows(Rule.COUNT_BYTES) && sizeMillis > BYTES_SHARE * costs.searchMillis();
+        return official.follows(Rule.COUNT_BYTES) && spentSizeMillis > LARGE_MESSAGES_FRACTION * costs.searchMillis();
     }
 
+    /** Returns what a run that has ended has cost. */
     Cost costOf(RunResult run) {
         return new Cost(costs.millis(run), CostModel.sizeMillis(run.stats().sent(), run.stats().characters()));
     }
 
     void charge(RunKind kind, Cost cost) {
-        runs.merge(kind, 1, Integer::sum);
-        millisLeft.merge(kind, -cost.millis(), Double::sum);
-        sizeMillis += cost.sizeMillis();
+        runCounts.merge(kind, 1, Integer::sum);
+        creditMillis.merge(kind, -cost.millis(), Double::sum);
+        spentSizeMillis += cost.sizeMillis();
     }
 
-    /** Counts the cost of a run as its events happen, and stops it at the limit of its kind. */
-    final class Meter implements Journal {
-        private final CostModel ofNodes;
-        private final double limitMillis;
-        private double millis;
-        private double sizeMillis;
-        private boolean hasFinalRead;
-
-        Meter(RunKind kind, TestOptions run, CostModel ofNodes) {
-            this.ofNodes = ofNodes;
-            this.limitMillis = kind.size().maxExcess * costs.searchMillis() + ofNodes.millis(run);
-        }
-
-        Cost cost() {
-            return new Cost(millis, sizeMillis);
-        }
-
-        @Override
-        public void record(long nanos, Event event) {
-            switch (event) {
-                case Event.Send send -> {
-                    millis += ofNodes.messageMillis(send.body().length());
-                    sizeMillis += CostModel.sizeMillis(1, send.body().length());
-                }
-                case Event.Lost _ -> millis -= ofNodes.messageMillis(0) / 2; // nobody handles it
-                case Event.NodeChange it when it.state() == Event.State.STARTED -> millis += ofNodes.startMillis();
-                case Event.Operation end -> hasFinalRead |= end.op().isFinal() && end.op().isOk();
-                // Only an arrival is recorded on the simulator's own thread, where no script can catch the exception.
-                case Event.Recv _ when millis > limitMillis * (hasFinalRead ? CATCH_UP_FACTOR : 1) ->
-                        throw new ExceededException();
-                default -> {}
-            }
-        }
+    /**
+     * Returns a meter that stops a larger run if it costs far more than its estimate.
+     *
+     * @param nodeCosts the costs of the nodes in this attempt. They differ from {@link #costs} after a fallback from
+     *     in-process nodes to separate processes
+     */
+    CostMeter newMeter(RunKind kind, TestOptions run, CostModel nodeCosts) {
+        double limitMillis = kind.size().maxExcess * costs.searchMillis() + nodeCosts.millis(run);
+        return new CostMeter(nodeCosts, limitMillis);
     }
 }

@@ -1,5 +1,11 @@
 /**
- * The randomized runs around an official one. {@link RunTable} lists their kinds, {@link WorkBudget} says how many runs
- * each gets, {@link SwarmPlan} puts these in order, and {@link SwarmSearch} makes them.
+ * Searches for failures that a test's official run misses, in many randomized runs with other options (swarm testing).
+ *
+ * <p>{@link RunTable} lists the kinds of runs, {@link WorkBudget} decides how many runs each kind gets, and
+ * {@link SwarmPlan} puts these runs in order. {@link SwarmSearch} then executes the plan, and returns a
+ * {@link SwarmResult}.
+ *
+ * <p>Released seeds and soak files depend on every number that shapes a run here, so a change needs a new
+ * {@link bench.rules.Rule}.
  */
 package bench.search.swarm;

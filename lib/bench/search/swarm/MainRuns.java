@@ -1,0 +1,265 @@
+package bench.search.swarm;
+
+import static bench.search.swarm.RunKind.ENDLESS_FAULT_SECONDS;
+
+import module java.base;
+import bench.check.Requirement;
+import bench.history.FaultType;
+import bench.net.nemesis.Fates.Latency;
+import bench.rules.Rule;
+import bench.run.TestOption;
+import bench.run.TestOptions;
+import bench.workload.Broadcast;
+import bench.workload.Counter;
+import bench.workload.Echo;
+import bench.workload.Kafka;
+import bench.workload.LinKv;
+import bench.workload.Transactions;
+import bench.workload.UniqueIds;
+
+/**
+ * Defines the main kinds of randomized runs for each workload: the short, stressed runs that show a bug soonest.
+ *
+ * <p>Each kind is the official test with another length in seconds, another rate in operations per second, and another
+ * interval between faults in seconds. The order matters: a slow node gets only the first few kinds, so those differ
+ * most. Every entry gets the same work, so a kind that is listed twice gets twice as much.
+ *
+ * <p>{@code atMost} caps the runs of a kind. A cap is a few times the runs that {@code Detections} needs for any buggy
+ * node in {@code tests/broken}. A cap of 0 removes a kind, except in old versions of the simulator, which have no caps.
+ * Released seeds depend on every number here.
+ *
+ * @param hasShortIds whether the node's random ids look too short, so that a duplicate is within reach
+ */
+record MainRuns(TestOptions official, boolean hasShortIds) {
+
+    /** The rate of a brief run. A test with a higher rate is called <i>busy</i>. */
+    private static final int BRIEF_RATE = 100;
+
+    /** This rate keeps several messages in flight on one link, so that they can overtake each other. */
+    private static final int REORDERING_RATE = 300;
+
+    /** An exponential latency with a mean of 2 ms reorders messages, but is too short for any timeout. */
+    private static final Latency REORDERING_LATENCY = new Latency(Latency.Distribution.EXPONENTIAL, 2);
+
+    /** On this few keys, the transactions of a burst overlap. */
+    private static final int FEW_KEYS = 3;
+
+    List<RunKind> kinds() {
+        return switch (official.newWorkload()) {
+            case Echo _ when official.follows(Rule.CAP_STATELESS_RUNS) -> forEcho();
+            case UniqueIds _ -> forUniqueIds();
+            case Broadcast _ -> forBroadcast();
+            case Counter _ -> forCounter();
+            case Kafka _ -> forKafka();
+            case LinKv _ -> forRegisters();
+            case Transactions _ when looksForWriteCycles() -> forWriteCycles();
+            case Transactions _ when isBusy() -> forBusyTransactions();
+            default -> withCommonKinds(List.of(brief(), tiny()));
+        };
+    }
+
+    // ---- the kinds of each workload ----
+
+    /** Returns kinds whose caps are about the runs that the budget gives a Java node with its own threads. */
+    private List<RunKind> forEcho() {
+        return withCommonKinds(List.of(brief().atMost(25), tiny().atMost(100)));
+    }
+
+    /** Returns mostly dense runs, because ids that depend on the clock collide only with many requests at once. */
+    private List<RunKind> forUniqueIds() {
+        long seconds = hasShortIds ? 10 : 1;
+        RunKind dense = kind("dense", seconds, /* rate= */ 100_000, /* faultInterval= */ 1);
+        if (hasShortIds) {
+            return List.of(brief(), dense, dense);
+        }
+        return concat(List.of(brief().atMost(6)), Collections.nCopies(6, dense));
+    }
+
+    private List<RunKind> forBroadcast() {
+        RunKind brief = brief().atMost(10);
+        RunKind tiny = kind("tiny", /* seconds= */ 1, /* rate= */ 10, /* faultInterval= */ 10);
+        // An official run at a high rate fills queues of a hundred values by itself.
+        RunKind fullQueues =
+                kind("full queues", /* seconds= */ 10, BRIEF_RATE, /* faultInterval= */ 20)
+                        .atMost(official.rate() < BRIEF_RATE ? 1 : 0);
+
+        boolean hasLimits = !official.limits().none();
+        if (hasLimits) {
+            RunKind shortened = RunKind.exactly("official, shortened", official.shortened(/* timeLimitSeconds= */ 2));
+            return withCommonKinds(List.of(brief, shortened, tiny.atMost(0), fullQueues));
+        }
+        int maxTinyRuns = hasFaults() ? 80 : 10; // tiny runs pay off with partitions
+        return withCommonKinds(List.of(brief, brief, tiny.atMost(maxTinyRuns), fullQueues));
+    }
+
+    private List<RunKind> forCounter() {
+        RunKind tiny = kind("tiny", /* seconds= */ 1, /* rate= */ 20, /* faultInterval= */ 1).atMost(48);
+        return withCommonKinds(Collections.nCopies(4, tiny));
+    }
+
+    private List<RunKind> forKafka() {
+        RunKind brief = kind("brief", /* seconds= */ 1, BRIEF_RATE, /* faultInterval= */ 1);
+        return withCommonKinds(List.of(tiny().onOneKey().atMost(40), brief.onOneKey().atMost(30), brief.atMost(10)));
+    }
+
+    /**
+     * Returns kinds that outlast a timeout, whose effect shows only later. Bugs of consensus need faults, and then as
+     * many runs as the budget pays for.
+     */
+    private List<RunKind> forRegisters() {
+        if (official.killsNodes()) {
+            RunKind restarts = kind("restarts", /* seconds= */ 5, /* rate= */ 50, /* faultInterval= */ 0.5);
+            return List.of(quickRestarts(), restarts.aimed());
+        }
+        RunKind medium = kind("medium", /* seconds= */ 5, /* rate= */ 50, /* faultInterval= */ 1);
+        RunKind longer = kind("long", /* seconds= */ 10, /* rate= */ 50, /* faultInterval= */ 2);
+        int maxRuns = hasFaults() ? Integer.MAX_VALUE : 10;
+        return concat(List.of(brief().atMost(maxRuns), medium.atMost(maxRuns), longer.atMost(maxRuns)), reordered());
+    }
+
+    /** Returns kinds that look for cycles in the order of writes, with transactions that overlap on a few keys. */
+    private List<RunKind> forWriteCycles() {
+        // The rate is low, so that a key is still in use when its value arrives from a peer.
+        TestOptions slow = official.stressed(/* seconds= */ 10, /* rate= */ 20, /* faultInterval= */ 1);
+        RunKind connected = onFewKeys(/* writesPerKey= */ 2, slow.withoutFaults()).atMost(hasFaults() ? 13 : 9);
+
+        // During a partition, neither node knows of the other's writes.
+        TestOptions endlessFault = official.stressed(/* seconds= */ 5, /* rate= */ 40, ENDLESS_FAULT_SECONDS);
+        RunKind partitioned = onFewKeys(/* writesPerKey= */ 3, endlessFault).atMost(4);
+
+        return concat(withCommonKinds(List.of(brief().atMost(3))), List.of(connected, connected, partitioned));
+    }
+
+    /** Returns a kind that replaces each key after a few writes, because only its final value orders its writes. */
+    private RunKind onFewKeys(int writesPerKey, TestOptions run) {
+        TestOptions fewKeys =
+                run.with(TestOption.KEY_COUNT, FEW_KEYS).with(TestOption.MAX_WRITES_PER_KEY, writesPerKey);
+        return RunKind.near("few keys, " + writesPerKey + " writes each", fewKeys, official);
+    }
+
+    /**
+     * Returns the usual kinds with caps. Some anomalies need thousands of transactions, which a busy official run has.
+     * In other tests, the brief runs must add up to that many, and so have no caps.
+     */
+    private List<RunKind> forBusyTransactions() {
+        return withCommonKinds(List.of(brief().atMost(8), tiny().atMost(20)));
+    }
+
+    // ---- the kinds that several workloads have ----
+
+    /**
+     * Adds the kinds that the test's faults and rate call for to a workload's own kinds. If the test kills nodes, runs
+     * with restarts replace the workload's kinds.
+     */
+    private List<RunKind> withCommonKinds(List<RunKind> workloadKinds) {
+        if (official.killsNodes()) {
+            return withRestarts();
+        }
+        List<RunKind> kinds = new ArrayList<>(workloadKinds);
+        if (official.nemesis().contains(FaultType.PARTITION)) {
+            // During a long partition, a node may give up, or retry more and more slowly. These kinds come second and
+            // fourth, so that slow nodes get them, too.
+            kinds.add(1, longPartition());
+            kinds.add(Math.min(3, kinds.size()), veryLongPartition());
+        }
+        kinds.addAll(reordered());
+        if (isBusy()) {
+            kinds.addAll(forBusyTest(workloadKinds));
+        }
+        return kinds;
+    }
+
+    private List<RunKind> withRestarts() {
+        List<RunKind> kinds = new ArrayList<>();
+        kinds.add(quickRestarts().atMost(8));
+        // After a node's long absence, clients ask for other keys.
+        kinds.add(kind("slow restarts", /* seconds= */ 30, /* rate= */ 3, /* faultInterval= */ 2).atMost(14));
+        if (official.canAim()) {
+            // This kind has few kills, because a peer that restarts may send again what another node has lost.
+            kinds.add(kind("few restarts", /* seconds= */ 3, BRIEF_RATE, /* faultInterval= */ 0.7).aimed());
+        }
+        return kinds;
+    }
+
+    /** Returns the workload's kinds twice more on a single key, and longer runs at the official rate. */
+    private List<RunKind> forBusyTest(List<RunKind> workloadKinds) {
+        List<RunKind> kinds = new ArrayList<>();
+        for (RunKind kind : concat(workloadKinds, workloadKinds)) {
+            kinds.add(kind.onOneKey());
+        }
+
+        // These look for what happens once in thousands of operations. LargerRuns finds the same, so their caps are 0.
+        TestOptions busy = official.stressed(/* seconds= */ 10, official.rate(), /* faultInterval= */ 1);
+        kinds.add(RunKind.near("busy", busy.withoutFaults(), official).onOneKey().atMost(0));
+        if (hasFaults()) {
+            kinds.add(kind("busy partition", /* seconds= */ 5, official.rate(), ENDLESS_FAULT_SECONDS).atMost(0));
+        }
+        return kinds;
+    }
+
+    /**
+     * Returns a kind in which messages overtake earlier ones from the same sender, or none for a single node. That only
+     * happens if each message has a random latency of its own.
+     */
+    private List<RunKind> reordered() {
+        boolean hasPeers = official.get(TestOption.NODE_COUNT) > 1;
+        if (!hasPeers) {
+            return List.of();
+        }
+        double rate = Math.min(official.rate(), REORDERING_RATE);
+        TestOptions run =
+                official.stressed(/* seconds= */ 1, rate, official.nemesisIntervalSeconds())
+                        .withLatency(REORDERING_LATENCY)
+                        .withoutFaults();
+        return List.of(RunKind.near("reordered", run, official).onOneKey().atMost(8));
+    }
+
+    private RunKind brief() {
+        return kind("brief", /* seconds= */ 2, BRIEF_RATE, /* faultInterval= */ 1);
+    }
+
+    private RunKind tiny() {
+        return kind("tiny", /* seconds= */ 1, /* rate= */ 20, /* faultInterval= */ 10);
+    }
+
+    private RunKind quickRestarts() {
+        return kind("quick restarts", /* seconds= */ 5, BRIEF_RATE, /* faultInterval= */ 0.3);
+    }
+
+    private RunKind longPartition() {
+        double rate = Math.min(official.rate(), 10);
+        return kind("long partition", /* seconds= */ 20, rate, ENDLESS_FAULT_SECONDS).aimed().atMost(5);
+    }
+
+    private RunKind veryLongPartition() {
+        int maxRuns = looksForWriteCycles() ? 1 : 3; // there, the runs on few keys find more
+        return kind("very long partition", /* seconds= */ 100, /* rate= */ 0.3, ENDLESS_FAULT_SECONDS).atMost(maxRuns);
+    }
+
+    /** Returns a kind whose runs are the official test under stress, at about this rate and fault interval. */
+    private RunKind kind(String name, long seconds, double rate, double faultInterval) {
+        return RunKind.near(name, official.stressed(seconds, rate, faultInterval), official);
+    }
+
+    // ---- properties of the test ----
+
+    /** Whether this is a busy test of transactions on registers, whose checker orders writes by the final values. */
+    private boolean looksForWriteCycles() {
+        boolean hasRegisters = official.newWorkload() instanceof Transactions transactions && !transactions.ofLists();
+        boolean checksWriteOrder =
+                official.follows(Rule.CHECK_FINAL_WRITES) && official.required().contains(Requirement.SAFETY);
+        return hasRegisters && isBusy() && checksWriteOrder;
+    }
+
+    private boolean hasFaults() {
+        return !official.nemesis().isEmpty();
+    }
+
+    private boolean isBusy() {
+        return official.rate() > BRIEF_RATE;
+    }
+
+    private static List<RunKind> concat(List<RunKind> first, List<RunKind> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

@@ -1,0 +1,119 @@
+package bench.search.swarm;
+
+import module java.base;
+import bench.check.Status;
+import bench.finding.Finding;
+import bench.run.TestOptions;
+import bench.run.result.RunResult;
+import bench.search.swarm.SwarmResult.Failure;
+import bench.workload.larger.Sizes;
+
+/**
+ * Adds up the outcomes of randomized runs to a {@link SwarmResult}, which describes the fields of this class. It must
+ * get the outcomes in the order of the plan, from one thread at a time.
+ */
+final class SwarmTally {
+    private final Optional<IdEntropyEstimator> shortIds;
+
+    /** A test without requirements keeps upstream Maelstrom's verdict, so a failed larger run is only a warning. */
+    private final boolean largerRunsOnlyWarn;
+
+    private final List<Failure> failures = new ArrayList<>();
+    private final List<Failure> warnings = new ArrayList<>();
+    private final Set<Finding> raftFindings = new LinkedHashSet<>();
+    private int played;
+    private int unjudged;
+    private int givenUp;
+    private int cutShort;
+    private int remade;
+    private int leftOut;
+    private Sizes reached = Sizes.NONE;
+    private Optional<RunResult> excused = Optional.empty();
+    private boolean hasTornWrites;
+
+    /** @param shortIds the evidence that the node's random ids are too short, if there is any */
+    SwarmTally(TestOptions official, Optional<IdEntropyEstimator> shortIds) {
+        this.shortIds = shortIds;
+        this.largerRunsOnlyWarn = official.required().isEmpty();
+    }
+
+    /** Counts the run with this index in the plan. */
+    void add(int index, RunKind kind, RunOutcome outcome) {
+        played++;
+        if (outcome.status() == Status.VALID) {
+            addValid(outcome);
+            return;
+        }
+        if (outcome.status() == Status.UNKNOWN) {
+            addUnjudged(outcome);
+        }
+        outcome.run().ifPresent(run -> addFailure(kind, new Failure(played, index, run)));
+    }
+
+    /** Counts a run that was skipped because large messages had used up their part of the budget. */
+    void addLeftOut() {
+        leftOut++;
+    }
+
+    private void addValid(RunOutcome outcome) {
+        if (outcome.gaveUp()) {
+            remade++;
+        }
+        reached = reached.max(outcome.sizes());
+        if (outcome.run().isEmpty()) {
+            return; // the run has nothing to report
+        }
+
+        RunResult run = outcome.run().get().result();
+        if (excused.isEmpty() && RunOutcome.hasExcusedException(run)) {
+            excused = Optional.of(run);
+        }
+        raftFindings.addAll(RunOutcome.raftFindings(run));
+        hasTornWrites |= RunOutcome.hasTestedTornWrites(run);
+    }
+
+    private void addUnjudged(RunOutcome outcome) {
+        unjudged++;
+        if (outcome.gaveUp()) {
+            givenUp++;
+        }
+        if (outcome.isCutShort()) {
+            cutShort++;
+        }
+    }
+
+    /** Adds a failed run. A run that only exceeds a limit is dropped if there is an earlier failure. */
+    private void addFailure(RunKind kind, Failure failure) {
+        if (kind.isLarger() && largerRunsOnlyWarn) {
+            warnings.add(failure);
+        } else if (!failure.isOnlyLimits() || failures.isEmpty()) {
+            failures.add(failure);
+        }
+    }
+
+    /** Returns a snapshot of what the runs have shown so far. */
+    SwarmResult result() {
+        return new SwarmResult(
+                played,
+                unjudged,
+                givenUp,
+                cutShort,
+                remade,
+                leftOut,
+                reached,
+                List.copyOf(failures),
+                List.copyOf(warnings),
+                excused,
+                List.copyOf(raftFindings),
+                hasTornWrites,
+                mayBeChance(),
+                shortIds);
+    }
+
+    /** Whether there is a single failure, and a correct node could have had it by chance. */
+    private boolean mayBeChance() {
+        return failures.size() == 1
+                && shortIds.isEmpty()
+                && SwarmSearch.canBeChance(failures.getFirst().run().result());
+    }
+}
