@@ -6,12 +6,20 @@ import bench.program.ShellWords;
 import bench.run.TestOptions;
 import bench.scenario.CommandWriter;
 
-/** What a worker must know to run a program's nodes in the way that the command has chosen. */
+/**
+ * The program under test, described so that a worker process can run its nodes in the same way as the main process.
+ *
+ * @param bin the program, as the value of {@code --bin}
+ * @param args the arguments that each node gets
+ * @param difference how a Java program behaves differently in-process and as a separate process, in which case its
+ *     nodes must be processes. Empty if no difference is known
+ */
 public record NodeProgram(String bin, List<String> args, Optional<ProcessDifference> difference) {
 
-    /** The command line that repeats a run. */
+    /** Returns the command line that runs a test with this program on the simulator. */
     public String command(TestOptions test) {
-        return "maelstrom "
-                + ShellWords.join(CommandWriter.write(test, true, List.of("--bin", bin, "--engine", "sim"), args));
+        List<String> programOptions = List.of("--bin", bin, "--engine", "sim");
+        List<String> arguments = CommandWriter.write(test, /* hasSeed= */ true, programOptions, args);
+        return "maelstrom " + ShellWords.join(arguments);
     }
 }

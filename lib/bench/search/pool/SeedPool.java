@@ -10,42 +10,49 @@ import bench.search.seeds.Tally;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Workers that make the runs of a {@link Series}. The simulator uses one core, so there is one process for
- * each core. Each takes the next piece of work as soon as it is free.
+ * Makes the numbered runs of {@code --seeds} or of a soak in parallel, in {@link Worker} processes.
+ *
+ * <p>A simulation uses one core, so there is one worker for each core. The runs come in <i>pieces</i>, which are ranges
+ * of run numbers, and each worker takes the next piece as soon as it is free. A {@link Tally} is the result of one run,
+ * or the sum of several.
  */
 public final class SeedPool implements AutoCloseable {
 
-    /** The variable that tells a worker which of them it is, from 0. */
+    /** The environment variable that gives each worker its number, from 0. */
     public static final String WORKER_NUMBER = "MAELSTROM_WORKER";
 
-    private static final int MAX_STORED = 20;
+    /** At most this many failing runs are stored, because each must be repeated for that, and takes disk space. */
+    private static final int MAX_STORED_FAILURES = 20;
 
     private final NodeProgram program;
     private final Series series;
     private final List<Worker> workers;
-    private volatile Throwable trouble;
 
-    /** The check that has failed the first run of the series; null if none has. */
+    /** What a thread of this pool has thrown, after which no new piece begins. Null if all is well. */
+    private volatile Throwable error;
+
+    /** The one of the series' checks that has failed, and so has failed the first run. Null if none has. */
     private volatile Series.Run failedCheck;
 
-    /** Is told what has ended, by all workers at the same time. */
+    /** Receives results. The threads of all workers call it concurrently. */
     public interface Listener {
-        void hear(Tally ended) throws IOException;
+        void hear(Tally result) throws IOException;
     }
 
     /**
-     * One run. Its result is a {@link Tally}, or a {@link Stored} if it is to be stored.
+     * Asks a worker process to make one run. The answer is a {@link Tally}, or a {@link Stored} if the run is to be
+     * stored.
      *
-     * @param run its number, which is not always its seed
+     * @param run the run's number in its series, which is not always its seed
      */
     public record SeedJob(
             NodeProgram program, long run, PortableOptions test, Series.Origin origin, boolean isToBeStored)
             implements WorkerMessage.Job {}
 
-    /** A run that a worker has stored, with its verdict. */
+    /** A run that a worker has stored in a folder, with its verdict. */
     public record Stored(Path folder, Reason reason) {
 
-        /** The form in which a worker answers. */
+        /** Returns the form in which a worker sends this answer: a JSON array of the folder and the verdict. */
         public String toLine() {
             return JsonMapper.shared().writeValueAsString(List.of(folder.toString(), reason.toString()));
         }
@@ -56,11 +63,15 @@ public final class SeedPool implements AutoCloseable {
         }
     }
 
-    /** @param listener gets what the processes print */
+    /**
+     * Creates the pool. A worker's process starts with its first run.
+     *
+     * @param onOutput gets what the processes print
+     */
     public SeedPool(
             Context context,
             CommandLauncher launcher,
-            Consumer<WorkerMessage.Output> listener,
+            Consumer<WorkerMessage.Output> onOutput,
             NodeProgram program,
             Series series) {
         this.program = program;
@@ -68,105 +79,126 @@ public final class SeedPool implements AutoCloseable {
         this.workers =
                 IntStream.range(0, context.processors())
                         .mapToObj(number -> context.with(WORKER_NUMBER, Integer.toString(number)))
-                        .map(numbered -> new Worker(numbered, launcher, Worker.Purpose.SEEDS, listener))
+                        .map(workerContext -> new Worker(workerContext, launcher, Worker.Purpose.SEEDS, onOutput))
                         .toList();
     }
 
     /**
-     * Makes the runs with these numbers, each piece in one process, which keeps running.
+     * Makes the runs of all pieces, and waits for them. One worker makes all runs of a piece, and its process then
+     * stays alive for the next piece.
      *
-     * @param ofRuns   is told each run
-     * @param ofPieces is told the sum of each piece
+     * @param onRun gets the result of each run
+     * @param onPiece gets the sum of each piece, after its last run
      */
-    public void run(Stream<Seeds> pieces, Listener ofRuns, Listener ofPieces) throws IOException, InterruptedException {
-        Iterator<Seeds> waiting = pieces.iterator();
+    public void run(Stream<Seeds> pieces, Listener onRun, Listener onPiece) throws IOException, InterruptedException {
+        Iterator<Seeds> remaining = pieces.iterator();
         List<Thread> threads = new ArrayList<>();
         for (Worker worker : workers) {
-            threads.add(Thread.ofPlatform().name("seeds").start(() -> work(worker, waiting, ofRuns, ofPieces)));
+            threads.add(Thread.ofPlatform().name("seeds").start(() -> runPieces(worker, remaining, onRun, onPiece)));
         }
         for (Thread thread : threads) {
             thread.join();
         }
-        switch (trouble) {
-            case null -> {}
-            case IOException e -> throw e;
-            case Throwable e -> throw new IllegalStateException("a worker failed", e);
+
+        if (error instanceof IOException e) {
+            throw e;
+        }
+        if (error != null) {
+            throw new IllegalStateException("a worker failed", error);
         }
     }
 
-    private void work(Worker worker, Iterator<Seeds> waiting, Listener ofRuns, Listener ofPieces) {
+    /** Lets one worker take pieces until none are left. */
+    private void runPieces(Worker worker, Iterator<Seeds> remaining, Listener onRun, Listener onPiece) {
         try {
-            for (Seeds piece = next(waiting); piece != null; piece = next(waiting)) {
-                List<Tally> runs = new ArrayList<>();
-                for (long run : piece.stream().toArray()) {
-                    runs.add(tally(worker, run));
-                    ofRuns.hear(runs.getLast());
+            for (Seeds piece = takeNext(remaining); piece != null; piece = takeNext(remaining)) {
+                List<Tally> results = new ArrayList<>();
+                for (long number : piece.stream().toArray()) {
+                    Tally result = runWithChecks(worker, number);
+                    results.add(result);
+                    onRun.hear(result);
                 }
-                ofPieces.hear(Tally.sum(piece, runs));
+                onPiece.hear(Tally.sum(piece, results));
             }
         } catch (Throwable e) { // otherwise this thread would end in silence, and its work be missing from the result
-            trouble = e;
+            error = e;
         }
     }
 
-    /** The first run of a series also stands for its checks. A wrong answer in them outranks a limit. */
-    private Tally tally(Worker worker, long number) throws IOException, InterruptedException {
-        Tally own = play(worker, number, series.runs().apply(number));
-        if (number != series.first() || own.worst().ending().isFailure() && !own.worst().isOnlyLimits()) {
-            return own;
+    /** Returns the next piece, or null if none is left or a thread has failed. */
+    private synchronized Seeds takeNext(Iterator<Seeds> remaining) {
+        return error == null && remaining.hasNext() ? remaining.next() : null;
+    }
+
+    /**
+     * Makes the run with this number. The first run of a series also stands for the series' one-time checks, so it
+     * fails if one of them does. A failed check outranks a limit that the run itself has exceeded.
+     */
+    private Tally runWithChecks(Worker worker, long number) throws IOException, InterruptedException {
+        Tally result = simulate(worker, number, series.runs().apply(number));
+        if (number != series.first()) {
+            return result;
         }
+        boolean hasWrongAnswer = result.worst().ending().isFailure() && !result.worst().isOnlyLimits();
+        if (hasWrongAnswer) {
+            return result;
+        }
+
         for (Series.Run check : series.checks()) {
-            Tally checked = play(worker, number, check);
-            if (checked.worst().ending().isFailure()) {
+            Tally checkResult = simulate(worker, number, check);
+            if (checkResult.worst().ending().isFailure()) {
                 failedCheck = check;
-                return own.failedBy(checked.failures().getFirst().withTest(program.command(check.test())));
+                return result.failedBy(checkResult.failures().getFirst().withTest(program.command(check.test())));
             }
         }
-        return series.objection().map(own::failedBy).orElse(own);
+        return series.objection().map(result::failedBy).orElse(result);
     }
 
-    private Tally play(Worker worker, long number, Series.Run run) throws IOException, InterruptedException {
-        return ask(worker, number, run, false).map(Tally::parse).orElse(Tally.ofEndedProcess(number));
+    /** Lets a worker make a run. A run that ends the worker's process counts as broken. */
+    private Tally simulate(Worker worker, long number, Series.Run run) throws IOException, InterruptedException {
+        Optional<String> answer = ask(worker, number, run, /* isToBeStored= */ false);
+        return answer.map(Tally::parse).orElse(Tally.ofEndedProcess(number));
     }
 
-    /** The run that the result with this number comes from. */
+    /** Returns the run to show for the result with this number. For the first number, that may be a failed check. */
     public Series.Run shown(long number) {
-        return number == series.first() && failedCheck != null ? failedCheck : series.runs().apply(number);
+        boolean hasFailedByCheck = number == series.first() && failedCheck != null;
+        return hasFailedByCheck ? failedCheck : series.runs().apply(number);
     }
 
-    private synchronized Seeds next(Iterator<Seeds> waiting) {
-        return trouble == null && waiting.hasNext() ? waiting.next() : null;
-    }
-
-    /** Repeats the first of these runs to store them. Returns their folders, by the numbers of the runs. */
+    /** Repeats the first few of these failing runs to store them. Returns their folders, by the numbers of the runs. */
     public SequencedMap<Long, Path> storeFirst(List<Tally.Failure> failures) throws IOException, InterruptedException {
-        SequencedMap<Long, Path> stored = new LinkedHashMap<>();
-        for (Tally.Failure failure : failures.stream().limit(MAX_STORED).toList()) {
-            store(failure.seed()).ifPresent(run -> stored.put(failure.seed(), run.folder()));
+        SequencedMap<Long, Path> folders = new LinkedHashMap<>();
+        for (Tally.Failure failure : failures.stream().limit(MAX_STORED_FAILURES).toList()) {
+            store(failure.seed()).ifPresent(run -> folders.put(failure.seed(), run.folder()));
         }
-        return stored;
+        return folders;
     }
 
-    /** Repeats a run and stores all its files, while no process works. Empty if the run has ended the process. */
-    public Optional<Stored> store(long run) throws IOException, InterruptedException {
-        return ask(workers.getFirst(), run, shown(run), true).map(Stored::parse);
+    /**
+     * Repeats the run with this number, and stores all its files. Returns empty if the run has ended the worker's
+     * process. Must not be called while {@link #run} is in progress.
+     */
+    public Optional<Stored> store(long number) throws IOException, InterruptedException {
+        return ask(workers.getFirst(), number, shown(number), /* isToBeStored= */ true).map(Stored::parse);
     }
 
-    /** Empty if the run has ended the process. */
+    /**
+     * Sends a run to a worker, and returns its answer, or empty if the run has ended the worker's process.
+     *
+     * @throws IOException if the process has ended before it was ready, so that the run is not to blame
+     */
     private Optional<String> ask(Worker worker, long number, Series.Run run, boolean isToBeStored)
             throws IOException, InterruptedException {
+        SeedJob job = new SeedJob(program, number, PortableOptions.of(run.test()), run.origin(), isToBeStored);
         try {
-            return Optional.of(
-                    worker.run(
-                            new SeedJob(program, number, PortableOptions.of(run.test()), run.origin(), isToBeStored),
-                            Worker.NO_TIMEOUT));
+            return Optional.of(worker.run(job, Worker.NO_TIMEOUT));
         } catch (Worker.ExitException e) {
             if (e.wasReady) {
                 return Optional.empty();
             }
-            throw new IOException(
-                    "a process that should run seeds ended"
-                            + (e.lastLine.isEmpty() ? "" : ", and said: " + e.lastLine));
+            String lastWords = e.lastLine.isEmpty() ? "" : ", and said: " + e.lastLine;
+            throw new IOException("a process that should run seeds ended" + lastWords);
         }
     }
 

@@ -6,75 +6,108 @@ import bench.engine.sim.Player;
 import bench.run.Simulator;
 
 /**
- * Threads that simulate runs of one program in this JVM, each with a {@link Player} of its own. Randomized runs, the
- * exhaustive search and {@code why} use it. {@link SeedPool} does the same with processes, where runs must be isolated.
+ * A pool of threads that simulate runs of one program in parallel, within this JVM. Each thread has a {@link Player} of
+ * its own, which makes the runs.
+ *
+ * <p>The randomized runs, the exhaustive search and {@code maelstrom why} use this pool. Where runs must be isolated
+ * from the bench, {@link SeedPool} does the same with processes.
  */
 public final class SimulationPool implements AutoCloseable {
 
     private final int size;
     private final ThreadLocal<Player> players;
     private final ThreadPoolExecutor threads;
+
+    /** How many carriers of virtual threads this pool has added to the JVM. Guarded by {@code this}. */
     private int addedCarriers;
 
-    /** @param players is called by each thread before its first task */
-    public SimulationPool(int size, Supplier<Player> players) {
+    /** @param newPlayer is called once by each thread, before its first task */
+    public SimulationPool(int size, Supplier<Player> newPlayer) {
         this.size = size;
-        this.players = ThreadLocal.withInitial(() -> pinned(players.get()));
-        this.threads = new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
-        threads.prestartAllCoreThreads(); // a simulator may submit the first task, and would pass on its CPU affinity
+        this.players = ThreadLocal.withInitial(() -> prepareThread(newPlayer));
+        this.threads =
+                new ThreadPoolExecutor(
+                        size, size, /* keepAliveTime= */ 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>());
+        // A thread inherits its creator's CPU affinity, and the first task may come from a pinned simulator thread.
+        threads.prestartAllCoreThreads();
     }
 
-    /** Nodes that are processes inherit the thread's processor, which saves pinning each of them in each run. */
-    private Player pinned(Player player) {
-        if (size > 1 && player.nodes().thread() instanceof Thread.Builder.OfPlatform) {
+    /**
+     * Returns the player for the current thread. If the nodes are processes, this also pins the thread to a processor.
+     * The processes inherit that, which saves pinning each of them in each run.
+     */
+    private Player prepareThread(Supplier<Player> newPlayer) {
+        Player player = newPlayer.get();
+        if (size > 1 && hasProcessesAsNodes(player)) {
             CpuAffinity.pinThread();
         }
         return player;
     }
 
+    /** Whether the nodes are processes. Those are simulated on a platform thread, and others on virtual threads. */
+    private static boolean hasProcessesAsNodes(Player player) {
+        return player.nodes().thread() instanceof Thread.Builder.OfPlatform;
+    }
+
+    /** Returns the number of threads. */
     public int size() {
         return size;
     }
 
-    /** Starts a task on the next free thread. */
+    /** Starts a task on the next free thread, and gives it that thread's player. */
     public <T> CompletableFuture<T> submit(Function<Player, T> task) {
-        return CompletableFuture.supplyAsync(
+        Supplier<T> withPlayer =
                 () -> {
                     reserveCarriers();
                     return task.apply(players.get());
-                },
-                threads);
+                };
+        return CompletableFuture.supplyAsync(withPlayer, threads);
     }
 
-    /** Keeps one thread idle until the latch opens, so that the owner has a core for a run of its own. */
+    /**
+     * Keeps one thread idle, so that the caller has a free core for a run of its own. The caller gives the thread back
+     * by counting down the returned latch.
+     */
     public CountDownLatch lendThread() {
-        CountDownLatch isReturned = new CountDownLatch(1);
+        CountDownLatch returned = new CountDownLatch(1);
         threads.submit(() -> {
-            isReturned.await();
+            returned.await();
             return null;
         });
-        return isReturned;
+        return returned;
     }
 
-    /** Runs a task for each input, and returns the results in the order of the inputs. */
+    /** Runs a task for each input in parallel, and returns the results in the order of the inputs. */
     public <I, T> List<T> map(List<I> inputs, BiFunction<Player, I, T> task) throws InterruptedException {
+        List<Future<T>> futures = new ArrayList<>();
+        for (I input : inputs) {
+            futures.add(submit(player -> task.apply(player, input)));
+        }
+
         List<T> results = new ArrayList<>();
-        for (Future<T> each : inputs.stream().map(input -> submit(player -> task.apply(player, input))).toList()) {
-            results.add(await(each));
+        for (Future<T> future : futures) {
+            results.add(await(future));
         }
         return results;
     }
 
-    /** Waits for a task, and throws what it has thrown. */
+    /** Waits for a task, and returns its result. If the task has thrown a runtime exception, this throws it, too. */
     public static <T> T await(Future<T> task) throws InterruptedException {
         try {
             return task.get();
         } catch (ExecutionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+            if (e.getCause() instanceof RuntimeException cause) {
+                throw cause;
+            }
+            throw new IllegalStateException(e.getCause());
         }
     }
 
-    /** The thread that owns the pool has a carrier already, and only waits while all of the pool's threads work. */
+    /**
+     * Makes sure that the JVM has a carrier of virtual threads for each simulation of this pool. It adds one less
+     * than the pool's size: the thread that owns the pool has a carrier already, and only waits while all of the pool's
+     * threads work.
+     */
     private synchronized void reserveCarriers() {
         if (addedCarriers < size - 1) {
             addedCarriers = size - 1;
@@ -82,16 +115,18 @@ public final class SimulationPool implements AutoCloseable {
         }
     }
 
-    /** Cancels the runs that are going on, and waits until they have ended. */
+    private synchronized void releaseCarriers() {
+        if (addedCarriers > 0) {
+            Simulator.reserveCarriers(-addedCarriers);
+            addedCarriers = 0;
+        }
+    }
+
+    /** Cancels the runs that are in progress, and waits until they have ended. */
     @Override
     public void close() {
         threads.shutdownNow();
         threads.close();
-        synchronized (this) {
-            if (addedCarriers > 0) {
-                Simulator.reserveCarriers(-addedCarriers);
-                addedCarriers = 0;
-            }
-        }
+        releaseCarriers();
     }
 }

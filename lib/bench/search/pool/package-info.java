@@ -1,2 +1,5 @@
-/** Runs simulations in parallel: in threads of this JVM, or in worker processes where runs must be isolated. */
+/**
+ * Runs simulations in parallel. A {@link SimulationPool} uses threads of this JVM. A {@link Worker} is a separate
+ * process, for runs that must be isolated from the bench, and a {@link SeedPool} has one such worker for each core.
+ */
 package bench.search.pool;
