@@ -3,42 +3,72 @@ package bench.search.races;
 import module java.base;
 
 /**
- * Reads what Go's race detector has written about one process.
+ * Parses the log that Go's race detector has written for one process. Each report in the log has the stacks of two
+ * accesses, the later one first:
  *
- * @param library the folder with the source of Go's standard library, whose lines are not the user's
+ * <pre>
+ * WARNING: DATA RACE
+ * Read at 0x00c000124018 by goroutine 8:
+ *   main.handleRead()
+ *       /src/node/main.go:31 +0x44
+ *
+ * Previous write at 0x00c000124018 by goroutine 7:
+ *   main.handleAdd()
+ *       /src/node/main.go:24 +0x9c
+ * </pre>
+ *
+ * @param library the folder with the source of Go's standard library, whose frames are not the user's
  */
 public record RaceLog(Path library) {
 
+    private static final String REPORT_HEADING = "WARNING: DATA RACE\n";
+
+    /** Matches the heading of an access, such as "Previous write at 0x... by goroutine 7:", and the stack below it. */
     private static final Pattern ACCESS =
-            Pattern.compile("(?mi)^(?:previous )?(?:atomic )?(read|write) at 0x\\w+ by .*:\n((?:  .*\n)+)");
-    private static final Pattern FRAME = Pattern.compile("(?m)^  (\\S.*)\\(\\)\n +(.+):(\\d+)(?: \\+0x\\w+)?$");
+            Pattern.compile(
+                    "(?mi)^(?:previous )?(?:atomic )?(?<kind>read|write) at 0x\\w+ by .*:\n(?<stack>(?:  .*\n)+)");
+
+    /** Matches the two lines of a frame, such as "main.handleAdd()" and "/src/node/main.go:24 +0x9c". */
+    private static final Pattern FRAME =
+            Pattern.compile("(?m)^  (?<function>\\S.*)\\(\\)\n +(?<file>.+):(?<line>\\d+)(?: \\+0x\\w+)?$");
+
+    /** Matches the functions with which Go implements maps, such as {@code runtime.mapassign_faststr}. */
     private static final Pattern MAP_FUNCTION =
             Pattern.compile(
                     "(?:runtime|reflect|maps)\\.(?:reflect_)?map(?i:access|assign|delete|clear|iter).*"
                             + "|internal/runtime/maps\\..*");
+
+    /** Occurs in the path of a dependency's source file: in the module cache, or in a vendor folder. */
     private static final Pattern DEPENDENCY = Pattern.compile("/pkg/mod/|/vendor/");
 
     private record Frame(String function, String file, int line) {}
 
-    /** @param own the frames that are worth showing, innermost first; never empty */
-    private record Stack(boolean isWrite, boolean isInMap, List<Frame> own) {
+    /**
+     * The stack of one access.
+     *
+     * @param isInMap whether the access happens inside an operation on a map
+     * @param frames the frames that are worth showing, innermost first; never empty
+     */
+    private record Stack(boolean isWrite, boolean isInMap, List<Frame> frames) {
 
         private DataRace.Access access() {
-            return new DataRace.Access(isWrite, Path.of(own.getFirst().file), own.getFirst().line);
+            Frame innermost = frames.getFirst();
+            return new DataRace.Access(isWrite, Path.of(innermost.file), innermost.line);
         }
 
-        /** What the goroutine was started for, and what it did. */
+        /** Returns the goroutine's outermost function and what it does, such as "main.handleAdd writes". */
         private String role() {
-            return own.getLast().function + (isWrite ? " writes" : " reads");
+            return frames.getLast().function + (isWrite ? " writes" : " reads");
         }
     }
 
-    /** The races in the order of their reports. A report that is cut off is left out. */
+    /** Returns the races in the order of their reports. A report that is cut off is left out. */
     public List<DataRace> races(String log) {
         List<DataRace> races = new ArrayList<>();
-        Set<Set<String>> racesOnVariables = new HashSet<>();
-        for (String report : log.split("WARNING: DATA RACE\n")) {
-            List<Stack> stacks = ACCESS.matcher(report).results().flatMap(access -> stack(access).stream()).toList();
+        Set<Set<String>> rolesThatRaceOnVariables = new HashSet<>();
+        for (String report : log.split(REPORT_HEADING)) {
+            List<Stack> stacks =
+                    ACCESS.matcher(report).results().map(this::parseStack).flatMap(Optional::stream).toList();
             if (stacks.size() != 2) {
                 continue;
             }
@@ -46,41 +76,54 @@ public record RaceLog(Path library) {
             Stack earlier = stacks.getLast();
             Set<String> roles = new HashSet<>(List.of(earlier.role(), later.role()));
             if (!earlier.isInMap && !later.isInMap) {
-                racesOnVariables.add(roles);
+                rolesThatRaceOnVariables.add(roles);
             }
+
             // A goroutine may fill a new map, and then hand it over in an unguarded variable. The detector reports the
             // variable first, and then the map, although no reader can reach the map while it is written.
-            boolean mayBeHandedOver = earlier.isWrite && !later.isWrite && racesOnVariables.contains(roles);
-            races.add(
-                    new DataRace(
-                            earlier.access(), later.access(), earlier.isInMap && later.isInMap && !mayBeHandedOver));
+            boolean isReadAfterWrite = earlier.isWrite && !later.isWrite;
+            boolean mayBeHandedOver = isReadAfterWrite && rolesThatRaceOnVariables.contains(roles);
+            boolean isFatal = earlier.isInMap && later.isInMap && !mayBeHandedOver;
+            races.add(new DataRace(earlier.access(), later.access(), isFatal));
         }
         return races;
     }
 
-    /** Falls back on the frames of dependencies, and then on all, if the user's source is not on the stack. */
-    private Optional<Stack> stack(MatchResult access) {
-        List<Frame> all =
-                FRAME.matcher(access.group(2))
+    /** Parses a match of {@link #ACCESS}. Returns empty if its stack has no frames. */
+    private Optional<Stack> parseStack(MatchResult access) {
+        List<Frame> frames =
+                FRAME.matcher(access.group("stack"))
                         .results()
-                        .map(frame -> new Frame(frame.group(1), frame.group(2), Integer.parseInt(frame.group(3))))
+                        .map(RaceLog::parseFrame)
                         .filter(frame -> !frame.file.equals("<autogenerated>"))
                         .toList();
-        List<Frame> program = all.stream().filter(frame -> !isStandard(frame)).toList();
-        List<Frame> own = program.stream().filter(frame -> !DEPENDENCY.matcher(frame.file).find()).toList();
-        return Stream.of(own, program, all)
-                .filter(frames -> !frames.isEmpty())
-                .findFirst()
-                .map(frames ->
-                        new Stack(
-                                access.group(1).equalsIgnoreCase("write"),
-                                MAP_FUNCTION.matcher(all.getFirst().function).matches(),
-                                frames));
+        if (frames.isEmpty()) {
+            return Optional.empty();
+        }
+        boolean isWrite = access.group("kind").equalsIgnoreCase("write");
+        boolean isInMap = MAP_FUNCTION.matcher(frames.getFirst().function).matches();
+        return Optional.of(new Stack(isWrite, isInMap, framesWorthShowing(frames)));
     }
 
-    /** With {@code -trimpath}, files are named relative to the library. */
-    private boolean isStandard(Frame frame) {
+    private static Frame parseFrame(MatchResult frame) {
+        return new Frame(frame.group("function"), frame.group("file"), Integer.parseInt(frame.group("line")));
+    }
+
+    /** Returns the frames in the user's source. If there are none, returns those of dependencies, or else all. */
+    private List<Frame> framesWorthShowing(List<Frame> frames) {
+        List<Frame> outsideLibrary = frames.stream().filter(frame -> !isInStandardLibrary(frame)).toList();
+        if (outsideLibrary.isEmpty()) {
+            return frames;
+        }
+        List<Frame> ofUser = outsideLibrary.stream().filter(frame -> !DEPENDENCY.matcher(frame.file).find()).toList();
+        return ofUser.isEmpty() ? outsideLibrary : ofUser;
+    }
+
+    private boolean isInStandardLibrary(Frame frame) {
         Path file = Path.of(frame.file);
-        return file.isAbsolute() ? file.startsWith(library) : Files.exists(library.resolve(file));
+        if (file.isAbsolute()) {
+            return file.startsWith(library);
+        }
+        return Files.exists(library.resolve(file)); // a build with -trimpath names files relative to the library
     }
 }

@@ -3,15 +3,17 @@ package bench.search.races;
 import module java.base;
 
 /**
- * What the runs of a race build have shown. Each pair of lines occurs once.
+ * The data races that Go's race detector has found in a node. Each pair of racing lines is listed only once.
  *
- * @param races           those that the test itself can cause, fatal ones first
- * @param withMoreClients those that were seen only with more clients than the test has. They fail it only by a wrong
- *                        answer in a larger run
- * @param whyNoRun        why the race build did not run, if no run has worked
+ * @param runs how many runs were made with the detector
+ * @param races the races that the test itself can cause, with the fatal ones first
+ * @param withMoreClients the races that were seen only with more clients than the test has. Such a race fails the test
+ *     only if it causes a wrong answer in one of the search's larger runs
+ * @param whyNoRun why the node does not work with the detector; empty if at least one run has worked
  */
 public record RaceResult(int runs, List<DataRace> races, List<DataRace> withMoreClients, Optional<String> whyNoRun) {
 
+    /** Whether the test itself can cause a race for which Go ends the process. */
     public boolean isFatal() {
         return races.stream().anyMatch(DataRace::isFatal);
     }

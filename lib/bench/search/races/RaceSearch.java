@@ -18,138 +18,178 @@ import bench.run.TestRun;
 import bench.search.pool.SimulationPool;
 
 /**
- * Plays a few short stressed runs of a race build, and collects the detector's reports. The official test and its seed
- * decide the runs. Their histories are not checked, because no command could replay them with the ordinary build.
+ * Looks for data races in a Go node. It makes a few short, stressed runs of the node's <i>race build</i>, which has
+ * Go's race detector compiled in, and collects the detector's reports.
+ *
+ * <p>The official test and its seed determine the runs. Their histories are not checked, because no command could
+ * replay them with the ordinary build.
  *
  * @param launch how a node of the ordinary build is started
+ * @param binary the race build
+ * @param nodeTimeout how long a node may compute, in real time, before it counts as stuck
  */
-public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration patience) {
+public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration nodeTimeout) {
 
-    /** Starting a node is the largest cost, so a large cluster gets fewer runs. */
+    /** All runs together start about this many nodes. That is their largest cost, so large clusters get fewer runs. */
     private static final int NODE_STARTS = 10;
 
     private static final int MAX_RUNS = 3;
 
-    /** A shorter stressed run would have several rounds, each with a long recovery. */
-    private static final int SECONDS = 5;
+    /** The time limit of a run. A shorter stressed run would have several rounds, each with a long recovery. */
+    private static final int RUN_SECONDS = 5;
 
     private static final int OPERATIONS_PER_SECOND = 30;
     private static final int FAULT_INTERVAL_SECONDS = 1;
 
-    /** A run ends here, so that a node that sends much costs no more than others. */
+    /** A run ends when this many messages have arrived, so that a node that sends much costs no more than others. */
     private static final int MAX_MESSAGES = 600;
 
     /**
-     * Garbage collection can make two runs of a seed differ. With this setting, the first one comes at a heap of 64 MB.
-     * A memory limit would not do: Go collects without a pause in a node that needs more.
+     * The value of {@code GOGC}, which puts off the first garbage collection until the heap has 64 MB. A collection can
+     * make two runs of a seed differ. A memory limit would not do: Go collects all the time in a node that needs more.
      */
     private static final String GC_PERCENT = "1600";
 
-    private record Run(List<DataRace> races, Optional<NodeFailure> broken) {}
+    /** @param nodeFailure how a node ended the run early; empty if none did */
+    private record Run(List<DataRace> races, Optional<NodeFailure> nodeFailure) {
 
+        /** Whether the race build has worked, at least for long enough to report a race. */
+        boolean hasWorked() {
+            return nodeFailure.isEmpty() || !races.isEmpty();
+        }
+    }
+
+    /** Makes the runs, and returns the races that they have found. */
     public RaceResult play(TestOptions official, SimulationPool pool) throws InterruptedException {
-        List<TestOptions> tests = plan(official);
-        List<Run> runs = pool.map(tests, (_, test) -> play(test));
+        List<TestOptions> tests = planRuns(official);
+        List<Run> runs = pool.map(tests, (_, test) -> run(test));
 
-        List<DataRace> races = new ArrayList<>();
+        List<DataRace> ofTest = new ArrayList<>();
         List<DataRace> withMoreClients = new ArrayList<>();
         for (int i = 0; i < runs.size(); i++) {
             boolean hasMoreClients = tests.get(i).settings().concurrency() > official.settings().concurrency();
-            (hasMoreClients ? withMoreClients : races).addAll(runs.get(i).races);
+            if (hasMoreClients) {
+                withMoreClients.addAll(runs.get(i).races);
+            } else {
+                ofTest.addAll(runs.get(i).races);
+            }
         }
-        Set<Set<String>> seen = new HashSet<>();
-        boolean hasWorked = runs.stream().anyMatch(run -> run.broken.isEmpty() || !run.races.isEmpty());
-        return new RaceResult(
-                runs.size(),
-                unseen(races, seen),
-                unseen(withMoreClients, seen),
-                hasWorked
-                        ? Optional.empty()
-                        : runs.getFirst().broken.map(broken -> "node %s %s".formatted(broken.node(), broken.reason())));
+
+        // A race that the test itself can cause is not listed again among those with more clients.
+        Set<Set<String>> seenLines = new HashSet<>();
+        List<DataRace> distinctOfTest = distinctFatalFirst(ofTest, seenLines);
+        List<DataRace> distinctWithMoreClients = distinctFatalFirst(withMoreClients, seenLines);
+        return new RaceResult(runs.size(), distinctOfTest, distinctWithMoreClients, whyNoRunWorked(runs));
     }
 
     /**
-     * A client waits for each reply, so with one client per node, the handlers of requests never overlap. The last run
-     * then has two.
+     * Returns the options of each run. A client waits for each reply, so with one client per node, the handlers of
+     * requests never overlap. If there are several runs, the last one therefore has at least two clients per node.
      */
-    private static List<TestOptions> plan(TestOptions official) {
-        int nodes = official.settings().nodes().size();
-        int count = Math.clamp(NODE_STARTS / nodes, 1, MAX_RUNS);
-        TestOptions test =
-                official.stressed(SECONDS, OPERATIONS_PER_SECOND, FAULT_INTERVAL_SECONDS)
+    private static List<TestOptions> planRuns(TestOptions official) {
+        int nodeCount = official.settings().nodes().size();
+        int runCount = Math.clamp(NODE_STARTS / nodeCount, 1, MAX_RUNS);
+        TestOptions usual =
+                official.stressed(RUN_SECONDS, OPERATIONS_PER_SECOND, FAULT_INTERVAL_SECONDS)
                         .waiving(Rule.STAGGER_STARTS); // nodes that start early would use up the messages of a run
-        TestOptions crowded = test.withClients(Math.max(2 * nodes, test.settings().ownClients()));
+        TestOptions overlapping = usual.withClients(Math.max(2 * nodeCount, usual.settings().ownClients()));
+
         RandomGenerator random = new SplittableRandom(official.seed());
-        return IntStream.range(0, count)
-                .mapToObj(i -> (i > 0 && i == count - 1 ? crowded : test).withSeed(random.nextInt(Integer.MAX_VALUE)))
-                .toList();
+        List<TestOptions> tests = new ArrayList<>();
+        for (int i = 0; i < runCount; i++) {
+            boolean isLastOfSeveral = i > 0 && i == runCount - 1;
+            TestOptions test = isLastOfSeveral ? overlapping : usual;
+            tests.add(test.withSeed(random.nextInt(Integer.MAX_VALUE)));
+        }
+        return tests;
     }
 
-    private static List<DataRace> unseen(List<DataRace> races, Set<Set<String>> seen) {
-        return races.stream()
-                .sorted(Comparator.comparing(race -> !race.isFatal()))
-                .filter(race -> seen.add(race.lines()))
-                .toList();
+    /** Returns one race for each pair of lines that is not yet in {@code seenLines}, and adds these pairs to it. */
+    private static List<DataRace> distinctFatalFirst(List<DataRace> races, Set<Set<String>> seenLines) {
+        List<DataRace> fatalFirst = new ArrayList<>(races);
+        fatalFirst.sort(Comparator.comparing(DataRace::isFatal).reversed());
+
+        List<DataRace> distinct = new ArrayList<>();
+        for (DataRace race : fatalFirst) {
+            boolean isNew = seenLines.add(race.lines());
+            if (isNew) {
+                distinct.add(race);
+            }
+        }
+        return List.copyOf(distinct);
     }
 
-    private Run play(TestOptions test) {
+    /** Returns how the first run broke, or empty if any run has worked. */
+    private static Optional<String> whyNoRunWorked(List<Run> runs) {
+        if (runs.stream().anyMatch(Run::hasWorked)) {
+            return Optional.empty();
+        }
+        return runs.getFirst().nodeFailure.map(failure -> "node %s %s".formatted(failure.node(), failure.reason()));
+    }
+
+    private Run run(TestOptions test) {
         try (TemporaryFolder logs = TemporaryFolder.create("races-");
                 NodeDisks disks = NodeDisks.temporary()) {
-            Optional<NodeFailure> broken = Optional.empty();
-            try {
-                broken =
-                        Simulator.run(
-                                        test,
-                                        nodes(logs.path()),
-                                        disks::of,
-                                        new MessageLimit(),
-                                        TestRun.Observer.NOBODY,
-                                        patience)
-                                .failure();
-            } catch (MessageLimit.Reached e) {
-                // The reports so far count.
-            }
-            return new Run(read(logs.path()), broken);
+            Optional<NodeFailure> nodeFailure = simulate(test, raceBuildNodes(logs.path()), disks);
+            return new Run(readRaces(logs.path()), nodeFailure);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Each process gets a log, numbered in the order of their starts. A race build has stalls of its own. */
-    private NodeFactory nodes(Path logs) {
-        AtomicInteger starts = new AtomicInteger();
-        return ExternalSimNode.patchedGo(launch)
-                .madeBy(around -> {
-                    Map<String, String> environment = new HashMap<>(launch.environment());
-                    environment.put("GOGC", GC_PERCENT);
-                    environment.put(
-                            "GORACE", "atexit_sleep_ms=0 log_path=\"%s/%06d\"".formatted(logs, starts.addAndGet(1)));
-                    LaunchSpec own = new LaunchSpec(launch.of(binary.file()).words(), launch.folder(), environment);
-                    return ExternalSimNode.patchedGo(own).create(around.withoutStalls());
-                });
+    /** Simulates a test up to the limit on messages. Returns how a node ended the run early, if one did. */
+    private Optional<NodeFailure> simulate(TestOptions test, NodeFactory nodes, NodeDisks disks) {
+        Journal limit = new MessageLimit();
+        try {
+            return Simulator.run(test, nodes, disks::of, limit, TestRun.Observer.NOBODY, nodeTimeout).failure();
+        } catch (MessageLimit.Reached _) {
+            return Optional.empty(); // the reports so far count
+        }
     }
 
-    private List<DataRace> read(Path logs) throws IOException {
+    /** Returns a factory for nodes of the race build. Each process gets its own log, numbered by its start. */
+    private NodeFactory raceBuildNodes(Path logFolder) {
+        AtomicInteger startCount = new AtomicInteger();
+        NodeFactory ordinaryNodes = ExternalSimNode.patchedGo(launch);
+        return ordinaryNodes.madeBy(context -> {
+            LaunchSpec raceLaunch = raceLaunch(logFolder, startCount.incrementAndGet());
+            return ExternalSimNode.patchedGo(raceLaunch).create(context.withoutStalls()); // it has stalls of its own
+        });
+    }
+
+    private LaunchSpec raceLaunch(Path logFolder, int processNumber) {
+        Map<String, String> environment = new HashMap<>(launch.environment());
+        environment.put("GOGC", GC_PERCENT);
+        environment.put("GORACE", "atexit_sleep_ms=0 log_path=\"%s/%06d\"".formatted(logFolder, processNumber));
+        return new LaunchSpec(launch.of(binary.file()).words(), launch.folder(), environment);
+    }
+
+    /** Returns the races in all logs of a run, in the order in which the processes started. */
+    private List<DataRace> readRaces(Path logFolder) throws IOException {
+        RaceLog parser = new RaceLog(binary.library());
         List<DataRace> races = new ArrayList<>();
-        try (Stream<Path> files = Files.list(logs)) {
+        try (Stream<Path> files = Files.list(logFolder)) {
             for (Path file : files.sorted().toList()) {
-                races.addAll(new RaceLog(binary.library()).races(LenientText.read(file)));
+                races.addAll(parser.races(LenientText.read(file)));
             }
         }
         return races;
     }
 
-    /** Ends a run after {@link #MAX_MESSAGES}. */
+    /** Aborts a run by an exception when {@link #MAX_MESSAGES} have arrived. */
     private static final class MessageLimit implements Journal {
 
         private static final class Reached extends RuntimeException {}
 
-        private int received;
+        private int arrivals;
 
         @Override
         public void record(long nanos, Event event) {
-            if (event instanceof Event.Recv && ++received == MAX_MESSAGES) {
-                throw new Reached();
+            if (event instanceof Event.Recv) {
+                arrivals++;
+                if (arrivals == MAX_MESSAGES) {
+                    throw new Reached();
+                }
             }
         }
     }
