@@ -7,39 +7,47 @@ import bench.run.result.Reason;
 import bench.search.pool.SeedPool;
 
 /**
- * Runs one seed in two JVMs and compares the histories event by event. Two runs in one JVM are not enough, because the
- * order of {@code Set.of} and {@code Map.of}, and identity hashes, differ only between JVMs.
+ * Checks that a seed gives the same run twice, for {@code --check-determinism}. It runs the seed in two new JVMs, and
+ * compares the histories event by event.
+ *
+ * <p>Two runs in one JVM would not be enough: identity hash codes, and the iteration order of {@code Set.of} and
+ * {@code Map.of}, differ only between JVMs.
  */
 public record DeterminismCheck(Run first, Run second) {
 
-    /** @param events the lines of its {@code history.edn} */
+    /** @param events the lines of the run's {@code history.edn} */
     public record Run(List<String> events, Reason verdict) {}
 
-    /** @param pools makes a pool, whose processes are new */
-    public static DeterminismCheck run(Supplier<SeedPool> pools, long seed) throws IOException, InterruptedException {
-        return new DeterminismCheck(runInNewJvm(pools, seed), runInNewJvm(pools, seed));
+    /**
+     * Makes both runs.
+     *
+     * @param newPool creates a pool with new processes each time
+     */
+    public static DeterminismCheck run(Supplier<SeedPool> newPool, long seed) throws IOException, InterruptedException {
+        return new DeterminismCheck(runInNewJvm(newPool, seed), runInNewJvm(newPool, seed));
     }
 
-    private static Run runInNewJvm(Supplier<SeedPool> pools, long seed) throws IOException, InterruptedException {
-        try (SeedPool pool = pools.get()) {
-            SeedPool.Stored run =
-                    pool.store(seed)
-                            .filter(each -> Files.exists(each.folder().resolve("results.edn")))
-                            .orElseThrow(() ->
-                                    new BuildException(
-                                            "--check-determinism: the test was aborted, so there is "
-                                                    + "nothing to compare. Run it without this option to see why"));
-            return new Run(Files.readAllLines(run.folder().resolve("history.edn")), run.reason());
+    private static Run runInNewJvm(Supplier<SeedPool> newPool, long seed) throws IOException, InterruptedException {
+        try (SeedPool pool = newPool.get()) {
+            Optional<SeedPool.Stored> stored = pool.store(seed);
+            boolean hasFinished = stored.isPresent() && Files.exists(stored.get().folder().resolve("results.edn"));
+            if (!hasFinished) {
+                throw new BuildException(
+                        "--check-determinism: the test was aborted, so there is "
+                                + "nothing to compare. Run it without this option to see why");
+            }
+            List<String> events = Files.readAllLines(stored.get().folder().resolve("history.edn"));
+            return new Run(events, stored.get().reason());
         }
     }
 
-    /** The index of the first event that differs; empty if the histories are equal. */
+    /** Returns the index of the first event that differs, or empty if the histories are equal. */
     public OptionalInt firstDifference() {
         int index = Arrays.mismatch(first.events.toArray(), second.events.toArray());
         return index < 0 ? OptionalInt.empty() : OptionalInt.of(index);
     }
 
-    /** Says only whether the runs agree, whatever their verdict is. */
+    /** Returns {@code VALID} if the two runs agree, even if both of them fail. */
     public Status status() {
         return firstDifference().isEmpty() ? Status.VALID : Status.INVALID;
     }

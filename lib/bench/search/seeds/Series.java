@@ -4,32 +4,47 @@ import module java.base;
 import bench.run.TestOptions;
 
 /**
- * The numbered runs of {@code --seeds} or of a soak. A number means the same run on every machine.
+ * An endless sequence of numbered runs, of which {@code --seeds} or a soak makes a range. A number means the same run
+ * on every machine.
  *
- * @param runs      the run with each number, from 1
- * @param first     the number of the run that also stands for what follows
- * @param checks    the quiet or official runs that a node must pass once
- * @param objection what fails the node without any failing run
+ * <p>Some things need to be checked only once, such as the quiet run of a level. They have no numbers of their own.
+ * Instead, the first run of the range fails if one of them does.
+ *
+ * @param runs gives the run for each number, from 1
+ * @param first the number of the run that also stands for the checks and the objection
+ * @param checks the quiet or official runs that a node must pass once
+ * @param objection a failure that is known without any failing run, such as ids that are too short; empty if none is
  */
 public record Series(LongFunction<Run> runs, long first, List<Run> checks, Optional<Tally.Failure> objection) {
 
     /** Where a run comes from, which decides how strictly it is judged. */
     public enum Origin {
-        /** The user has asked for it, so every checker counts. */
+        /** The user has asked for this run, so every checker counts. */
         REQUEST,
-        /** Only in versions 1 to 4: a short run whose faults can keep a correct node from serving some request. */
+
+        /**
+         * A short run whose faults can keep a correct node from serving some type of request, which is then only a
+         * warning. Only versions 1 to 4 of the simulator have such runs.
+         */
         STARVING_FAULTS,
-        /** It is a variant, which may be too short for the stats checker. */
+
+        /**
+         * A variant of the run that the user has asked for. It may be too short for each type of request to succeed
+         * once, so the stats checker does not count.
+         */
         VARIANT,
-        /** It counts as in the search of a test: only if it shows a bug. */
+
+        /** A randomized run. As in the search of a test, it fails only if it shows a bug, and not without a verdict. */
         SEARCH,
-        /** The same, for a node whose ids are so long that a single duplicate can be chance. */
+
+        /** A randomized run of a node whose ids are so long that a single duplicate is reported as possible chance. */
         SEARCH_OF_LONG_IDS
     }
 
     public record Run(TestOptions test, Origin origin) {}
 
+    /** Returns the series that goes through these variants of a test on one seed after another, without checks. */
     public static Series of(Variants variants) {
-        return new Series(variants::run, 1, List.of(), Optional.empty());
+        return new Series(variants::run, /* first= */ 1, /* checks= */ List.of(), /* objection= */ Optional.empty());
     }
 }

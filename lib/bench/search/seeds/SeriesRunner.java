@@ -6,31 +6,50 @@ import bench.check.Status;
 import bench.search.SearchProgress;
 import bench.search.pool.SeedPool;
 
-/** Makes the runs of {@code --seeds} or of a soak, in pieces, and collects their results. */
+/**
+ * Makes the numbered runs of {@code --seeds} or of a soak on a pool of workers, reports the progress, and collects the
+ * results. Workers take the runs in <i>pieces</i>, which are ranges of numbers.
+ *
+ * <p>Runs end out of order. If the series stops at its first failure, the result must not depend on that. So only the
+ * runs up to the failure with the lowest number count, even if a quicker worker has already made later ones.
+ */
 public final class SeriesRunner {
+    private static final double NANOS_PER_SECOND = 1e9;
+
     private final boolean keepsGoing;
     private final SearchProgress progress;
     private final long startNanos = System.nanoTime();
-    private final List<Tally> pieces = new ArrayList<>();
 
-    /** The runs of pieces that have not ended, by their numbers. */
-    private final Map<Long, Tally> unfinished = new HashMap<>();
+    /** The sum of each piece that has ended. */
+    private final List<Tally> finishedPieces = new ArrayList<>();
 
-    /** If a failure ends the series: the runs that have begun and do not count yet, in order. */
-    private final Queue<Long> uncounted = new ConcurrentLinkedQueue<>();
+    /** The results of runs whose pieces have not ended yet, by the numbers of the runs. An interrupt keeps them. */
+    private final Map<Long, Tally> runsOfOpenPieces = new HashMap<>();
 
-    private final Set<Long> ended = new HashSet<>();
+    /** Unless the series keeps going: the runs that have begun and are not yet in the progress, in order. */
+    private final Queue<Long> unreportedRuns = new ConcurrentLinkedQueue<>();
 
-    /** Runs after the first failure do not count, even if a quicker process has made them. */
-    private volatile long last = Long.MAX_VALUE;
+    /** Those of the unreported runs that have ended, and wait for an earlier run. */
+    private final Set<Long> endedUnreportedRuns = new HashSet<>();
 
-    private long ran;
-    private int failed;
+    /** The highest number that counts. Unless the series keeps going, this becomes the number of the first failure. */
+    private volatile long lastCountedRun = Long.MAX_VALUE;
 
-    /** After a signal the workers are dying, and their further runs would look broken. */
+    private long reportedRuns;
+    private int reportedFailures;
+
+    /** Whether later results are ignored. After a signal the workers are dying, and their runs would look broken. */
     private boolean isOver;
 
+    /**
+     * The results of a series.
+     *
+     * @param pieces the sum of each piece that counts, in no particular order
+     * @param seconds how long the series took, in real time
+     */
     public record Result(List<Tally> pieces, double seconds) {
+
+        /** Returns the number of runs in all pieces. */
         public long ran() {
             return pieces.stream().mapToLong(Tally::ran).sum();
         }
@@ -43,26 +62,27 @@ public final class SeriesRunner {
     }
 
     /**
-     * @param naming adds to a result the command that it belongs to
-     * @param sink   gets each piece when it has ended
+     * Makes the runs of these pieces, and waits for them. A soak calls this once for each level.
+     *
+     * @param label adds to a result the command that it belongs to
+     * @param onPiece gets the sum of each piece when the piece has ended
      */
-    public void run(SeedPool pool, Stream<Seeds> work, UnaryOperator<Tally> naming, SeedPool.Listener sink)
+    public void run(SeedPool pool, Stream<Seeds> pieces, UnaryOperator<Tally> label, SeedPool.Listener onPiece)
             throws IOException, InterruptedException {
         try {
-            pool.run(
-                    work.takeWhile(this::begins),
-                    run -> addRun(naming.apply(run)),
-                    piece -> addPiece(naming.apply(piece), sink));
+            Stream<Seeds> neededPieces = pieces.takeWhile(this::tryBegin); // lazy: evaluated when a worker is free
+            pool.run(neededPieces, run -> addRun(label.apply(run)), piece -> addPiece(label.apply(piece), onPiece));
         } finally {
-            ShutdownHook.haltIfEnding();
+            ShutdownHook.haltIfEnding(); // after a signal, the shutdown hook reports the result
         }
     }
 
-    private boolean begins(Seeds piece) {
+    /** Notes that a worker is about to take a piece. Returns false if the piece comes after the first failure. */
+    private boolean tryBegin(Seeds piece) {
         if (!keepsGoing) {
-            piece.stream().forEach(uncounted::add);
+            piece.stream().forEach(unreportedRuns::add);
         }
-        return piece.first() <= last;
+        return piece.first() <= lastCountedRun;
     }
 
     private synchronized void addRun(Tally run) {
@@ -70,41 +90,75 @@ public final class SeriesRunner {
             return;
         }
         long number = run.seeds().first();
-        unfinished.put(number, run);
+        runsOfOpenPieces.put(number, run);
+
         if (keepsGoing) {
-            failed += run.worst().ending().isFailure() ? 1 : 0;
-            progress.update(++ran, failed);
+            reportedRuns++;
+            if (run.worst().ending().isFailure()) {
+                reportedFailures++;
+            }
+            progress.update(reportedRuns, reportedFailures);
             return;
         }
-        last = run.failures().isEmpty() ? last : Math.min(last, number);
-        ended.add(number);
-        while (uncounted.peek() instanceof Long next && next <= last && ended.remove(next)) {
-            progress.update(++ran, uncounted.remove() == last ? 1 : 0);
+
+        if (!run.failures().isEmpty()) {
+            lastCountedRun = Math.min(lastCountedRun, number);
+        }
+        endedUnreportedRuns.add(number);
+        reportRunsInOrder();
+    }
+
+    /** Adds runs to the progress in the order of their numbers, as far as they have ended, up to the first failure. */
+    private void reportRunsInOrder() {
+        while (!unreportedRuns.isEmpty()) {
+            long number = unreportedRuns.element();
+            if (number > lastCountedRun || !endedUnreportedRuns.contains(number)) {
+                return;
+            }
+            unreportedRuns.remove();
+            endedUnreportedRuns.remove(number);
+            reportedRuns++;
+            boolean isFirstFailure = number == lastCountedRun;
+            progress.update(reportedRuns, isFirstFailure ? 1 : 0);
         }
     }
 
-    private synchronized void addPiece(Tally piece, SeedPool.Listener sink) throws IOException {
-        if (!isOver) {
-            piece.seeds().stream().forEach(unfinished::remove);
-            pieces.add(piece);
-            sink.hear(piece);
+    private synchronized void addPiece(Tally piece, SeedPool.Listener onPiece) throws IOException {
+        if (isOver) {
+            return;
         }
+        piece.seeds().stream().forEach(runsOfOpenPieces::remove);
+        finishedPieces.add(piece);
+        onPiece.hear(piece);
     }
 
-    /** The result so far, after a signal. That reaches the workers, too, and may have broken their last runs. */
+    /**
+     * Ends the series after a signal such as Ctrl-C, and returns the result so far. The signal reaches the workers,
+     * too, so the runs that it may have broken are left out.
+     */
     public synchronized Result interrupt() {
-        pieces.removeIf(piece ->
-                piece.ran() == 1 // a larger piece has other runs, and has been reported
-                        && piece.failures().stream().anyMatch(Tally.Failure::mayBeInterrupted));
-        unfinished.values().stream().filter(run -> run.worst().ending() != Status.BROKEN).forEach(pieces::add);
+        finishedPieces.removeIf(SeriesRunner::mayBeBrokenBySignal);
+        for (Tally run : runsOfOpenPieces.values()) {
+            if (run.worst().ending() != Status.BROKEN) {
+                finishedPieces.add(run);
+            }
+        }
         return end();
     }
 
+    /**
+     * Whether a piece is a single run whose worker has ended. A larger piece always stays, because it has other runs,
+     * and has already been reported.
+     */
+    private static boolean mayBeBrokenBySignal(Tally piece) {
+        return piece.ran() == 1 && piece.failures().stream().anyMatch(Tally.Failure::mayBeInterrupted);
+    }
+
+    /** Ends the series, and returns its result. */
     public synchronized Result end() {
         isOver = true;
-        unfinished.clear();
-        return new Result(
-                pieces.stream().filter(piece -> piece.seeds().first() <= last).toList(),
-                (System.nanoTime() - startNanos) / 1e9);
+        runsOfOpenPieces.clear();
+        List<Tally> counted = finishedPieces.stream().filter(piece -> piece.seeds().first() <= lastCountedRun).toList();
+        return new Result(counted, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
     }
 }

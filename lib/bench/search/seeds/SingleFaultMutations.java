@@ -13,99 +13,135 @@ import bench.run.simulation.StartTimes;
 import bench.search.exhaustive.Exhaustive;
 
 /**
- * Plays a scenario as it is, and then each time with another message between nodes or services lost or late. An
- * {@link Exhaustive} search tries all of these runs and more; some of them, one for each seed, are soon done.
+ * Makes the variants of a scenario that {@code --seeds} runs. In each variant, one message between nodes or services is
+ * lost or late. An {@link Exhaustive} search tries all of these runs and more, but a range of seeds is done sooner.
  *
- * <p>Messages with the same content take turns with others: what a node sends only once is worth as much as what it
- * repeats all the time. As in the exhaustive search, nodes have ten quiet seconds before final operations.
+ * <p>An instance records the messages in one run of the unchanged scenario. The variants then take the first message of
+ * each content, the second of each content, and so on. So a message that a node sends only once is tried as early as a
+ * heartbeat that it repeats all the time. As in the exhaustive search, no message is lost or late in the ten seconds
+ * before the final operations.
  */
 public final class SingleFaultMutations implements Journal {
 
-    private static final Pattern NUMBERS = Pattern.compile("\"(?:msg_id|in_reply_to)\":\\d+");
+    /** Matches the fields that differ between messages with the same content, such as {@code "msg_id":7}. */
+    private static final Pattern MESSAGE_ID_FIELD = Pattern.compile("\"(?:msg_id|in_reply_to)\":\\d+");
 
-    /** A late message comes this soon after something else. */
-    private static final long AFTERWARDS_NANOS = 1_000;
+    /** A late message arrives this soon after some other event, and so most likely before the next event. */
+    private static final long AFTER_EVENT_NANOS = 1_000;
 
-    private static final int MAX_TRIES = 3;
+    /** How often the unchanged scenario is run at most, if it keeps breaking. */
+    private static final int MAX_RECORDING_TRIES = 3;
 
-    private final Map<String, Long> counts = new HashMap<>();
+    /** For each link, as "src dest", how many messages were sent on it. A scenario names a message by this number. */
+    private final Map<String, Long> countsByLink = new HashMap<>();
 
-    /** By content, in the order of the first. */
-    private final Map<String, List<Sent>> messages = new LinkedHashMap<>();
+    /** The messages, grouped by their bodies without ids. The groups are in the order of their first messages. */
+    private final Map<String, List<SentMessage>> messagesByContent = new LinkedHashMap<>();
 
-    private final TreeSet<Long> moments = new TreeSet<>();
+    /** The times of all events of the run. */
+    private final TreeSet<Long> eventTimes = new TreeSet<>();
+
+    /** When the last operation ended. */
     private long endNanos;
 
-    private record Sent(Mishap.Loss loss, long nanos) {}
+    /** @param number the message's number on its link, from 1 */
+    private record SentMessage(String src, String dest, long number, long sentNanos) {}
 
     private SingleFaultMutations() {}
 
-    /** Run 1 is the scenario as it is, run 2 the first variant, and so on. Later runs have other random numbers. */
+    /**
+     * Runs a scenario to see its messages, and returns its variants. Run 1 is the unchanged scenario, run 2 the first
+     * variant, and so on. After the last variant, they repeat with other seeds.
+     */
     public static Variants of(TestOptions scenario, Player player) {
-        Plan plan = scenario.plan();
-        Variants variants = new Variants(all(scenario, player));
-        return variants.all().size() > 1 || plan.finalNanos() == Long.MAX_VALUE
-                ? variants
-                : new Variants(all(scenario.withPlan(plan.withLaterEnd(Faults.RECOVERY_NANOS)), player));
+        List<TestOptions> variants = variantsOf(scenario, player);
+        boolean hasMessageFaults = variants.size() > 1;
+        boolean hasFinalPhase = scenario.plan().finalNanos() != Long.MAX_VALUE;
+        if (hasMessageFaults || !hasFinalPhase) {
+            return new Variants(variants);
+        }
+        // All messages may be too close to the final operations, so those move to a later time.
+        Plan withLaterEnd = scenario.plan().withLaterEnd(Faults.RECOVERY_NANOS);
+        return new Variants(variantsOf(scenario.withPlan(withLaterEnd), player));
     }
 
-    private static List<TestOptions> all(TestOptions scenario, Player player) {
-        SingleFaultMutations calm = overhear(scenario.withSeed(1), player);
+    /** Returns the scenario itself, followed by a variant for each message fault. */
+    private static List<TestOptions> variantsOf(TestOptions scenario, Player player) {
+        SingleFaultMutations recording = recordMessages(scenario.withSeed(1), player);
         Plan plan = scenario.plan();
-        long limitNanos = Math.min(plan.finalNanos() - Faults.RECOVERY_NANOS, calm.endNanos);
-        return Stream.concat(
-                        Stream.of(scenario),
-                        calm.mishaps(StartTimes.lastNanos(scenario), limitNanos)
-                                .map(mishap ->
-                                        scenario.withPlan(
-                                                plan.withMishaps(
-                                                        Stream.concat(plan.mishaps().stream(), Stream.of(mishap))
-                                                                .toList()))))
-                .toList();
+        long beginNanos = StartTimes.lastNanos(scenario);
+        long limitNanos = Math.min(plan.finalNanos() - Faults.RECOVERY_NANOS, recording.endNanos);
+
+        List<TestOptions> variants = new ArrayList<>();
+        variants.add(scenario);
+        for (Mishap added : recording.messageFaults(beginNanos, limitNanos)) {
+            List<Mishap> messageFaults = Stream.concat(plan.mishaps().stream(), Stream.of(added)).toList();
+            variants.add(scenario.withPlan(plan.withMishaps(messageFaults)));
+        }
+        return List.copyOf(variants);
     }
 
     /**
-     * A run that breaks lacks messages, so no variant would lose them. If the node is to blame, the seeds break, too.
-     * But a busy machine may break only this run, and then they would all be valid.
+     * Runs the scenario and records its messages, and tries again if the run breaks. A broken run lacks messages, so no
+     * variant would lose them. If the node is to blame, the variants break, too. But a busy machine may break only this
+     * run, and the remaining variants would then all pass.
      */
-    private static SingleFaultMutations overhear(TestOptions scenario, Player player) {
+    private static SingleFaultMutations recordMessages(TestOptions scenario, Player player) {
         for (int tries = 1; ; tries++) {
-            SingleFaultMutations calm = new SingleFaultMutations();
-            if (player.play(scenario, calm).failure().isEmpty() || tries == MAX_TRIES) {
-                return calm;
+            SingleFaultMutations recording = new SingleFaultMutations();
+            boolean isBroken = player.play(scenario, recording).failure().isPresent();
+            if (!isBroken || tries == MAX_RECORDING_TRIES) {
+                return recording;
             }
         }
     }
 
     @Override
     public void record(long nanos, Event event) {
-        moments.add(nanos);
-        if (event instanceof Event.Send(_, String src, String dest, String body, _, _, _)
-                && Message.isBetweenServers(src, dest)) {
-            messages.computeIfAbsent(NUMBERS.matcher(body).replaceAll(""), _ -> new ArrayList<>())
-                    .add(new Sent(new Mishap.Loss(src, dest, counts.merge(src + " " + dest, 1L, Long::sum)), nanos));
-        } else if (event instanceof Event.Operation(var op, _, _) && !op.isInvoke()) {
+        eventTimes.add(nanos);
+        if (event instanceof Event.Send send && Message.isBetweenServers(send.src(), send.dest())) {
+            long number = countsByLink.merge(send.src() + " " + send.dest(), 1L, Long::sum);
+            SentMessage message = new SentMessage(send.src(), send.dest(), number, nanos);
+            String content = MESSAGE_ID_FIELD.matcher(send.body()).replaceAll("");
+            messagesByContent.computeIfAbsent(content, _ -> new ArrayList<>()).add(message);
+        } else if (event instanceof Event.Operation operation && !operation.op().isInvoke()) {
             endNanos = nanos;
         }
     }
 
-    private Stream<Mishap> mishaps(long beginNanos, long limitNanos) {
-        RandomGenerator random = new SplittableRandom(messages.size());
-        List<Long> moments = List.copyOf(this.moments.headSet(limitNanos));
-        int most = messages.values().stream().mapToInt(List::size).max().orElse(0);
-        return IntStream.range(0, most)
-                .boxed()
-                .flatMap(i -> messages.values().stream().filter(same -> i < same.size()).map(same -> same.get(i)))
-                .filter(sent -> sent.nanos >= beginNanos && sent.nanos < limitNanos)
-                .flatMap(sent -> Stream.of(sent.loss, late(sent, moments, random)));
+    /** Returns a loss and a delay for each message that was sent from the begin on, and before the limit. */
+    private List<Mishap> messageFaults(long beginNanos, long limitNanos) {
+        RandomGenerator random = new SplittableRandom(messagesByContent.size());
+        List<Long> timesBeforeLimit = List.copyOf(eventTimes.headSet(limitNanos));
+
+        List<Mishap> faults = new ArrayList<>();
+        for (SentMessage message : messagesInRoundRobin()) {
+            if (message.sentNanos >= beginNanos && message.sentNanos < limitNanos) {
+                faults.add(new Mishap.Loss(message.src, message.dest, message.number));
+                faults.add(drawDelay(message, timesBeforeLimit, random));
+            }
+        }
+        return faults;
     }
 
-    private static Mishap late(Sent sent, List<Long> moments, RandomGenerator random) {
-        int earliest = Collections.binarySearch(moments, sent.nanos);
-        return new Mishap.Delay(
-                sent.loss.src(),
-                sent.loss.dest(),
-                sent.loss.number(),
-                moments.get(random.nextInt(earliest, moments.size())) + AFTERWARDS_NANOS);
+    /** Returns the first message of each content, then the second of each, and so on. */
+    private List<SentMessage> messagesInRoundRobin() {
+        int rounds = messagesByContent.values().stream().mapToInt(List::size).max().orElse(0);
+        List<SentMessage> messages = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            for (List<SentMessage> sameContent : messagesByContent.values()) {
+                if (round < sameContent.size()) {
+                    messages.add(sameContent.get(round));
+                }
+            }
+        }
+        return messages;
+    }
+
+    /** Returns a delay until just after a random one of these sorted times, but not before the message was sent. */
+    private static Mishap drawDelay(SentMessage message, List<Long> times, RandomGenerator random) {
+        int sentIndex = Collections.binarySearch(times, message.sentNanos);
+        long eventNanos = times.get(random.nextInt(sentIndex, times.size()));
+        return new Mishap.Delay(message.src, message.dest, message.number, eventNanos + AFTER_EVENT_NANOS);
     }
 }
