@@ -11,33 +11,37 @@ import bench.run.result.RunResult;
 import bench.scenario.ScheduleRecorder;
 
 /**
- * A run with the schedule that replays it: what the shrinker starts from. The history and the schedule stay in
- * memory, with no limit on their size.
+ * The result of a run, together with all that is needed to replay the run as a scenario. Shrinking starts from this.
+ * The history and the schedule stay in memory, with no limit on their size.
+ *
+ * @param schedule the faults of the run, and the messages that were lost, duplicated or delayed
+ * @param log the beginning of what the nodes have logged
  */
 public record RecordedRun(RunResult result, ScheduleRecorder schedule, LogHead log) {
 
-    /** Simulates a test and records its schedule. */
+    /** Simulates a test, and records the run. */
     public static RecordedRun of(TestOptions test, Player player) {
         return of(test, player, Journal.NOBODY);
     }
 
-    /** @param also gets the events of the run, too */
-    public static RecordedRun of(TestOptions test, Player player, Journal also) {
-        return record(journal -> player.play(test, Journal.all(List.of(journal, also))));
+    /** Simulates a test, records the run, and also passes its events to an observer. */
+    public static RecordedRun of(TestOptions test, Player player, Journal observer) {
+        return record(recorder -> player.play(test, Journal.all(List.of(recorder, observer))));
     }
 
-    /** Reads the schedule of a run from its stored journal. */
+    /** Reads the schedule and the log of a stored run from its journal, without simulating it again. */
     public static RecordedRun ofStored(RunResult run) {
-        return record(journal -> {
-            run.store().orElseThrow().recording().replay(journal);
+        return record(recorder -> {
+            run.store().orElseThrow().recording().replay(recorder);
             return run;
         });
     }
 
-    private static RecordedRun record(Function<Journal, RunResult> run) {
+    /** @param source writes the events of a run to the given journal, and returns the run's result */
+    private static RecordedRun record(Function<Journal, RunResult> source) {
         ScheduleRecorder schedule = new ScheduleRecorder();
         LogHead log = new LogHead();
-        RunResult result = run.apply(Journal.all(List.of(schedule, log)));
+        RunResult result = source.apply(Journal.all(List.of(schedule, log)));
         return new RecordedRun(result, schedule, log);
     }
 
@@ -45,16 +49,18 @@ public record RecordedRun(RunResult result, ScheduleRecorder schedule, LogHead l
         return result.test();
     }
 
-    /** A finding with what is known of this run's failure, for when no replay shows it. */
+    /** Returns a finding with this code and what is known of the run's failure, for when no replay shows it. */
     public Finding describeIn(Code code) {
+        String nodeFailure = result.failure().map(failure -> failure.node() + " " + failure.reason()).orElse("");
         return Finding.of(code)
                 .with("cause", result.cause())
-                .with("breakdown", result.failure().map(broken -> broken.node() + " " + broken.reason()).orElse(""))
+                .with("breakdown", nodeFailure)
                 .with("exception", log.firstException().orElse(""));
     }
 
-    /** The same run as a test with a plan. */
+    /** Returns this run as a scenario: a test with a plan, which lists all operations and faults. */
     public TestOptions scenario() {
-        return test().hasPlan() ? test() : test().withPlan(schedule.plan(test(), result.history()));
+        TestOptions test = test();
+        return test.hasPlan() ? test : test.withPlan(schedule.plan(test, result.history()));
     }
 }

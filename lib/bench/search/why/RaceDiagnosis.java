@@ -6,34 +6,49 @@ import bench.engine.SimEngine;
 import bench.engine.sim.NodeRuntime;
 import bench.history.Journal;
 import bench.node.threads.stall.ExactStall;
+import bench.run.TestOptions;
+import bench.run.result.RunResult;
 
-/** Finds out whether a failure needs a thread or a goroutine that stalls. Its messages alone do not show that. */
+/**
+ * Finds out whether a failure is a race between the threads or goroutines of a node, which its messages do not show.
+ *
+ * <p>Under {@code --stress}, the simulator <i>stalls</i> threads: it pauses one for a moment, so that others overtake
+ * it. If a failing test passes without these stalls, its failure is a race.
+ */
 public final class RaceDiagnosis {
 
     /**
-     * @param tasks what has to stall: goroutines or threads
-     * @param lines where; empty if that is not known
+     * A failure that needs stalls.
+     *
+     * @param tasks the word for what has to stall: "goroutines" or "threads"
+     * @param lines the source lines of the stalls, such as {@code Node.java:12}; empty if they are not known
      */
     public record Race(String tasks, List<String> lines) {}
 
     private RaceDiagnosis() {}
 
-    /** Present if the failing test is valid as soon as nothing stalls. Go's data races have their own report. */
+    /** Repeats a failing test without stalls, and returns the race if it then passes. Otherwise returns empty. */
     public static Optional<Race> of(SimEngine engine, Request failing) {
-        if (!failing.options().stress()) {
+        TestOptions options = failing.options();
+        if (!options.stress()) {
             return Optional.empty();
         }
         NodeRuntime runtime = engine.runtime(failing);
-        List<String> lines = failing.options().stallAt().stream().map(ExactStall::lineOf).distinct().toList();
         boolean isGo = runtime instanceof NodeRuntime.PatchedGo;
-        boolean isRace =
-                (isGo ? lines.isEmpty() : runtime instanceof NodeRuntime.ThreadedJvm)
-                        && engine.player(failing)
-                                .withoutStalls()
-                                .play(failing.options(), Journal.NOBODY)
-                                .asVariant()
-                                .reason()
-                                .isValid();
-        return isRace ? Optional.of(new Race(isGo ? "goroutines" : "threads", lines)) : Optional.empty();
+        boolean hasJavaThreads = runtime instanceof NodeRuntime.ThreadedJvm;
+        if (!isGo && !hasJavaThreads) {
+            return Optional.empty();
+        }
+
+        List<String> lines = options.stallAt().stream().map(ExactStall::lineOf).distinct().toList();
+        if (isGo && !lines.isEmpty()) {
+            return Optional.empty(); // goroutines stall at given lines for a data race, which has a report of its own
+        }
+
+        RunResult withoutStalls = engine.player(failing).withoutStalls().play(options, Journal.NOBODY);
+        if (!withoutStalls.asVariant().reason().isValid()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Race(isGo ? "goroutines" : "threads", lines));
     }
 }
