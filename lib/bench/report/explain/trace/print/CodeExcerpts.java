@@ -5,120 +5,149 @@ import bench.base.text.Printable;
 import bench.finding.Frame;
 import bench.report.explain.trace.Trace.Code;
 
-/** Lays source lines out as contiguous excerpts below the path of each file, with labels in the margin. */
+/**
+ * Lays out source lines as excerpts below the path of each file, with a label and the line number in the margin:
+ *
+ * <pre>
+ *   broadcast.java (steps on the left)
+ *   2,5  14 | if (seen.add(value)) {
+ *     2  15 |     gossip(value);
+ *           ⋮
+ *     7  31 | return new ReadOk(seen);
+ * </pre>
+ */
 public final class CodeExcerpts {
-    /** The condition or the loop that decides about a send is rarely further from it. */
+    /** The condition or the loop that decides whether a message is sent is rarely more lines away from the send. */
     public static final int LINES_AROUND_A_SEND = 3;
 
-    /** So few lines take hardly more room than the mark of a gap. */
+    /** A gap of up to this many lines is filled in, because the lines take hardly more room than the mark of a gap. */
     private static final int MAX_BRIDGED_LINES = 2;
 
-    /** In a narrower window, the terminal has to break the rows. */
+    /** The code gets at least this many columns. In a narrower window, the terminal has to break the rows. */
     private static final int MIN_CODE_COLUMNS = 20;
 
+    private static final String SEPARATOR = "| ";
+
+    /** Matches a line without a statement: one with only brackets, commas, semicolons and blanks. */
     private static final Pattern ONLY_BRACKETS = Pattern.compile("[\\s{}()\\[\\];,]*");
 
-    private final Map<Frame, String> code = new HashMap<>();
+    private final Map<Frame, String> textByLine = new HashMap<>();
     private final Map<Frame, String> labels;
     private final int columns;
 
     /**
+     * Prepares excerpts for a window that is this many columns wide.
+     *
      * @param code   the lines that can be shown
-     * @param labels what stands in the margin of a line, if it is shown
+     * @param labels by line, the text for its margin
      */
     public CodeExcerpts(Collection<Code> code, Map<Frame, String> labels, int columns) {
-        code.forEach(line -> this.code.put(new Frame(line.file(), line.line()), line.text()));
+        code.forEach(line -> textByLine.put(new Frame(line.file(), line.line()), line.text()));
         this.labels = labels;
         this.columns = columns;
     }
 
     /**
-     * The wanted lines, each with up to {@code context} lines on either side.
+     * Returns the rows that show the wanted lines, each with up to {@code context} lines on either side.
      *
-     * @param caption stands behind the path of the first file; may be empty
+     * @param caption follows the path of the first file, in parentheses; may be empty
      */
     public List<String> rows(Collection<Frame> wanted, int context, String caption) {
+        SortedSet<Frame> shown = withSmallGapsFilled(withNeighbours(wanted, context));
+        Map<String, List<Frame>> linesByFile =
+                shown.stream().collect(Collectors.groupingBy(Frame::file, TreeMap::new, Collectors.toList()));
+
+        int headingColumns = Math.max(MIN_CODE_COLUMNS, columns);
         List<String> rows = new ArrayList<>();
-        bridged(around(wanted, context)).stream()
-                .collect(Collectors.groupingBy(Frame::file, TreeMap::new, Collectors.toList()))
-                .forEach((file, lines) -> {
-                    String heading =
-                            "  "
-                                    + Printable.text(file)
-                                    + (rows.isEmpty() && !caption.isEmpty() ? " (" + caption + ")" : "");
-                    int room = Math.max(MIN_CODE_COLUMNS, columns);
-                    rows.addAll(RowBreaker.rows(heading, room, room));
-                    rows.addAll(rowsOfFile(lines));
-                });
+        linesByFile.forEach((file, lines) -> {
+            boolean hasCaption = rows.isEmpty() && !caption.isEmpty();
+            String heading = "  " + Printable.text(file) + (hasCaption ? " (" + caption + ")" : "");
+            rows.addAll(RowBreaker.rows(heading, headingColumns));
+            rows.addAll(rowsOfFile(lines));
+        });
         return rows;
     }
 
     /** Whether the text of a line is known, and is more than brackets. */
     boolean hasStatement(Frame line) {
-        return !ONLY_BRACKETS.matcher(code.getOrDefault(line, "")).matches();
+        return !ONLY_BRACKETS.matcher(textByLine.getOrDefault(line, "")).matches();
     }
 
-    /** These lines, and the statements among their neighbours. */
-    List<Frame> around(Collection<Frame> wanted, int context) {
-        return wanted.stream()
-                .flatMap(line ->
-                        range(line.file(), line.line() - context, line.line() + context)
-                                .filter(near -> near.equals(line) || hasStatement(near)))
-                .toList();
+    /** Returns these lines, together with the statements that are up to {@code context} lines away from them. */
+    List<Frame> withNeighbours(Collection<Frame> wanted, int context) {
+        List<Frame> lines = new ArrayList<>();
+        for (Frame line : wanted) {
+            range(line.file(), line.line() - context, line.line() + context)
+                    .filter(near -> near.equals(line) || hasStatement(near))
+                    .forEach(lines::add);
+        }
+        return lines;
     }
 
-    /** These lines, and those in small gaps between them, as far as their text is known. */
-    private SortedSet<Frame> bridged(Collection<Frame> wanted) {
+    /** Returns these lines and the lines in small gaps between them, as far as their text is known. */
+    private SortedSet<Frame> withSmallGapsFilled(Collection<Frame> wanted) {
         NavigableSet<Frame> lines = new TreeSet<>(Comparator.comparing(Frame::file).thenComparingInt(Frame::line));
-        wanted.stream().filter(code::containsKey).forEach(lines::add);
+        wanted.stream().filter(textByLine::containsKey).forEach(lines::add);
+
         for (Frame line : List.copyOf(lines)) {
-            if (lines.higher(line) instanceof Frame next
-                    && next.file().equals(line.file())
-                    && next.line() - line.line() - 1 <= MAX_BRIDGED_LINES) {
-                range(line.file(), line.line(), next.line()).filter(code::containsKey).forEach(lines::add);
+            Frame next = lines.higher(line);
+            if (next != null && isSmallGap(line, next)) {
+                range(line.file(), line.line(), next.line()).filter(textByLine::containsKey).forEach(lines::add);
             }
         }
         return lines;
     }
 
+    private static boolean isSmallGap(Frame before, Frame after) {
+        int linesBetween = after.line() - before.line() - 1;
+        return after.file().equals(before.file()) && linesBetween <= MAX_BRIDGED_LINES;
+    }
+
+    /** Returns the lines of a file from {@code first} to {@code last}, including both. */
     static Stream<Frame> range(String file, int first, int last) {
         return IntStream.rangeClosed(first, last).mapToObj(number -> new Frame(file, number));
     }
 
+    /** Returns the rows for the sorted lines of one file, without the indentation that they all have. */
     private List<String> rowsOfFile(List<Frame> lines) {
-        int commonIndent =
-                lines.stream()
-                        .map(code::get)
-                        .filter(text -> !text.isBlank())
-                        .mapToInt(CodeExcerpts::indentOf)
-                        .min()
-                        .orElse(0);
-        String margin =
-                "  %"
-                        + lines.stream().mapToInt(line -> label(line).length()).reduce(1, Math::max)
-                        + "s  %"
-                        + Integer.toString(lines.getLast().line()).length()
-                        + "s ";
-        String emptyMargin = margin.formatted("", "");
-        int room = Math.max(MIN_CODE_COLUMNS, columns - (emptyMargin + "| ").length());
+        String marginFormat = marginFormat(lines);
+        String emptyMargin = marginFormat.formatted("", "");
+        int codeColumns = Math.max(MIN_CODE_COLUMNS, columns - emptyMargin.length() - SEPARATOR.length());
+        int commonIndent = commonIndent(lines);
+
         List<String> rows = new ArrayList<>();
-        int previous = lines.getFirst().line();
+        int previousNumber = lines.getFirst().line();
         for (Frame line : lines) {
-            if (line.line() > previous + 1) {
+            if (line.line() > previousNumber + 1) {
                 rows.add(emptyMargin + "⋮");
             }
-            previous = line.line();
-            int indent = Math.clamp(indentOf(code.get(line)) - commonIndent, 0, room / 2);
-            String start = margin.formatted(label(line), line.line());
-            for (String part : RowBreaker.rows(code.get(line).strip(), room - indent, room - indent)) {
-                rows.add((start + "| " + " ".repeat(indent) + part).stripTrailing());
-                start = emptyMargin;
+            previousNumber = line.line();
+
+            // Deep indentation is cut, so that half of the columns are left for the text.
+            String text = textByLine.get(line);
+            int indent = Math.clamp(indentOf(text) - commonIndent, 0, codeColumns / 2);
+            String margin = marginFormat.formatted(labelOf(line), line.line());
+            for (String part : RowBreaker.rows(text.strip(), codeColumns - indent)) {
+                rows.add((margin + SEPARATOR + " ".repeat(indent) + part).stripTrailing());
+                margin = emptyMargin; // only the first row of a broken line has the label and the number
             }
         }
         return rows;
     }
 
-    private String label(Frame line) {
+    /** Returns a format string that right-aligns the label and the number of any of these lines. */
+    private String marginFormat(List<Frame> lines) {
+        int labelWidth = lines.stream().mapToInt(line -> labelOf(line).length()).reduce(1, Math::max);
+        int numberWidth = Integer.toString(lines.getLast().line()).length();
+        return "  %" + labelWidth + "s  %" + numberWidth + "s ";
+    }
+
+    private int commonIndent(List<Frame> lines) {
+        Stream<String> texts = lines.stream().map(textByLine::get).filter(text -> !text.isBlank());
+        return texts.mapToInt(CodeExcerpts::indentOf).min().orElse(0);
+    }
+
+    private String labelOf(Frame line) {
         return labels.getOrDefault(line, "");
     }
 

@@ -11,149 +11,187 @@ import bench.report.explain.trace.Trace.Kind;
 import bench.report.explain.trace.Trace.Step;
 
 /**
- * Lists the source lines of the printed steps, and labels each with the steps that have executed it. Any of these lines
- * may be the faulty one, so a listing is never shortened. It has:
+ * The source code below a trace: the lines that the printed steps have executed, each labelled with the numbers of
+ * those steps. Any of these lines may be the faulty one, so a listing is never shortened. It has:
  *
  * <ol>
- * <li>The lines that the finding points to, and all that a printed step has executed, with their neighbours.
- * <li>Of the set-up, the lines that assign a variable which those use. If a handler may be missing, all of the set-up.
- * <li>In Go, whose parser gives an outline of each line: the rest of each statement, and the constants that it uses.
+ * <li>The main lines, with their neighbours: those that the finding points to, and all that a printed step executed.
+ * <li>Of the setup (the program's start, init and topology), the lines that assign a variable which the main lines use.
+ *     If the bug may be a missing handler, all lines of the setup.
+ * <li>For Go, whose parser gives an outline of each line: the rest of each statement, and the constants that it uses.
  * </ol>
  */
 final class CodeListing {
     /** If the steps have executed at most this many lines, the program may never have set up the handler they need. */
     private static final int FEW_LINES = 4;
 
-    /** More numbers would push the code to the right. */
-    private static final int MAX_STEPS_IN_MARGIN = 3;
+    /** A label with more step numbers would push the code to the right, so it names only the first and the last. */
+    private static final int MAX_STEPS_IN_LABEL = 3;
+
+    /** How many neighbours on either side of an executed line are shown. */
+    private static final int CONTEXT_LINES = 1;
 
     private static final Pattern NAME = Pattern.compile("\\w+");
 
-    /** The variable of an assignment. {@code this.node = node} does not count, because it only hands a value on. */
-    private static final Pattern ASSIGNED_NAME = Pattern.compile("\\b(\\w+)(?= *:?=(?![=>]| *\\1;?$))");
+    /**
+     * Matches the variable of an assignment, such as {@code x} in {@code x = 1} or {@code x := 1}, but not in
+     * {@code x == 1} or {@code x => 1}. {@code this.node = node} does not count, because it only hands a value on.
+     */
+    private static final Pattern ASSIGNED_NAME = Pattern.compile("\\b(?<name>\\w+)(?= *:?=(?![=>]| *\\k<name>;?$))");
 
     private final Trace trace;
-    private final List<Step> shown;
-    private final List<Frame> marked;
+    private final List<Step> printedSteps;
+
+    /** The lines that the finding itself points to. They are marked with {@code >}. */
+    private final List<Frame> markedLines;
+
+    /** Whether the replay has recorded only the lines that send messages, and not all that were executed. */
     private final boolean hasOnlySends;
-    private final Map<Frame, Code> code = new HashMap<>();
+
+    /** All lines whose text is known. */
+    private final Map<Frame, Code> knownCode = new HashMap<>();
+
     private final CodeExcerpts excerpts;
+    private final List<Frame> mainLines;
 
-    /** The lines of rule 1, without their neighbours. */
-    private final List<Frame> executed;
-
-    /** @param ofFinding the lines that the finding itself points to */
-    CodeListing(Trace trace, Set<Step> shown, List<SourceExcerpt> ofFinding, int columns) {
+    /** @param findingExcerpts the lines that the finding itself points to */
+    CodeListing(Trace trace, Set<Step> printedSteps, List<SourceExcerpt> findingExcerpts, int columns) {
         this.trace = trace;
-        this.shown = List.copyOf(shown);
-        this.marked = ofFinding.stream().map(SourceExcerpt::frame).toList();
+        this.printedSteps = List.copyOf(printedSteps);
+        this.markedLines = findingExcerpts.stream().map(SourceExcerpt::frame).toList();
         this.hasOnlySends = trace.coverage() == Coverage.SENDS;
-        trace.listing().forEach(line -> code.put(new Frame(line.file(), line.line()), line));
-        ofFinding.forEach(this::addCode);
-        for (Step step : trace.steps()) { // the traces of earlier versions have no listing
-            step.execution().source().ifPresent(this::addCode);
+
+        trace.listing().forEach(line -> knownCode.put(new Frame(line.file(), line.line()), line));
+        findingExcerpts.forEach(this::addCodeOf);
+        for (Step step : trace.steps()) { // the traces of earlier releases have excerpts, but no listing
+            step.execution().source().ifPresent(this::addCodeOf);
         }
-        this.excerpts = new CodeExcerpts(code.values(), labels(), columns);
-        Stream<Step> work =
-                Stream.concat(
-                        this.shown.stream().filter(CodeListing::isWork),
-                        failsWithoutHandler() ? setupSteps() : Stream.empty());
-        this.executed =
-                Stream.concat(marked.stream(), work.flatMap(Step::allLines).filter(excerpts::hasStatement))
-                        .distinct()
-                        .toList();
+
+        this.excerpts = new CodeExcerpts(knownCode.values(), labels(), columns);
+        this.mainLines = findMainLines();
     }
 
     List<String> rows() {
-        List<Frame> setup = decidingSetup();
-        List<Frame> lines =
-                new ArrayList<>(excerpts.around(executed, hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : 1));
-        lines.addAll(setup);
-        lines.addAll(outlined(setup));
-        String heading = "steps on the left" + (shown.size() < trace.steps().size() ? ", also some left out" : "");
-        return excerpts.rows(lines, 0, heading + (hasOnlySends ? "; other lines may have run, too" : ""));
+        int context = hasOnlySends ? CodeExcerpts.LINES_AROUND_A_SEND : CONTEXT_LINES;
+        List<Frame> setupLines = relevantSetupLines();
+        List<Frame> lines = new ArrayList<>(excerpts.withNeighbours(mainLines, context));
+        lines.addAll(setupLines);
+        lines.addAll(linesFromGoOutlines(setupLines));
+
+        int noFurtherContext = 0;
+        return excerpts.rows(lines, noFurtherContext, caption());
     }
 
-    /** Whether the failing message has executed no line at all. */
+    private String caption() {
+        String hiddenSteps = printedSteps.size() < trace.steps().size() ? ", also some left out" : "";
+        String unrecordedLines = hasOnlySends ? "; other lines may have run, too" : "";
+        return "steps on the left" + hiddenSteps + unrecordedLines;
+    }
+
+    /** Adds the lines of an excerpt. They have lost their common indentation, which a line that is known reveals. */
+    private void addCodeOf(SourceExcerpt excerpt) {
+        Map<Frame, String> texts = new LinkedHashMap<>();
+        int lostIndent = 0;
+        for (int i = 0; i < excerpt.code().size(); i++) {
+            Frame line = new Frame(excerpt.file(), excerpt.firstLine() + i);
+            String text = excerpt.code().get(i);
+            texts.put(line, text);
+            if (knownCode.containsKey(line)) {
+                int fullIndent = CodeExcerpts.indentOf(knownCode.get(line).text());
+                lostIndent = Math.max(lostIndent, fullIndent - CodeExcerpts.indentOf(text));
+            }
+        }
+
+        String indent = " ".repeat(lostIndent);
+        texts.forEach((line, text) -> knownCode.putIfAbsent(line, new Code(line.file(), line.line(), indent + text)));
+    }
+
+    private List<Frame> findMainLines() {
+        List<Step> steps = new ArrayList<>(printedSteps);
+        steps.removeIf(CodeListing::isMereSetup);
+        if (failsWithoutHandler()) {
+            steps.addAll(setupSteps());
+        }
+
+        Stream<Frame> executed = linesOf(steps).filter(excerpts::hasStatement);
+        return Stream.concat(markedLines.stream(), executed).distinct().toList();
+    }
+
+    /** Whether a step belongs to the setup, and is neither a part of the proof nor a handler that changed a field. */
+    private static boolean isMereSetup(Step step) {
+        boolean hasChangedAField = !step.execution().changes().isEmpty() && step.execution().source().isPresent();
+        return step.kind() == Kind.SETUP && !step.role().isProof() && !hasChangedAField;
+    }
+
+    /** Whether the failing message has executed no line at all, and the finding points to none either. */
     private boolean failsWithoutHandler() {
         return trace.coverage() == Coverage.EXECUTED
-                && marked.isEmpty()
-                && shown.stream()
-                        .anyMatch(step ->
-                                step.role() == Trace.Role.FAILURE
-                                        && !step.place().messages().isEmpty()
-                                        && step.allLines().findAny().isEmpty());
+                && markedLines.isEmpty()
+                && printedSteps.stream().anyMatch(CodeListing::isFailingMessageWithoutLines);
     }
 
-    /** A step of the set-up counts like any other if it is a part of the proof, or its handler has changed a field. */
-    private static boolean isWork(Step step) {
-        boolean hasChangedAField = !step.execution().changes().isEmpty() && step.execution().source().isPresent();
-        return step.kind() != Kind.SETUP || step.role().isProof() || hasChangedAField;
+    private static boolean isFailingMessageWithoutLines(Step step) {
+        boolean isMessage = !step.place().messages().isEmpty();
+        return step.role() == Trace.Role.FAILURE && isMessage && step.allLines().findAny().isEmpty();
     }
 
-    private Stream<Step> setupSteps() {
-        return trace.steps().stream().filter(step -> step.kind() == Kind.SETUP);
-    }
-
-    private boolean shows(Kind kind) {
-        return shown.stream().anyMatch(step -> step.kind() == kind);
-    }
-
-    /** An excerpt has lost its indentation. A line that is known already tells how much that was. */
-    private void addCode(SourceExcerpt excerpt) {
-        Map<Frame, String> lines = new LinkedHashMap<>();
-        excerpt.code().forEach(text -> lines.put(new Frame(excerpt.file(), excerpt.firstLine() + lines.size()), text));
-        int indent =
-                lines.keySet().stream()
-                        .filter(code::containsKey)
-                        .mapToInt(line ->
-                                CodeExcerpts.indentOf(code.get(line).text()) - CodeExcerpts.indentOf(lines.get(line)))
-                        .reduce(0, Math::max);
-        lines.forEach(
-                (line, text) -> code.putIfAbsent(line, new Code(line.file(), line.line(), " ".repeat(indent) + text)));
-    }
-
-    /** The lines of rule 2. A deadlock needs none, because its waits are its whole cause. */
-    private List<Frame> decidingSetup() {
-        if (shows(Kind.DEADLOCK)) {
+    /** Returns the lines of the setup that may matter. A deadlock needs none, because its waits are its whole cause. */
+    private List<Frame> relevantSetupLines() {
+        if (printsStepOf(Kind.DEADLOCK)) {
             return List.of();
         }
-        List<Frame> setup = setupSteps().flatMap(Step::allLines).filter(excerpts::hasStatement).toList();
-        boolean knowsAllHandlers =
-                trace.coverage() == Coverage.EXECUTED
-                        || trace.coverage() == Coverage.WITH_READ_LOOP && !shows(Kind.TASK);
-        if (knowsAllHandlers && marked.isEmpty() && executed.size() <= FEW_LINES) {
-            return setup;
+        List<Frame> setupLines = linesOf(setupSteps()).filter(excerpts::hasStatement).toList();
+        if (mayLackHandler()) {
+            return setupLines;
         }
-        Set<String> used = namesIn(executed);
-        return setup.stream().filter(line -> find(ASSIGNED_NAME, line).anyMatch(used::contains)).toList();
+
+        Set<String> usedNames = namesIn(mainLines);
+        return setupLines.stream()
+                .filter(line -> matchesIn(line, ASSIGNED_NAME).anyMatch(usedNames::contains))
+                .toList();
     }
 
-    /** The lines of rule 3. A replay cannot read Go's fields, so each handler of the set-up may have set one. */
-    private List<Frame> outlined(List<Frame> decidingSetup) {
-        List<Frame> lines = new ArrayList<>(executed);
+    /** Whether so little code has run that the bug may be a handler which the setup never registered. */
+    private boolean mayLackHandler() {
+        boolean knowsAllHandlers =
+                switch (trace.coverage()) {
+                    case EXECUTED -> true;
+                    case WITH_READ_LOOP -> !printsStepOf(Kind.TASK);
+                    case SENDS -> false;
+                };
+        return knowsAllHandlers && markedLines.isEmpty() && mainLines.size() <= FEW_LINES;
+    }
+
+    /**
+     * Returns the lines that a reader of Go needs in addition: whole statements, and the definitions of the constants
+     * and global variables in them. For other languages, whose lines have no outline, this adds nothing new.
+     */
+    private List<Frame> linesFromGoOutlines(List<Frame> setupLines) {
+        List<Frame> lines = new ArrayList<>(mainLines);
         if (!hasOnlySends) {
-            List<Frame> ofHandlers =
-                    setupSteps()
-                            .flatMap(Step::allLines)
-                            .filter(line -> outlineOf(line).filter(outline -> !outline.inMain()).isPresent())
-                            .toList();
-            lines.addAll(decidingSetup);
-            lines.addAll(excerpts.around(ofHandlers, 1));
+            // A replay cannot read the fields of a Go program, so any handler of the setup may have set one.
+            List<Frame> setupHandlerLines = linesOf(setupSteps()).filter(this::isOutsideGoMain).toList();
+            lines.addAll(setupLines);
+            lines.addAll(excerpts.withNeighbours(setupHandlerLines, CONTEXT_LINES));
         }
-        Set<Frame> named = shown.stream().flatMap(Step::namedLines).collect(Collectors.toSet());
+
+        Set<Frame> namedBySteps = printedSteps.stream().flatMap(Step::namedLines).collect(Collectors.toSet());
         for (Frame line : List.copyOf(lines)) {
-            for (LineOutline.Span span : spansOf(line, named.contains(line))) {
+            for (LineOutline.Span span : spansAround(line, namedBySteps.contains(line))) {
                 CodeExcerpts.range(line.file(), span.first(), span.last()).forEach(lines::add);
             }
         }
-        Set<String> used = namesIn(lines);
-        code.keySet().stream().filter(line -> definesAny(line, used)).forEach(lines::add);
+
+        Set<String> usedNames = namesIn(lines);
+        knownCode.keySet().stream().filter(line -> definesAny(line, usedNames)).forEach(lines::add);
         return lines;
     }
 
-    /** The statement of a line. If only stacks were recorded, any line of its function may have run. */
-    private List<LineOutline.Span> spansOf(Frame line, boolean isNamedByAStep) {
+    /**
+     * Returns the ranges of the statement that a line belongs to. If only sends were recorded, any line of its function
+     * may have run, so returns the whole function, except for a line of {@code main} that no step names.
+     */
+    private List<LineOutline.Span> spansAround(Frame line, boolean isNamedByAStep) {
         Optional<LineOutline> outline = outlineOf(line);
         if (outline.isEmpty()) {
             return List.of();
@@ -162,43 +200,70 @@ final class CodeListing {
         return needsFunction ? List.of(outline.get().function()) : outline.get().statement();
     }
 
+    private boolean isOutsideGoMain(Frame line) {
+        return outlineOf(line).filter(outline -> !outline.inMain()).isPresent();
+    }
+
     private boolean definesAny(Frame line, Set<String> names) {
         return outlineOf(line).filter(outline -> !Collections.disjoint(names, outline.defines())).isPresent();
     }
 
     private Optional<LineOutline> outlineOf(Frame line) {
-        return Optional.ofNullable(code.get(line)).flatMap(Code::outline);
+        return Optional.ofNullable(knownCode.get(line)).flatMap(Code::outline);
+    }
+
+    private List<Step> setupSteps() {
+        return trace.steps().stream().filter(step -> step.kind() == Kind.SETUP).toList();
+    }
+
+    private boolean printsStepOf(Kind kind) {
+        return printedSteps.stream().anyMatch(step -> step.kind() == kind);
+    }
+
+    private static Stream<Frame> linesOf(List<Step> steps) {
+        return steps.stream().flatMap(Step::allLines);
     }
 
     private Set<String> namesIn(List<Frame> lines) {
-        return lines.stream().filter(code::containsKey).flatMap(line -> find(NAME, line)).collect(Collectors.toSet());
+        return lines.stream()
+                .filter(knownCode::containsKey)
+                .flatMap(line -> matchesIn(line, NAME))
+                .collect(Collectors.toSet());
     }
 
-    private Stream<String> find(Pattern pattern, Frame line) {
-        return pattern.matcher(code.get(line).text()).results().map(MatchResult::group);
+    private Stream<String> matchesIn(Frame line, Pattern pattern) {
+        return pattern.matcher(knownCode.get(line).text()).results().map(MatchResult::group);
     }
 
-    /** A line that only hidden steps have executed names those, or it would look as if it had not run. */
+    /**
+     * Returns the label of each line: the numbers of the printed steps that have executed it. A line that only hidden
+     * steps have executed names those, or it would look as if it had not run.
+     */
     private Map<Frame, String> labels() {
-        Map<Frame, String> labels = labelsOf(trace.steps());
-        labels.putAll(labelsOf(shown));
-        Set.copyOf(marked).forEach(line -> labels.merge(line, ">", (steps, mark) -> mark + " " + steps));
+        Map<Frame, String> labels = labelsFrom(trace.steps());
+        labels.putAll(labelsFrom(printedSteps));
+        for (Frame line : Set.copyOf(markedLines)) {
+            labels.put(line, labels.containsKey(line) ? "> " + labels.get(line) : ">");
+        }
         return labels;
     }
 
-    private Map<Frame, String> labelsOf(List<Step> steps) {
-        Map<Frame, SortedSet<Integer>> numbers = new HashMap<>();
+    private Map<Frame, String> labelsFrom(List<Step> steps) {
+        Map<Frame, SortedSet<Integer>> stepNumbersByLine = new HashMap<>();
         for (Step step : steps) {
             int number = trace.steps().indexOf(step) + 1;
-            step.allLines().forEach(line -> numbers.computeIfAbsent(line, _ -> new TreeSet<>()).add(number));
+            step.allLines().forEach(line -> stepNumbersByLine.computeIfAbsent(line, _ -> new TreeSet<>()).add(number));
         }
+
         Map<Frame, String> labels = new HashMap<>();
-        numbers.forEach((line, own) ->
-                labels.put(
-                        line,
-                        own.size() > MAX_STEPS_IN_MARGIN
-                                ? own.first() + ",…," + own.last()
-                                : own.stream().map(String::valueOf).collect(Collectors.joining(","))));
+        stepNumbersByLine.forEach((line, numbers) -> labels.put(line, labelFor(numbers)));
         return labels;
+    }
+
+    private static String labelFor(SortedSet<Integer> stepNumbers) {
+        if (stepNumbers.size() > MAX_STEPS_IN_LABEL) {
+            return stepNumbers.first() + ",…," + stepNumbers.last();
+        }
+        return stepNumbers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

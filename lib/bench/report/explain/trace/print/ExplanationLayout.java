@@ -6,65 +6,85 @@ import bench.report.explain.Explanation;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
 
-/** What is printed of an explanation: its sentences, some or all of its steps, and maybe their listing. */
+/**
+ * Decides how much of a finding's explanation is printed, and lays it out as text. An explanation has a title, details,
+ * the steps of its trace, and a listing of the source lines that these steps have executed.
+ *
+ * <p>The factory methods differ in which steps they select, and in whether they drop a listing that is too long.
+ */
 public final class ExplanationLayout {
 
     /** About three screens. In a longer text, a reader no longer finds the cause. */
     private static final int MAX_LINES = 100;
 
+    private static final int UNLIMITED = Integer.MAX_VALUE;
+
     private final Explanation explanation;
     private final TraceTable table;
     private final boolean hasListing;
 
-    private ExplanationLayout(Explanation explanation, StepSelection steps, int maxListingLines) {
+    /** @param maxListingLines a longer listing is left out as a whole */
+    private ExplanationLayout(Explanation explanation, StepSelection selection, int maxListingLines) {
         this.explanation = explanation;
-        this.table = new TraceTable(explanation.trace(), explanation.sourceBesideTrace(), steps);
+        this.table = new TraceTable(explanation.trace(), explanation.sourceBesideTrace(), selection);
         this.hasListing =
-                !steps.steps().isEmpty() && table.listing(TraceTable.COUNTED_COLUMNS).size() <= maxListingLines;
+                !selection.steps().isEmpty() && table.listing(TraceTable.COUNTED_COLUMNS).size() <= maxListingLines;
     }
 
+    /** Lays out a failure with its most important steps. If that is too long, with only those around its proof. */
     public static ExplanationLayout ofFailure(Explanation failure) {
         Trace trace = failure.trace();
-        ExplanationLayout usual = new ExplanationLayout(failure, StepSelection.byRank(trace), Integer.MAX_VALUE);
-        return usual.lineCount() <= MAX_LINES
-                ? usual
-                : new ExplanationLayout(failure, StepSelection.ofProof(trace), MAX_LINES);
+        ExplanationLayout usual = new ExplanationLayout(failure, StepSelection.byRank(trace), UNLIMITED);
+        if (usual.lineCount() <= MAX_LINES) {
+            return usual;
+        }
+        return new ExplanationLayout(failure, StepSelection.aroundProof(trace), MAX_LINES);
     }
 
-    /** A pass has no proof by which to select its steps. */
+    /** Lays out a scenario that passes with its most important steps. It has no proof to narrow them down. */
     public static ExplanationLayout ofPass(Explanation pass) {
         return new ExplanationLayout(pass, StepSelection.byRank(pass.trace()), MAX_LINES);
     }
 
+    /** Lays out all steps, and their listing unless that is too long. */
     public static ExplanationLayout withAllSteps(Explanation failure) {
         return new ExplanationLayout(failure, StepSelection.all(failure.trace()), MAX_LINES);
     }
 
-    /** All steps, and their listing however long it is. */
+    /** Lays out all steps, and their listing however long it is. */
     public static ExplanationLayout whole(Explanation explanation) {
-        return new ExplanationLayout(explanation, StepSelection.all(explanation.trace()), Integer.MAX_VALUE);
+        return new ExplanationLayout(explanation, StepSelection.all(explanation.trace()), UNLIMITED);
     }
 
     public Explanation explanation() {
         return explanation;
     }
 
-    /** Whether it leaves out a step of the stored trace, or the listing. */
+    /** Whether this layout leaves out a step of the stored trace, or the listing. */
     public boolean isAbridged() {
-        return !explanation.trace().steps().isEmpty() && !(table.hasAllSteps() && hasListing);
+        boolean isComplete = table.hasAllSteps() && hasListing;
+        return hasTrace() && !isComplete;
     }
 
-    /** The title, the details, an empty line, and the table. */
+    private boolean hasTrace() {
+        return !explanation.trace().steps().isEmpty();
+    }
+
     private int lineCount() {
-        return 1 + details().size() + 1 + table(TraceTable.COUNTED_COLUMNS).size();
+        int titleAndEmptyLine = 2;
+        return titleAndEmptyLine + details().size() + table(TraceTable.COUNTED_COLUMNS).size();
     }
 
-    /** The lines below the title. Beside a trace, the rule that a violation breaks is left to the report. */
+    /** Returns the lines below the title: the sentences, the source lines they point to, and the node's log. */
     public List<String> details() {
         List<String> lines = new ArrayList<>(explanation.lines());
-        if (explanation.trace().steps().isEmpty() || explanation.finding().operations().isEmpty()) {
+
+        // The hint states the rule that was broken. If a trace shows the operations, only the HTML report has the hint.
+        boolean tracesOperations = hasTrace() && !explanation.finding().operations().isEmpty();
+        if (!tracesOperations) {
             lines.addAll(explanation.hint());
         }
+
         for (SourceExcerpt excerpt : explanation.sourceBesideTrace()) {
             if (!excerpt.text().equals(explanation.title())) {
                 lines.add(excerpt.text());
@@ -75,12 +95,12 @@ public final class ExplanationLayout {
         return indented(lines);
     }
 
-    /** Only the code among the {@link #details}. */
+    /** Returns only the source code among the {@link #details}. */
     public List<String> excerpts() {
-        return indented(explanation.sourceBesideTrace().stream().flatMap(line -> codeOf(line).stream()).toList());
+        return indented(explanation.sourceBesideTrace().stream().flatMap(excerpt -> codeOf(excerpt).stream()).toList());
     }
 
-    /** A line that the finding points to is marked in the listing, or else has an excerpt of its own. */
+    /** Returns the code around a line that the finding points to. A listing marks the line instead. */
     private List<String> codeOf(SourceExcerpt excerpt) {
         return hasListing ? List.of() : excerpt.listing().stream().map("  "::concat).toList();
     }
@@ -89,7 +109,7 @@ public final class ExplanationLayout {
         return lines.stream().flatMap(String::lines).map(line -> "  " + Printable.text(line)).toList();
     }
 
-    /** The steps, and after an empty row their listing. There are no rows without a trace. */
+    /** Returns the rows of the steps, an empty row, and the rows of the listing. Without a trace, there are no rows. */
     public List<String> table(int columns) {
         return table.rows(columns, hasListing);
     }

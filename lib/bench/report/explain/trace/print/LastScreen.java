@@ -3,103 +3,136 @@ package bench.report.explain.trace.print;
 import module java.base;
 
 /**
- * Orders the rows of a failure so that the reader sees its cause: the headline, and the failing step with the steps
- * just before it. A short failure keeps its order. In a long one, the listing goes to the top, and a headline that has
- * scrolled away is repeated below the steps. No row is left out.
+ * Orders the rows of a failure so that its cause is on the screen when the output ends. The cause is the headline, and
+ * the failing step with the steps just before it.
+ *
+ * <p>A short failure keeps its natural order: head, steps, listing of the code, foot. In a long one, the listing moves
+ * to the top, and a headline that has scrolled away is repeated below the steps. No row is ever left out.
  *
  * @param headline the rows that say what is wrong
  * @param head     the rows above the trace, which usually begin with the headline
- * @param table    the rows of {@link ExplanationLayout#table}: the steps, and after an empty row their listing
+ * @param table    the rows of {@link ExplanationLayout#table}: the steps, an empty row, and the listing
  * @param foot     the rows below the trace
  */
 public record LastScreen(List<String> headline, List<String> head, List<String> table, List<String> foot) {
 
-    /** A screen has 40 rows. Eight of them are left for the commands that follow, which may wrap. */
+    /** The rows for a failure. A screen has 40, and eight are left for the commands that follow, which may wrap. */
     public static final int ROWS = 32;
 
-    /** Usually the request that fails, and what came before it. */
+    /** The steps that are shown with the failing one. Usually they are its request, and what came before that. */
     private static final int STEPS_BEFORE_FAILURE = 2;
 
-    /** The first row of a step has its number and its time, and a mark if it fails. */
+    /** Matches the first row of a step, with its number and time, as in {@code ✗ 12  1.250  n0 → A  read_ok}. */
     private static final Pattern STEP = Pattern.compile("[✗ ] +\\d+ +\\d+\\.\\d+  .*");
 
-    /** Whether the failure fills the screen, so that whatever stands above it scrolls away. */
+    /** Whether the failure fills the screen, so that whatever was printed before it scrolls away. */
     public boolean isLong() {
         return rowsFromTop().size() > ROWS;
     }
 
-    /** The order for somebody who reads from the top, as in a pager. */
+    /** Returns the rows for somebody who reads from the top, as in a pager. */
     public List<String> rowsFromTop() {
         return Stream.of(head, table, foot).flatMap(List::stream).toList();
     }
 
-    /** The order for somebody who sees the end first. */
+    /** Returns the rows for somebody who sees the end first, as in a console. */
     public List<String> rows() {
         if (!isLong()) {
             return rowsFromTop();
         }
+
         List<String> rows = new ArrayList<>();
-        if (!listing().isEmpty()) {
-            rows.addAll(listing().subList(1, listing().size()));
+        List<String> listing = emptyRowAndListing();
+        if (!listing.isEmpty()) { // the empty row moves to the other side of the listing
+            rows.addAll(listing.subList(1, listing.size()));
             rows.add("");
         }
-        Stream.of(head, steps(), foot).forEach(rows::addAll);
-        if (head.size() + steps().size() + foot.size() > ROWS || !head.containsAll(headline)) {
-            repeatHeadline(rows);
-            rows.addAll(hiddenFailure(ROWS - foot.size() - 1 - headline.size()));
-        }
-        return rows;
-    }
+        rows.addAll(head);
+        rows.addAll(stepRows());
+        rows.addAll(foot);
 
-    /** The last failing step and those just before it, if later steps push them out of this many rows. */
-    private List<String> hiddenFailure(int room) {
-        List<String> steps = steps();
-        List<Integer> starts =
-                IntStream.range(0, steps.size()).filter(row -> STEP.matcher(steps.get(row)).matches()).boxed().toList();
-        int failing = starts.indexOf(failingRow(steps));
-        if (failing < 0 || failing == starts.size() - 1) {
-            return List.of();
-        }
-        int first = starts.get(Math.max(0, failing - STEPS_BEFORE_FAILURE));
-        return steps.size() - first <= room
-                ? List.of()
-                : Stream.concat(Stream.of(""), steps.subList(first, starts.get(failing + 1)).stream()).toList();
-    }
-
-    /** The order for a window of this height that scrolls, and opens at its {@link #openingRow}. */
-    public List<String> rowsInWindow(int height) {
-        List<String> rows = new ArrayList<>(head);
-        rows.addAll(steps());
-        if (failingRow(rows) >= height) {
+        boolean isHeadOnScreen = head.size() + stepRows().size() + foot.size() <= ROWS;
+        if (!isHeadOnScreen || !head.containsAll(headline)) {
             repeatHeadline(rows);
+            int rowsBelowSteps = foot.size() + 1 + headline.size(); // with the empty row above the headline
+            rows.addAll(failureIfScrolledAway(ROWS - rowsBelowSteps));
         }
-        Stream.of(listing(), foot).forEach(rows::addAll);
         return rows;
     }
 
     /**
-     * The row of a page that a window shows first. That is its top, if the failing step is then in sight. Otherwise the
-     * window ends with the repeated headline, as far as the failing step stays in it.
+     * Returns an empty row and a copy of the last failing step with the steps just before it, if later steps push these
+     * off the screen. Otherwise returns no rows.
+     *
+     * @param visibleRows how many of the last rows of the steps are on the screen
+     */
+    private List<String> failureIfScrolledAway(int visibleRows) {
+        List<String> rows = stepRows();
+        List<Integer> firstRowsOfSteps =
+                IntStream.range(0, rows.size()).filter(row -> beginsStep(rows.get(row))).boxed().toList();
+        int failingStep = firstRowsOfSteps.indexOf(lastFailingRow(rows));
+        boolean hasStepsAfterFailure = failingStep >= 0 && failingStep < firstRowsOfSteps.size() - 1;
+        if (!hasStepsAfterFailure) {
+            return List.of();
+        }
+
+        int from = firstRowsOfSteps.get(Math.max(0, failingStep - STEPS_BEFORE_FAILURE));
+        int to = firstRowsOfSteps.get(failingStep + 1);
+        if (rows.size() - from <= visibleRows) {
+            return List.of();
+        }
+        return Stream.concat(Stream.of(""), rows.subList(from, to).stream()).toList();
+    }
+
+    /** Returns the rows for a window of this height that can be scrolled, and that opens at its {@link #openingRow}. */
+    public List<String> rowsInWindow(int height) {
+        List<String> rows = new ArrayList<>(head);
+        rows.addAll(stepRows());
+        if (lastFailingRow(rows) >= height) {
+            repeatHeadline(rows);
+        }
+        rows.addAll(emptyRowAndListing());
+        rows.addAll(foot);
+        return rows;
+    }
+
+    /**
+     * Returns the index of the row that a window of this height shows at its top when it opens a page. That is 0 if the
+     * failing step is then in sight. Otherwise the window ends with the repeated headline, unless that would push the
+     * failing step out at the top.
      */
     public static int openingRow(List<String> page, int height) {
-        int failing = failingRow(page);
-        if (failing < height) {
+        int failingRow = lastFailingRow(page);
+        if (failingRow < height) {
             return 0;
         }
-        int headline = emptyRowAfter(failing, page) + 1;
-        return Math.min(failing, emptyRowAfter(headline, page) - height);
+        int headlineStart = nextEmptyRow(page, failingRow) + 1;
+        int headlineEnd = nextEmptyRow(page, headlineStart);
+        return Math.min(failingRow, headlineEnd - height);
     }
 
-    /** The first row of the last failing step; -1 without one. */
-    private static int failingRow(List<String> rows) {
-        return rows.stream().map(row -> row.startsWith("✗") && STEP.matcher(row).matches()).toList().lastIndexOf(true);
+    /** Returns the index of the first row of the last failing step, or -1 if no step fails. */
+    private static int lastFailingRow(List<String> rows) {
+        for (int i = rows.size() - 1; i >= 0; i--) {
+            if (rows.get(i).startsWith("✗") && beginsStep(rows.get(i))) {
+                return i;
+            }
+        }
+        return -1;
     }
 
-    private static int emptyRowAfter(int start, List<String> rows) {
-        return IntStream.range(start, rows.size())
-                .filter(row -> rows.get(row).isBlank())
-                .findFirst()
-                .orElse(rows.size());
+    private static boolean beginsStep(String row) {
+        return STEP.matcher(row).matches();
+    }
+
+    /** Returns the index of the first empty row from {@code start} on, or the number of rows if there is none. */
+    private static int nextEmptyRow(List<String> rows, int start) {
+        for (int i = start; i < rows.size(); i++) {
+            if (rows.get(i).isBlank()) {
+                return i;
+            }
+        }
+        return rows.size();
     }
 
     private void repeatHeadline(List<String> rows) {
@@ -107,12 +140,12 @@ public record LastScreen(List<String> headline, List<String> head, List<String> 
         rows.addAll(headline);
     }
 
-    private List<String> steps() {
-        return table.subList(0, emptyRowAfter(0, table));
+    private List<String> stepRows() {
+        return table.subList(0, nextEmptyRow(table, 0));
     }
 
-    /** With the empty row above it. */
-    private List<String> listing() {
-        return table.subList(steps().size(), table.size());
+    /** Returns the rest of the table after the steps. That is no rows at all if there is no listing. */
+    private List<String> emptyRowAndListing() {
+        return table.subList(stepRows().size(), table.size());
     }
 }

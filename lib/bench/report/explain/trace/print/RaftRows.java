@@ -5,57 +5,77 @@ import bench.base.text.Printable;
 import bench.check.raft.RaftTable;
 import bench.report.explain.trace.Trace;
 
-/** Lays the last {@link RaftTable} of a trace out for a console. */
+/**
+ * Lays out the state of Raft's nodes at the end of a trace, as a table for a console. The numbered columns are the
+ * indexes of the log, or ranges of them in a long log, and their cells have the terms of the entries:
+ *
+ * <pre>
+ *   node  role      term  vote  commit  log  1  2
+ *   n0    leader    2     n0    1            1  2
+ *   n1    follower  2     n0    1            1
+ * </pre>
+ */
 final class RaftRows {
 
-    /** Those of node, role, term, vote and commit. */
-    private static final int STATE_COLUMNS = 5;
+    private static final String CAPTION =
+            "  What the messages imply at the end, with the term at each index of the log:";
 
     private RaftRows() {}
 
-    /** The table after the last step; no rows if the trace has none. The oldest entries yield if it is too wide. */
+    /** Returns the rows, or none if the trace has no Raft tables. If they are too wide, the oldest entries are cut. */
     static List<String> of(Trace trace, int width) {
         if (trace.raft().isEmpty()) {
             return List.of();
         }
         RaftTable table = trace.raft().getLast();
-        List<List<String>> columns =
-                new ArrayList<>(
-                        List.of(
-                                column(table, "node", RaftTable.Row::node),
-                                column(table, "role", RaftTable.Row::role),
-                                column(table, "term", RaftTable.Row::term),
-                                column(table, "vote", row -> row.vote().isEmpty() ? "-" : row.vote()),
-                                column(table, "commit", RaftTable.Row::commit),
-                                column(table, "log", row -> row.terms().isEmpty() ? "-" : "")));
-        IntStream.range(0, table.indexes().size())
-                .forEach(i ->
-                        columns.add(
-                                column(
-                                        table,
-                                        table.indexes().get(i),
-                                        row -> i < row.terms().size() ? row.terms().get(i) : "")));
-        while (columns.size() > STATE_COLUMNS + 2 && line(columns, 0).length() > width) {
-            columns.remove(STATE_COLUMNS + 1);
+
+        List<List<String>> columns = stateColumns(table);
+        int oldestEntryColumn = columns.size();
+        for (int i = 0; i < table.indexes().size(); i++) {
+            columns.add(entryColumn(table, i));
         }
-        String caption = "  What the messages imply at the end, with the term at each index of the log:";
-        return Stream.concat(
-                        Stream.of(caption),
-                        IntStream.rangeClosed(0, table.rows().size())
-                                .mapToObj(row -> line(columns, row).stripTrailing()))
-                .toList();
+        // The newest entry always stays.
+        while (columns.size() > oldestEntryColumn + 1 && joinCells(columns, 0).length() > width) {
+            columns.remove(oldestEntryColumn);
+        }
+
+        List<String> rows = new ArrayList<>(List.of(CAPTION));
+        int rowsWithHeading = table.rows().size() + 1;
+        for (int row = 0; row < rowsWithHeading; row++) {
+            rows.add(joinCells(columns, row).stripTrailing());
+        }
+        return rows;
     }
 
-    private static List<String> column(RaftTable table, String heading, Function<RaftTable.Row, Object> cell) {
+    /** Returns a mutable list of the columns that precede the entries of the log. */
+    private static List<List<String>> stateColumns(RaftTable table) {
+        List<List<String>> columns = new ArrayList<>();
+        columns.add(column(table, "node", RaftTable.Row::node));
+        columns.add(column(table, "role", RaftTable.Row::role));
+        columns.add(column(table, "term", RaftTable.Row::term));
+        columns.add(column(table, "vote", row -> row.vote().isEmpty() ? "-" : row.vote()));
+        columns.add(column(table, "commit", RaftTable.Row::commit));
+        columns.add(column(table, "log", row -> row.terms().isEmpty() ? "-" : ""));
+        return columns;
+    }
+
+    private static List<String> entryColumn(RaftTable table, int entry) {
+        String heading = table.indexes().get(entry);
+        return column(table, heading, row -> entry < row.terms().size() ? row.terms().get(entry) : "");
+    }
+
+    /** Returns the heading and a cell for each node, all padded to the same width. */
+    private static List<String> column(RaftTable table, String heading, Function<RaftTable.Row, Object> valueOf) {
         List<String> cells =
-                Stream.concat(Stream.of(heading), table.rows().stream().map(cell))
-                        .map(each -> Printable.text(each.toString()))
+                Stream.concat(Stream.of(heading), table.rows().stream().map(valueOf))
+                        .map(value -> Printable.text(value.toString()))
                         .toList();
         int width = cells.stream().mapToInt(String::length).max().orElseThrow();
-        return cells.stream().map(each -> each + " ".repeat(width - each.length())).toList();
+        return cells.stream().map(cell -> cell + " ".repeat(width - cell.length())).toList();
     }
 
-    private static String line(List<List<String>> columns, int row) {
+    /** Returns one row of the table. Row 0 has the headings. */
+    private static String joinCells(List<List<String>> columns, int row) {
         return columns.stream().map(column -> "  " + column.get(row)).collect(Collectors.joining());
     }
 }

@@ -9,130 +9,184 @@ import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Trace.Step;
 
-/** Lays the steps of a trace out in columns: number, time in seconds, who, what, and the source line. */
+/**
+ * Lays out the steps of a trace in aligned columns. Each step has a prefix with its number, its time in seconds and who
+ * takes part. Then come its text and, at the right edge, its source line:
+ *
+ * <pre>
+ *   4  1.100  n0 → n1  gossip values=[7] ⇒ ok          node.java:21
+ *                        · n1.seen: +7                 node.java:30
+ * ✗ 5  2.000  B → n2   read ⇒ ok messages=[]           node.java:38
+ * </pre>
+ */
 final class StepRows {
+    /** The text gets at least this many columns, even if the row then becomes wider than the window. */
     private static final int MIN_TEXT_COLUMNS = 20;
-    private static final String CHANGE = "  · ";
+
+    /** The blanks between the text and the source line. */
+    private static final int COLUMNS_BEFORE_LOCATION = 2;
+
+    /** Introduces a change of a node's state. */
+    private static final String BULLET = "  · ";
 
     private final Trace trace;
     private final int columns;
-    private final boolean namesFiles;
-    private final String head;
-    private final int indent;
 
-    /** The names that several files have. Those files are named by their paths. */
-    private final Set<String> ambiguousNames;
+    /** Whether a source line is shown as {@code node.java:21}, and not just as {@code :21}. */
+    private final boolean showsFileNames;
 
-    private final int placeColumns;
+    /** The names that several files have. Those files are shown with their paths. */
+    private final Set<String> ambiguousFileNames;
 
-    /** @param namesFiles false to give only the number of each line */
-    StepRows(Trace trace, int columns, boolean namesFiles) {
+    /** The format of a prefix. Its arguments are the mark of a failure, the number, the time and the actors. */
+    private final String prefixFormat;
+
+    private final int prefixColumns;
+
+    /** The width of the column with the source lines. */
+    private final int locationColumns;
+
+    private StepRows(Trace trace, int columns, boolean showsFileNames) {
         this.trace = trace;
         this.columns = columns;
-        this.namesFiles = namesFiles;
-        this.head =
-                "%s %"
-                        + Integer.toString(trace.steps().size()).length()
-                        + "s  %"
-                        + widest(trace.steps().stream().map(step -> Times.exact(step.place().nanos())))
-                        + "s  %-"
-                        + widest(trace.steps().stream().map(step -> step.wording().actors()))
-                        + "s  ";
-        this.indent = head.formatted(" ", "", "", "").length();
-        Set<String> names = new HashSet<>();
-        this.ambiguousNames =
-                trace.steps().stream()
-                        .flatMap(Step::namedLines)
-                        .map(Frame::file)
-                        .distinct()
-                        .map(StepRows::nameOf)
-                        .filter(name -> !names.add(name))
-                        .collect(Collectors.toSet());
-        this.placeColumns = widest(trace.steps().stream().flatMap(Step::namedLines).map(this::place));
+        this.showsFileNames = showsFileNames;
+        this.ambiguousFileNames = findAmbiguousFileNames();
+
+        int timeColumns = widest(trace.steps().stream().map(StepRows::timeOf));
+        int actorColumns = widest(trace.steps().stream().map(step -> step.wording().actors()));
+        this.prefixFormat = "%s %" + numberColumns() + "s  %" + timeColumns + "s  %-" + actorColumns + "s  ";
+        this.prefixColumns = prefixFormat.formatted(" ", "", "", "").length();
+        this.locationColumns = widest(namedLines().map(this::locationOf));
     }
 
-    private static int widest(Stream<String> column) {
-        return column.mapToInt(String::length).reduce(1, Math::max);
+    static StepRows withFileNames(Trace trace, int columns) {
+        return new StepRows(trace, columns, true);
     }
 
-    /** A change has a row of its own, with its line. A step's only change shares its row, if there is room. */
-    List<String> of(Step step) {
-        Optional<Frame> source = step.execution().source().map(SourceExcerpt::frame);
+    static StepRows withLineNumbersOnly(Trace trace, int columns) {
+        return new StepRows(trace, columns, false);
+    }
+
+    private Set<String> findAmbiguousFileNames() {
+        Set<String> paths = namedLines().map(Frame::file).collect(Collectors.toSet());
+        List<String> names = paths.stream().map(StepRows::fileNameOf).toList();
+        return names.stream().filter(name -> Collections.frequency(names, name) > 1).collect(Collectors.toSet());
+    }
+
+    private Stream<Frame> namedLines() {
+        return trace.steps().stream().flatMap(Step::namedLines);
+    }
+
+    private int numberColumns() {
+        return Integer.toString(trace.steps().size()).length();
+    }
+
+    /** Returns the length of the longest cell, but at least 1, because a format string cannot have a width of 0. */
+    private static int widest(Stream<String> cells) {
+        return cells.mapToInt(String::length).reduce(1, Math::max);
+    }
+
+    /**
+     * Returns the rows of a step. Each change of a node's state gets a row of its own, with the line that made it. But
+     * a single change that was made in the step's main line shares the step's row, if there is room.
+     */
+    List<String> rowsOf(Step step) {
+        String prefix = prefixOf(step);
+        String text = textOf(step.wording());
+        Optional<Frame> mainLine = step.execution().source().map(SourceExcerpt::frame);
         List<String> changes = step.execution().changes();
-        List<Optional<Frame>> changedAt =
+        List<Optional<Frame>> changeLines =
                 changes.stream().map(change -> Optional.ofNullable(step.execution().changedAt().get(change))).toList();
-        String start =
-                head.formatted(
-                        step.role() == Trace.Role.FAILURE ? "✗" : " ",
-                        trace.steps().indexOf(step) + 1,
-                        Times.exact(step.place().nanos()),
-                        step.wording().actors());
-        String text =
-                step.wording().text()
-                        + (step.wording().reply().isEmpty() ? "" : " ⇒ " + step.wording().reply())
-                        + (step.wording().outcome().isEmpty() ? "" : " (" + step.wording().outcome() + ")");
-        if (step.execution().changes().size() == 1
-                && changedAt.equals(List.of(source))
-                && Printable.width(text + CHANGE + changes.getFirst()) <= room(source)) {
-            return cell(start, text + CHANGE + changes.getFirst(), source);
+
+        if (changes.size() == 1 && changeLines.getFirst().equals(mainLine)) {
+            String textWithChange = text + BULLET + changes.getFirst();
+            if (Printable.width(textWithChange) <= textColumnsBeside(mainLine)) {
+                return layOut(prefix, textWithChange, mainLine);
+            }
         }
-        Optional<Frame> own = source.filter(_ -> !changedAt.contains(source));
-        List<String> rows = new ArrayList<>(cell(start, text, own));
+
+        // The main line is not shown twice.
+        Optional<Frame> lineBesideText = changeLines.contains(mainLine) ? Optional.empty() : mainLine;
+        List<String> rows = layOut(prefix, text, lineBesideText);
         for (int i = 0; i < changes.size(); i++) {
-            rows.addAll(cell(" ".repeat(indent), CHANGE + changes.get(i), changedAt.get(i)));
+            rows.addAll(layOut(blankPrefix(), BULLET + changes.get(i), changeLines.get(i)));
         }
         return rows;
     }
 
-    /** The row that stands for steps which are left out. Its mark is below the numbers. */
-    String ofGap(int steps) {
-        int numberColumns = Integer.toString(trace.steps().size()).length();
-        return " ".repeat(1 + numberColumns) + "⋮  " + Nouns.count(steps, "step") + " left out";
+    /** Returns the row that stands for steps which are left out. Its mark is below the numbers of the steps. */
+    String gapRow(int stepCount) {
+        return " ".repeat(1 + numberColumns()) + "⋮  " + Nouns.count(stepCount, "step") + " left out";
     }
 
-    /** The columns for the first row of a text. */
-    private int room(Optional<Frame> line) {
-        return Math.max(MIN_TEXT_COLUMNS, columns - indent - (line.isEmpty() || isNarrow() ? 0 : placeColumns + 2));
+    private String prefixOf(Step step) {
+        String mark = step.role() == Trace.Role.FAILURE ? "✗" : " ";
+        int number = trace.steps().indexOf(step) + 1;
+        return prefixFormat.formatted(mark, number, timeOf(step), step.wording().actors());
     }
 
-    /** Then a source line gets a row of its own. */
-    private boolean isNarrow() {
-        return columns - indent - placeColumns - 2 < MIN_TEXT_COLUMNS;
+    private String blankPrefix() {
+        return " ".repeat(prefixColumns);
     }
 
-    private List<String> cell(String start, String text, Optional<Frame> line) {
-        List<String> rows = wrap(text, room(line));
-        rows.replaceAll(" ".repeat(indent)::concat);
-        rows.set(0, start + rows.getFirst().substring(indent));
-        line.map(this::place)
-                .ifPresent(place -> {
-                    String margin = " ".repeat(Math.max(0, columns - placeColumns));
-                    if (isNarrow()) {
-                        rows.add(margin + place);
-                    } else {
-                        rows.set(
-                                0,
-                                rows.getFirst()
-                                        + " ".repeat(margin.length() - Printable.width(rows.getFirst()))
-                                        + place);
-                    }
-                });
+    private static String timeOf(Step step) {
+        return Times.exact(step.place().nanos());
+    }
+
+    private static String textOf(Trace.Wording wording) {
+        String reply = wording.reply().isEmpty() ? "" : " ⇒ " + wording.reply();
+        String outcome = wording.outcome().isEmpty() ? "" : " (" + wording.outcome() + ")";
+        return wording.text() + reply + outcome;
+    }
+
+    /** Returns a mutable list of the rows of a wrapped text. The first row has the prefix and the source line. */
+    private List<String> layOut(String prefix, String text, Optional<Frame> line) {
+        List<String> rows = new ArrayList<>();
+        for (String part : RowBreaker.rows(text, textColumnsBeside(line), textColumnsBeside(Optional.empty()))) {
+            rows.add((rows.isEmpty() ? prefix : blankPrefix()) + part);
+        }
+        if (line.isEmpty()) {
+            return rows;
+        }
+
+        String location = locationOf(line.get());
+        int locationStart = Math.max(0, columns - locationColumns);
+        if (isTooNarrowForLocations()) {
+            rows.add(" ".repeat(locationStart) + location);
+        } else {
+            String padding = " ".repeat(locationStart - Printable.width(rows.getFirst()));
+            rows.set(0, rows.getFirst() + padding + location);
+        }
         return rows;
     }
 
-    private List<String> wrap(String text, int firstColumns) {
-        return RowBreaker.rows(text, firstColumns, room(Optional.empty()));
+    /** Returns the columns that are left for the text in a row that has this source line, or none. */
+    private int textColumnsBeside(Optional<Frame> line) {
+        if (line.isPresent() && !isTooNarrowForLocations()) {
+            return textColumnsBesideLocation();
+        }
+        return Math.max(MIN_TEXT_COLUMNS, columns - prefixColumns);
     }
 
-    private String place(Frame line) {
-        if (!namesFiles) {
+    private int textColumnsBesideLocation() {
+        return columns - prefixColumns - COLUMNS_BEFORE_LOCATION - locationColumns;
+    }
+
+    /** Whether the window is so narrow that a source line needs a row of its own. */
+    private boolean isTooNarrowForLocations() {
+        return textColumnsBesideLocation() < MIN_TEXT_COLUMNS;
+    }
+
+    private String locationOf(Frame line) {
+        if (!showsFileNames) {
             return ":" + line.line();
         }
-        String name = nameOf(line.file());
-        return Printable.text(ambiguousNames.contains(name) ? line.file() : name) + ":" + line.line();
+        String name = fileNameOf(line.file());
+        return Printable.text(ambiguousFileNames.contains(name) ? line.file() : name) + ":" + line.line();
     }
 
-    private static String nameOf(String path) {
+    /** Returns the last part of a path, whichever system's separators the path has. */
+    private static String fileNameOf(String path) {
         return path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
     }
 }

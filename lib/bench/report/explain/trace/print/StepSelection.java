@@ -8,78 +8,85 @@ import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.Trace.Step;
 
 /**
- * The steps of a trace that are printed. They keep their numbers.
+ * The steps of a stored trace that are printed. They keep their numbers, so the numbering can have gaps.
  *
- * @param marksGaps whether each gap gets a row that counts its steps
+ * @param marksGaps whether each gap gets a row such as {@code 12 steps left out}
  */
 record StepSelection(Set<Step> steps, boolean marksGaps) {
 
-    /** Of a large run, most steps are far from the failure. */
+    /** The usual number of steps for a large run, most of whose steps are far from the failure. */
     private static final int MIN_SELECTED_STEPS = 15;
 
-    /** Beside the essential steps, there is room for a few that led to them, such as a competing write. */
+    /** Beside the essential steps, there is room for this many that led to them, such as a competing write. */
     private static final int MIN_CAUSES = 3;
 
-    /** The way of a write to a majority and out of it again, with a change of the leader in between. */
+    /** Enough steps to follow a missed write to a majority and out of it again, with a change of leader in between. */
     private static final int MIN_TRAIL_STEPS = 30;
 
     /** If the step that causes a failure is not in its proof, it is mostly among this many before the failure. */
     private static final int LAST_STEPS = 10;
 
-    /** Among the last steps, these are printed, but do not count. */
+    /** Steps of these kinds are printed among the {@link #LAST_STEPS}, but do not count towards their number. */
     private static final Set<Kind> UNCOUNTED = EnumSet.of(Kind.LOG, Kind.SETUP, Kind.SERIES, Kind.PERIODIC);
 
+    private static StepSelection withMarkedGaps(Set<Step> steps) {
+        return new StepSelection(steps, true);
+    }
+
+    private static StepSelection withoutMarkedGaps(Set<Step> steps) {
+        return new StepSelection(steps, false);
+    }
+
     static StepSelection all(Trace trace) {
-        return new StepSelection(Set.copyOf(trace.steps()), false);
+        return withoutMarkedGaps(Set.copyOf(trace.steps()));
     }
 
-    /** Every step of a small run, and the most important ones of a large run. */
+    /** Selects every step of a small run, and the failing and the most important steps of a large run. */
     static StepSelection byRank(Trace trace) {
-        return new StepSelection(
-                trace.byRank().stream()
-                        .sorted(Comparator.comparing(step -> step.role() != Role.FAILURE))
-                        .limit(room(trace))
-                        .collect(Collectors.toSet()),
-                false);
+        Comparator<Step> failuresFirst = Comparator.comparing(step -> step.role() != Role.FAILURE);
+        Stream<Step> mostImportantFirst = trace.byRank().stream().sorted(failuresFirst);
+        return withoutMarkedGaps(mostImportantFirst.limit(maxSteps(trace)).collect(Collectors.toSet()));
     }
 
-    private static int room(Trace trace) {
-        long essential = trace.steps().stream().filter(step -> step.rank() <= Rank.ESSENTIAL).count();
-        int ofTrail = Math.clamp(essential, MIN_TRAIL_STEPS, Trace.MAX_WHOLE_STEPS);
+    private static int maxSteps(Trace trace) {
+        long essentialSteps = trace.steps().stream().filter(step -> step.rank() <= Rank.ESSENTIAL).count();
+        int forMissedWrite = Math.clamp(essentialSteps, MIN_TRAIL_STEPS, Trace.MAX_WHOLE_STEPS);
+        int forLargeRun = Math.clamp(essentialSteps + MIN_CAUSES, MIN_SELECTED_STEPS, Trace.MAX_WHOLE_STEPS);
         return switch (trace.extent()) {
             case WHOLE -> Trace.MAX_WHOLE_STEPS;
-            case LONG -> trace.namesStoringSteps() ? ofTrail : Trace.MAX_WHOLE_STEPS;
-            case SELECTION ->
-                    trace.trail().isPresent()
-                            ? ofTrail
-                            : Math.clamp(essential + MIN_CAUSES, MIN_SELECTED_STEPS, Trace.MAX_WHOLE_STEPS);
+            case LONG -> trace.namesStoringSteps() ? forMissedWrite : Trace.MAX_WHOLE_STEPS;
+            case SELECTION -> trace.trail().isPresent() ? forMissedWrite : forLargeRun;
         };
     }
 
     /**
-     * For a long failure: the steps of its proof, every fault and restart, and the last ten up to the failure. The
-     * proof includes the failing step, and those that its sentences name. Of a very long proof, only the last steps
-     * rank high enough.
+     * Selects the steps for a failure that is too long to print: those of its proof, every fault and restart, and the
+     * last steps up to the failure.
+     *
+     * <p>The proof includes the failing step, and the steps that the sentences about a missed write name. Of a very
+     * long proof, only the last steps rank high enough to be selected.
      */
-    static StepSelection ofProof(Trace trace) {
-        Set<Step> steps = new HashSet<>(lastSteps(trace));
+    static StepSelection aroundProof(Trace trace) {
+        Set<Step> steps = new HashSet<>(lastStepsUpToFailure(trace));
         byRank(trace).steps.stream()
                 .filter(step -> step.role().isProof() || step.rank() <= Rank.TRAIL)
                 .forEach(steps::add);
         trace.steps().stream().filter(step -> step.kind() == Kind.FAULT).forEach(steps::add);
-        return new StepSelection(steps, true);
+        return withMarkedGaps(steps);
     }
 
-    private static List<Step> lastSteps(Trace trace) {
+    private static List<Step> lastStepsUpToFailure(Trace trace) {
         List<Step> steps = trace.steps();
         int end = indexOfFailure(trace) + 1;
-        int first = end;
+        int start = end;
         int counted = 0;
-        while (first > 0 && counted < LAST_STEPS) {
-            first--;
-            counted += UNCOUNTED.contains(steps.get(first).kind()) ? 0 : 1;
+        while (start > 0 && counted < LAST_STEPS) {
+            start--;
+            if (!UNCOUNTED.contains(steps.get(start).kind())) {
+                counted++;
+            }
         }
-        return steps.subList(first, end);
+        return steps.subList(start, end);
     }
 
     /**
@@ -90,7 +97,7 @@ record StepSelection(Set<Step> steps, boolean marksGaps) {
         if (trace.crashStep().isPresent()) {
             return trace.crashStep().getAsInt();
         }
-        int failing = trace.steps().stream().map(Step::role).toList().lastIndexOf(Role.FAILURE);
-        return failing < 0 ? trace.steps().size() - 1 : failing;
+        int lastFailing = trace.steps().stream().map(Step::role).toList().lastIndexOf(Role.FAILURE);
+        return lastFailing < 0 ? trace.steps().size() - 1 : lastFailing;
     }
 }

@@ -5,45 +5,56 @@ import bench.base.Context;
 import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.report.explain.Explanation;
+import bench.report.explain.trace.Trace;
 import bench.run.storage.OwnedRun;
 import bench.run.storage.Store;
 
-/** A text file in a run's folder with all steps of a trace and their listing. No program reads it. */
+/**
+ * A text file in a run's folder with the whole explanation of a failure: all steps of its trace, and all their source
+ * code. It is written when the console shows only a part. It is meant for people, and no program reads it.
+ */
 public record TraceFile(Path file) {
 
     /** The width of a trace that is not printed on a terminal. */
     public static final int COLUMNS = 120;
 
+    /** Returns the trace file of the run in this folder. */
     public static TraceFile in(Path folder) {
         return new TraceFile(folder.resolve("trace.txt"));
     }
 
-    /** For the smaller scenario that {@code --shrink} adds to the folder of a run. */
+    /** Returns the trace file of the smaller scenario that {@code --shrink} adds to the folder of a run. */
     public static TraceFile ofShrunkRunIn(Path folder) {
         return new TraceFile(folder.resolve("shrunk-trace.txt"));
     }
 
+    /** Writes the file, and updates the list of the files that the bench has written into the run's folder. */
     public void write(Explanation explanation) throws IOException {
-        ExplanationLayout whole = ExplanationLayout.whole(explanation);
-        List<String> lines = new ArrayList<>(List.of(Printable.lines(explanation.title())));
-        lines.addAll(whole.details());
+        ExplanationLayout layout = ExplanationLayout.whole(explanation);
+        List<String> lines = new ArrayList<>();
+        lines.add(Printable.lines(explanation.title()));
+        lines.addAll(layout.details());
         lines.add("");
-        lines.addAll(whole.table(COLUMNS));
+        lines.addAll(layout.table(COLUMNS));
+
         Files.write(file, lines);
         OwnedRun.writeManifest(file.getParent());
     }
 
-    /** Writes the file, and returns what to tell the reader about it. */
+    /**
+     * Writes the file, and returns a phrase for the user: the path and the contents, as in {@code …/trace.txt (112
+     * steps, with the code)}, or why the file could not be written.
+     */
     public String keep(Explanation explanation, Context context) {
         try {
             write(explanation);
         } catch (IOException e) {
             return "what is left out could not be stored: " + Store.reason(e);
         }
-        return "%s (%s%s)"
-                .formatted(
-                        context.shown(file),
-                        Nouns.count(explanation.trace().steps().size(), "step"),
-                        explanation.trace().listing().isEmpty() ? "" : ", with the code");
+
+        Trace trace = explanation.trace();
+        String steps = Nouns.count(trace.steps().size(), "step");
+        String code = trace.listing().isEmpty() ? "" : ", with the code";
+        return "%s (%s%s)".formatted(context.shown(file), steps, code);
     }
 }

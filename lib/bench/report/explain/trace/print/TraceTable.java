@@ -10,13 +10,17 @@ import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.Trace.Step;
 
 /**
- * Lays selected steps of a trace out: the steps, an empty row, and the lines that they have executed.
+ * Lays out the selected steps of a trace as text, followed by an empty row and a listing of the source lines that they
+ * have executed.
  *
- * @param ofFinding the lines that the finding itself points to, which the listing marks with {@code >}
+ * @param findingExcerpts the source lines that the finding itself points to, which the listing marks with {@code >}
  */
-record TraceTable(Trace trace, List<SourceExcerpt> ofFinding, StepSelection selection) {
+record TraceTable(Trace trace, List<SourceExcerpt> findingExcerpts, StepSelection selection) {
 
-    /** Lines are counted at the width of a pipe, so a failure has the same steps in every terminal. */
+    /**
+     * The width at which rows are counted in order to decide what is printed. It is that of output to a pipe, and does
+     * not depend on the terminal, so that a failure shows the same steps everywhere.
+     */
     static final int COUNTED_COLUMNS = 100;
 
     boolean hasAllSteps() {
@@ -24,58 +28,94 @@ record TraceTable(Trace trace, List<SourceExcerpt> ofFinding, StepSelection sele
     }
 
     List<String> listing(int columns) {
-        return new CodeListing(trace, selection.steps(), ofFinding, columns).rows();
+        return new CodeListing(trace, selection.steps(), findingExcerpts, columns).rows();
     }
 
-    /** The nodes' states stay with a failing step, wherever the listing goes. A pass ends with them. */
+    /**
+     * Returns all rows. With {@code --invariants raft}, they include the nodes' Raft state. In a failure, that follows
+     * the steps directly, so that it stays with them if the listing is moved. A pass ends with it.
+     */
     List<String> rows(int columns, boolean withListing) {
         if (selection.steps().isEmpty()) {
             return List.of();
         }
-        boolean fails = selection.steps().stream().anyMatch(step -> step.role() == Role.FAILURE);
-        List<String> states = RaftRows.of(trace, columns);
+        List<String> raftState = RaftRows.of(trace, columns);
         List<String> rows = stepRows(columns);
-        rows.addAll(fails ? states : List.of());
-        addPart(rows, withListing ? listing(columns) : List.of());
-        addPart(rows, fails ? List.of() : states);
+        List<String> listing = withListing ? listing(columns) : List.of();
+
+        boolean isFailure = selection.steps().stream().anyMatch(step -> step.role() == Role.FAILURE);
+        if (isFailure) {
+            rows.addAll(raftState);
+            addAfterEmptyRow(rows, listing);
+        } else {
+            addAfterEmptyRow(rows, listing);
+            addAfterEmptyRow(rows, raftState);
+        }
         return rows;
     }
 
-    private static void addPart(List<String> rows, List<String> part) {
-        if (!part.isEmpty()) {
+    private static void addAfterEmptyRow(List<String> rows, List<String> section) {
+        if (!section.isEmpty()) {
             rows.add("");
-            rows.addAll(part);
+            rows.addAll(section);
         }
     }
 
     private List<String> stepRows(int columns) {
-        StepRows withFiles = new StepRows(trace, columns, true);
-        StepRows withoutFiles = hasOneFile() ? new StepRows(trace, columns, false) : withFiles;
+        StepRows fullLayout = StepRows.withFileNames(trace, columns);
+        StepRows compactLayout = compactLayout(columns);
+        Set<Step> gapFillers = stepsInPlaceOfGaps();
+
         List<String> rows = new ArrayList<>();
-        Set<Step> fillers = stepsInPlaceOfGaps();
-        int gap = 0;
+        int stepsInGap = 0;
         for (Step step : trace.steps()) {
-            if (!selection.steps().contains(step) && !fillers.contains(step)) {
-                gap++;
+            if (!selection.steps().contains(step) && !gapFillers.contains(step)) {
+                stepsInGap++;
                 continue;
             }
-            rows.addAll(gapRow(withFiles, gap));
-            gap = 0;
-            // A step goes without the name of the only file if that saves a row. The failing step always has it.
-            List<String> full = withFiles.of(step);
-            List<String> brief = withoutFiles.of(step);
-            rows.addAll(step.role() != Role.FAILURE && brief.size() < full.size() ? brief : full);
+            addGapRow(rows, fullLayout, stepsInGap);
+            stepsInGap = 0;
+
+            // A step goes without the name of the only file if that saves a row. The failing step always has the name.
+            List<String> full = fullLayout.rowsOf(step);
+            List<String> compact = compactLayout.rowsOf(step);
+            boolean usesCompact = step.role() != Role.FAILURE && compact.size() < full.size();
+            rows.addAll(usesCompact ? compact : full);
         }
-        rows.addAll(gapRow(withFiles, gap));
-        if (hasAllSteps() ? trace.extent() == Extent.SELECTION : !selection.marksGaps()) {
-            String note =
-                    "  (%s of a run with %s; the report has the rest)"
-                            .formatted(
-                                    Nouns.count(selection.steps().size(), "step"),
-                                    Nouns.count(trace.messageCount(), "message"));
-            rows.addAll(RowBreaker.rows(note, columns, columns));
+        addGapRow(rows, fullLayout, stepsInGap);
+
+        if (omitsEventsSilently()) {
+            rows.addAll(RowBreaker.rows(noteOnOmittedEvents(), columns));
         }
         return rows;
+    }
+
+    /** Returns a layout that leaves out the name of the source file, if the whole trace has only one. */
+    private StepRows compactLayout(int columns) {
+        return hasOneFile() ? StepRows.withLineNumbersOnly(trace, columns) : StepRows.withFileNames(trace, columns);
+    }
+
+    private boolean hasOneFile() {
+        Stream<Frame> linesOfSteps = trace.steps().stream().flatMap(Step::allLines);
+        Stream<Frame> linesOfFinding = findingExcerpts.stream().map(SourceExcerpt::frame);
+        return Stream.concat(linesOfSteps, linesOfFinding).map(Frame::file).distinct().count() == 1;
+    }
+
+    private void addGapRow(List<String> rows, StepRows layout, int stepsInGap) {
+        if (selection.marksGaps() && stepsInGap > 0) {
+            rows.add(layout.gapRow(stepsInGap));
+        }
+    }
+
+    /** Whether the table shows only a part of the run, and no row for a gap tells the reader so. */
+    private boolean omitsEventsSilently() {
+        return hasAllSteps() ? trace.extent() == Extent.SELECTION : !selection.marksGaps();
+    }
+
+    private String noteOnOmittedEvents() {
+        String steps = Nouns.count(selection.steps().size(), "step");
+        String messages = Nouns.count(trace.messageCount(), "message");
+        return "  (%s of a run with %s; the report has the rest)".formatted(steps, messages);
     }
 
     /**
@@ -86,30 +126,20 @@ record TraceTable(Trace trace, List<SourceExcerpt> ofFinding, StepSelection sele
         if (!selection.marksGaps()) {
             return Set.of();
         }
-        StepRows layout = new StepRows(trace, COUNTED_COLUMNS, !hasOneFile());
+        StepRows layout = compactLayout(COUNTED_COLUMNS);
         Set<Step> fillers = new HashSet<>();
         for (int i = 0; i < trace.steps().size(); i++) {
             Step step = trace.steps().get(i);
             boolean isWholeGap = isUnselected(i) && !isUnselected(i - 1) && !isUnselected(i + 1);
-            if (isWholeGap && layout.of(step).size() == 1) {
+            if (isWholeGap && layout.rowsOf(step).size() == 1) {
                 fillers.add(step);
             }
         }
         return fillers;
     }
 
+    /** Whether there is a step with this index, and it is not selected. */
     private boolean isUnselected(int index) {
         return index >= 0 && index < trace.steps().size() && !selection.steps().contains(trace.steps().get(index));
-    }
-
-    private List<String> gapRow(StepRows layout, int steps) {
-        return selection.marksGaps() && steps > 0 ? List.of(layout.ofGap(steps)) : List.of();
-    }
-
-    private boolean hasOneFile() {
-        Stream<Frame> lines =
-                Stream.concat(
-                        trace.steps().stream().flatMap(Step::allLines), ofFinding.stream().map(SourceExcerpt::frame));
-        return lines.map(Frame::file).distinct().count() == 1;
     }
 }
