@@ -5,28 +5,36 @@ import bench.report.explain.trace.fold.Fold;
 import bench.report.explain.trace.timeline.Entry;
 
 /**
- * The moment at which a node threw the exception that a finding reports, or else exited. The failing step can come
- * seconds later, when a client gives up or the test is aborted.
+ * The moment at which a node threw the exception that a finding reports, or else exited.
  *
- * @param isLogged whether the node logged an exception at that moment
+ * <p>The step that a trace marks as failing can come seconds later, when a client gives up or the test is aborted. A
+ * shortened trace needs this moment to keep the steps that led to the crash.
+ *
+ * @param nanos    the time since the start of the run
+ * @param isLogged whether the node logged an exception at that time
  */
 public record Crash(String node, long nanos, boolean isLogged) {
 
-    /** Returns the index of the step with the logged exception, or else of the last step up to this moment. */
+    /**
+     * Returns the index of the step with the logged exception, or else of the last step up to the time of the crash.
+     * Empty if all steps come later.
+     */
     OptionalInt indexAmong(List<Fold> steps) {
-        OptionalInt last = OptionalInt.empty();
+        OptionalInt lastBeforeCrash = OptionalInt.empty();
         for (int i = 0; i < steps.size(); i++) {
-            if (isLogged && steps.get(i).entries().stream().anyMatch(this::logsException)) {
+            Fold step = steps.get(i);
+            if (isLogged && step.entries().stream().anyMatch(this::isLoggedException)) {
                 return OptionalInt.of(i);
             }
-            if (steps.get(i).first().nanos() <= nanos) {
-                last = OptionalInt.of(i);
+            if (step.first().nanos() <= nanos) {
+                lastBeforeCrash = OptionalInt.of(i);
             }
         }
-        return last;
+        return lastBeforeCrash;
     }
 
-    private boolean logsException(Entry entry) {
-        return entry instanceof Entry.Log && entry.isError() && entry.src.equals(node) && entry.nanos() == nanos;
+    private boolean isLoggedException(Entry entry) {
+        boolean isErrorLog = entry instanceof Entry.Log && entry.isError();
+        return isErrorLog && entry.src.equals(node) && entry.nanos() == nanos;
     }
 }

@@ -3,42 +3,60 @@ package bench.report.explain.trace;
 import module java.base;
 
 /**
- * Who takes part in a step, and what becomes of its message. The terminal and the report both render this.
+ * Who takes part in one step of a trace, and what becomes of the step's message. The terminal prints this as text, and
+ * the HTML report draws it as an arrow in a sequence diagram.
  *
- * @param from       the sender; for a step without a message, the nodes at which it happens
- * @param to         the receivers; empty without a message
- * @param sentBefore the number of the step above which the arrow of its message begins; 0 for a level arrow
+ * @param from       the sender; for a step without a message, the nodes at which the step happens
+ * @param to         the receivers; empty for a step without a message
+ * @param sentBefore the number, from 1, of the step before which the message was sent. The arrow begins above that
+ *                   step and slopes down. 0 for a horizontal arrow
  * @param isFault    whether the step is a fault, a crash or an exception
  */
 public record Flow(
         List<String> from, List<String> to, Fate fate, int sentBefore, boolean isFault, List<Remark> remarks) {
 
-    /** In a cluster of five, this shows which peer a node has left out. */
+    /** A longer list of nodes is only counted. In a cluster of five, three names show which peer a node left out. */
     private static final int MAX_NAMED_NODES = 3;
 
+    /** The same limit for a list of all nodes of the cluster, where the names tell no more than the count. */
+    private static final int MAX_NAMED_IN_WHOLE_CLUSTER = 2;
+
+    /** What became of the message of a step. */
     public enum Fate {
         NO_MESSAGE,
         DELIVERED,
+        /** The message arrived, but was held back, or was overtaken by a later message. */
         LATE,
+        /** The step shows the second arrival of the message. */
         DUPLICATED,
         LOST,
+        /** The message had not arrived when the trace ends. */
         IN_FLIGHT
     }
 
-    /** @param isFault whether it tells of something that would not happen in an undisturbed run */
+    /**
+     * A short note on a step, such as {@code dropped by the partition}.
+     *
+     * @param isFault whether the note reports something that would not happen in an undisturbed run
+     */
     public record Remark(String text, boolean isFault) {}
 
-    /** Such as {@code n0 → n1,n2} or {@code bench → 5 nodes}. */
+    /**
+     * Returns the sender and the receivers as text, such as {@code n0 → n1,n2} or {@code bench → 5 nodes}.
+     *
+     * @param nodeCount the size of the cluster
+     */
     public String describeParties(int nodeCount) {
-        return describe(from, nodeCount) + (to.isEmpty() ? "" : " → " + describe(to, nodeCount));
+        String senders = describe(from, nodeCount);
+        return to.isEmpty() ? senders : senders + " → " + describe(to, nodeCount);
     }
 
     private static String describe(List<String> names, int nodeCount) {
-        return names.size() > (names.size() == nodeCount ? 2 : MAX_NAMED_NODES)
-                ? names.size() + " nodes"
-                : String.join(",", names);
+        int maxNamed = names.size() == nodeCount ? MAX_NAMED_IN_WHOLE_CLUSTER : MAX_NAMED_NODES;
+        return names.size() > maxNamed ? names.size() + " nodes" : String.join(",", names);
     }
 
+    /** Returns all remarks in one line, or an empty string if there are none. */
     public String describeOutcome() {
         return remarks.stream().map(Remark::text).collect(Collectors.joining("; "));
     }

@@ -7,15 +7,27 @@ import bench.history.Event;
 import bench.history.Journal;
 import bench.report.explain.Run;
 
-/** Works out the {@link RaftTable} after each step of a trace. */
+/**
+ * Adds to each step of a trace a {@link RaftTable}: the role, term and log of every node after that step.
+ *
+ * <p>The run's journal is fed into a {@link RaftChecker}, which infers the nodes' state from their messages. Whenever
+ * the journal has passed the end of a step, the checker's current table is saved for that step.
+ */
 public final class RaftTables implements Journal {
 
-    /** What a node does at once belongs to a step. The times of steps are shown in milliseconds. */
-    private static final long AT_ONCE_NANOS = 1_000_000;
+    /**
+     * What a node does within this time after a step still belongs to the step. The value is one millisecond, the
+     * precision with which the times of steps are shown.
+     */
+    private static final long STEP_DURATION_NANOS = 1_000_000;
 
     private final RaftChecker checker;
     private final List<Trace.Step> steps;
+
+    /** A table for each step that has ended so far. So the size of this list is the index of the current step. */
     private final List<RaftTable> tables = new ArrayList<>();
+
+    /** The number of the journal's current event, from 0. */
     private long position;
 
     private RaftTables(List<String> nodes, List<Trace.Step> steps) {
@@ -23,33 +35,48 @@ public final class RaftTables implements Journal {
         this.steps = steps;
     }
 
-    /** Adds the tables, unless the run has no message of Raft up to the last step. */
+    /** Returns the trace with its tables, or unchanged if no node has sent a Raft request up to the last step. */
     public static Trace addTo(Trace trace, Run run, List<String> nodes) {
-        RaftTables all = run.replay(new RaftTables(nodes, trace.steps()));
-        while (all.tables.size() < trace.steps().size()) {
-            all.tables.add(all.checker.table());
+        RaftTables collector = run.replay(new RaftTables(nodes, trace.steps()));
+        while (collector.hasStepsLeft()) {
+            collector.endStep();
         }
-        return all.checker.requests() == 0 ? trace : trace.with(all.tables);
+        return collector.checker.requests() == 0 ? trace : trace.withRaftTables(collector.tables);
     }
 
     @Override
     public void record(long nanos, Event event) {
-        while (tables.size() < steps.size() && isOver(tables.size(), nanos)) {
-            tables.add(checker.table());
+        while (hasStepsLeft() && isCurrentStepOver(nanos)) {
+            endStep();
         }
-        if (tables.size() < steps.size()) {
+        if (hasStepsLeft()) {
             checker.record(nanos, event);
         }
         position++;
     }
 
-    /** The last step of a failure ends with its own event, and that of a pass with the run. */
-    private boolean isOver(int index, long nanos) {
-        Trace.Step step = steps.get(index);
+    private boolean hasStepsLeft() {
+        return tables.size() < steps.size();
+    }
+
+    private void endStep() {
+        tables.add(checker.table());
+    }
+
+    /** Whether the journal's current event, which happens at this time, comes after the current step. */
+    private boolean isCurrentStepOver(long nanos) {
+        int index = tables.size();
+        Trace.Place place = steps.get(index).place();
         if (index == steps.size() - 1) {
-            return position > step.place().position()
-                    && steps.stream().anyMatch(each -> each.role() == Trace.Role.FAILURE);
+            // The last step of a failure ends with its own event. The last step of a pass lasts until the run ends.
+            return position > place.position() && hasFailingStep();
         }
-        return position >= steps.get(index + 1).place().position() || nanos > step.place().nanos() + AT_ONCE_NANOS;
+
+        boolean hasNextStepBegun = position >= steps.get(index + 1).place().position();
+        return hasNextStepBegun || nanos > place.nanos() + STEP_DURATION_NANOS;
+    }
+
+    private boolean hasFailingStep() {
+        return steps.stream().anyMatch(step -> step.role() == Trace.Role.FAILURE);
     }
 }

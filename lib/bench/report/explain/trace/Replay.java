@@ -6,36 +6,50 @@ import bench.finding.Frame;
 import bench.node.stack.Stall;
 import bench.report.explain.SourceExcerpt;
 
-/** What a replay of a run has recorded for its trace. All lines are in the user's own files. */
+/**
+ * What the bench has recorded about the inside of the nodes while it ran a test a second time, for the test's trace.
+ *
+ * <p>The journal of a run has the messages. A replay adds the source lines that the nodes executed, the fields that
+ * they changed, and where they waited. All lines are in the user's own files. The default methods report nothing.
+ */
 public interface Replay {
-    /** For a run that cannot be replayed. */
+    /** The empty recording, for a run that has not been replayed or cannot be. */
     Replay NONE = new Replay() {};
 
-    /** In the order of time. */
+    /** Returns the turns of all nodes, in the order of time. A turn is what a task does from waking until it waits. */
     default List<Turn> turns() {
         return List.of();
     }
 
+    /** Returns the periods for which the simulator held up a goroutine. */
     default List<Stall> stalls() {
         return List.of();
     }
 
-    /** Whether the nodes ran in this JVM, and read their messages with lines of their own. */
+    /** Whether the nodes ran in-process, and read their messages in a loop of their own instead of the helper's. */
     default boolean hasOwnLoop() {
         return false;
     }
 
-    /** The line that sent a message, followed by those of its callers that send no other types of message. */
+    /**
+     * Returns the line that sent the message with this number, followed by the lines of those callers that send no
+     * other type of message. Empty if no line was recorded.
+     */
     default List<Frame> sentAt(long message) {
         return List.of();
     }
 
-    /** @param event what happened at the line, such as {@code n0 sent "read" to lin-kv} */
+    /**
+     * Returns an excerpt of the source around a line that this replay has recorded.
+     *
+     * @param event    what happened at the line, such as {@code n0 sent "read" to lin-kv}
+     * @param messages the numbers of the messages that were sent or handled there
+     */
     default SourceExcerpt quote(String event, Frame line, List<Long> messages) {
         throw new IllegalArgumentException("no replay has recorded " + line);
     }
 
-    /** The text of these lines, and of those next to them. */
+    /** Returns the text of these lines and of their neighbours. */
     default List<Trace.Code> code(Collection<Frame> lines) {
         return List.of();
     }

@@ -9,16 +9,20 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 
 /**
- * The steps of a run up to a finding, or of a scenario that passes, in the order of the journal.
+ * The numbered steps that show how a run came to a finding, or what happened in a scenario that passes.
  *
+ * <p>A trace is stored as JSON in the run's folder. The traces of earlier releases lack some fields, so the
+ * constructors in this file replace null with a default.
+ *
+ * @param steps        in the order of the journal
  * @param messageCount how many messages the whole run has
- * @param extent       null in the traces of earlier versions, which are selections
- * @param listing      the text of the lines that the steps name, and of those next to them, by file and line
- * @param clients      what the steps call the client of each operation, by the index of its invocation
- * @param coverage     which lines were recorded
+ * @param extent       how much of the run the steps show. Earlier releases stored only selections
+ * @param listing      the text of the source lines that the steps name, and of their neighbours, by file and line
+ * @param clients      the name that the steps give to the client of each operation, by the index of its invocation
+ * @param coverage     which source lines were recorded
  * @param trail        empty unless the steps follow a write that the failing operation has missed
- * @param raft         with {@code --invariants raft}, the state of the nodes after each step
- * @param crashStep    if the finding is a {@link Crash}, the index of the step in which that happened
+ * @param raft         with {@code --invariants raft}, the state of the nodes after each step; otherwise empty
+ * @param crashStep    if the finding is a {@link Crash}, the index of the step in which the crash happened
  */
 public record Trace(
         List<Step> steps,
@@ -45,6 +49,7 @@ public record Trace(
         crashStep = Objects.requireNonNullElse(crashStep, OptionalInt.empty());
     }
 
+    /** Creates a trace without a trail, Raft tables or a crash. */
     public Trace(
             List<Step> steps,
             long messageCount,
@@ -55,77 +60,100 @@ public record Trace(
         this(steps, messageCount, extent, listing, clients, coverage, Optional.empty(), List.of(), OptionalInt.empty());
     }
 
-    Trace with(List<RaftTable> tables) {
+    Trace withRaftTables(List<RaftTable> tables) {
         return new Trace(steps, messageCount, extent, listing, clients, coverage, trail, tables, crashStep);
     }
 
+    /** Whether the trail has sentences that name the steps in which a missed write was stored. */
+    public boolean namesStoringSteps() {
+        return trail.isPresent() && !trail.get().sentences.isEmpty();
+    }
+
+    /** Returns the steps, the most important first. Among equals, later steps come first: they are nearer the end. */
+    public List<Step> byRank() {
+        return steps.reversed().stream().sorted(Comparator.comparingInt(Step::rank).thenComparing(Step::role)).toList();
+    }
+
+    /** Returns the numbers of the steps' messages, the most important first, and those of a series last. */
+    public List<Long> messages() {
+        Comparator<Step> seriesLast = Comparator.comparing(step -> step.kind == Kind.SERIES);
+        return byRank().stream().sorted(seriesLast).flatMap(step -> step.place.messages.stream()).toList();
+    }
+
     /**
+     * What became of a write that a later read should have seen, but did not.
+     *
      * @param beginNanos when the write was requested
-     * @param sentences  in which steps its value was stored and lost; none if the steps are few, or have no fields
+     * @param sentences  say in which steps the written value was stored and lost. Empty if the steps are few, or if
+     *                   the nodes' fields were not recorded
      */
     public record Trail(long beginNanos, List<String> sentences) {}
 
-    /** Which lines of a program its language lets a replay record. */
+    /** Which source lines a replay has recorded. That depends on the program's language. */
     public enum Coverage {
-        /** Those that send a message, and their callers. */
+        /** The lines that send a message, and their callers. */
         SENDS,
-        /** All that are executed. */
+        /** All executed lines. */
         EXECUTED,
-        /** All that an ordinary Java program executes, also in its loop over stdin. */
+        /** All lines that an ordinary Java program executes, including its loop over stdin. */
         WITH_READ_LOOP
     }
 
     /** What kind of event a step shows. */
     public enum Kind {
-        /** Init, or what the workload sends before its first operation. */
+        /** Init, or a message that the workload sends before its first operation. */
         SETUP,
-        /** Any other message. All steps that earlier versions have stored count as this. */
+        /** Any other message. Steps that earlier releases stored without a kind count as messages. */
         MESSAGE,
-        /** A handler, a timer or a thread runs, waits, or is held up. */
+        /** A task (a handler, a timer or a thread) runs, waits, or is stalled. */
         TASK,
-        /** A task begins a wait that can only end by a timeout, because the others wait for it. */
+        /** A task begins a wait that only a timeout can end, because the tasks that it waits for wait for it. */
         DEADLOCK,
+        /** A node prints to stderr. */
         LOG,
         /** A fault, a restart or a crash. */
         FAULT,
-        /** An operation whose messages do not show how it ended. */
+        /** A client's operation whose messages do not show how it ended. */
         OPERATION,
-        /** Many operations in a row that take the same steps as earlier ones. Its messages are their requests. */
+        /** Many operations in a row that take the same steps as earlier ones. The step lists their requests. */
         SERIES,
         /** Many messages and timers that only repeat earlier ones, apart from counters and timestamps. */
         PERIODIC
     }
 
-    /** How much of its run a trace has. */
+    /** How much of its run a trace shows. */
     public enum Extent {
         /** Every event, in few enough steps to show them all. */
         WHOLE,
         /** The events of a run with few operations, but in too many steps for a screen. */
         LONG,
-        /** The events of a large run that are linked to the proof. */
+        /** Only those events of a large run that are linked to the proof. */
         SELECTION
     }
 
-    /** What a step means for the finding. */
+    /** What a step means for the finding. The strongest role comes first, and code relies on this order. */
     public enum Role {
-        /** Here it shows that something is wrong. */
+        /** The step in which the failure shows. */
         FAILURE,
-        /** The checker has named it. */
+        /** A step that the checker has named as proof of the failure. */
         PROOF,
-        /** It led to a step of the proof, or followed from one. */
+        /** A step that led to a step of the proof, or followed from one. */
         CAUSE,
-        /** It could have had an influence. */
+        /** A step that could have had an influence. */
         CONTEXT;
 
+        /** Whether a step with this role belongs to the proof, which includes the failing step. */
         public boolean isProof() {
             return this == FAILURE || this == PROOF;
         }
     }
 
     /**
-     * A line of the program, with its indentation.
+     * A source line of the program.
      *
-     * @param outline present if Go's parser has read its file when the trace was recorded
+     * @param text    includes the indentation
+     * @param outline the function and the statement around the line. Present if Go's parser read the file when the
+     *                trace was recorded
      */
     public record Code(
             String file,
@@ -142,31 +170,37 @@ public record Trace(
         }
     }
 
-    /** The scale of a step's importance. Steps with a higher rank are left out first if there is no room for all. */
+    /**
+     * The scale of a step's importance, on which 0 is the most important. If there is no room for all steps, those with
+     * the highest numbers are left out first.
+     */
     public static final class Rank {
-        /** The first step of its shape in the context ranks like a cause that has this many equals before it. */
+        /**
+         * The distance between the ranks of two neighbouring roles. A step loses one rank for each similar step before
+         * it, so the first context step of a kind ranks like a cause with this many similar steps before it.
+         */
         public static final int PER_ROLE = 4;
 
-        /** That of a step which the sentences of a {@link Trail} name. */
+        /** The rank of a step that the sentences of a {@link Trail} name. */
         public static final int TRAIL = of(Role.PROOF) - 1;
 
-        /** A trace needs its steps up to this rank, which is that of the nearest fault. */
+        /** The rank of the fault that is nearest to the proof. A trace needs all steps up to this rank. */
         public static final int ESSENTIAL = of(Role.PROOF) + 1;
 
         private Rank() {}
 
-        /** That of an ordinary step with this role. */
+        /** Returns the rank of an ordinary step with this role. */
         public static int of(Role role) {
             return role.ordinal() * PER_ROLE;
         }
     }
 
     /**
-     * One event, with its reply and its repetitions if these are folded into it. A message stands where it arrived, or
-     * where it was lost. In a stored trace, the fields of its parts are those of the step.
+     * One event of the run, possibly together with its reply and its repetitions. A message is placed where it arrived,
+     * or where it was lost. In the stored JSON, the fields of the unwrapped components belong to the step itself.
      *
      * @param rank see {@link Rank}
-     * @param flow empty in the traces of releases up to 11, which have only the actors and the outcome
+     * @param flow empty in the traces of releases up to 11, whose steps have only the wording's actors and outcome
      */
     public record Step(
             @JsonUnwrapped Place place,
@@ -182,14 +216,15 @@ public record Trace(
             flow = Objects.requireNonNullElse(flow, Optional.empty());
         }
 
-        /** The lines that a table names beside it. */
+        /** Returns the source lines that are printed beside this step: those of its changes, and its main line. */
         public Stream<Frame> namedLines() {
-            return Stream.concat(
-                    execution.changes.stream().map(execution.changedAt::get).filter(Objects::nonNull),
-                    execution.source.stream().map(SourceExcerpt::frame));
+            Stream<Frame> changeLines =
+                    execution.changes.stream().map(execution.changedAt::get).filter(Objects::nonNull);
+            Stream<Frame> mainLine = execution.source.stream().map(SourceExcerpt::frame);
+            return Stream.concat(changeLines, mainLine);
         }
 
-        /** The lines that it names or has executed. */
+        /** Returns the {@link #namedLines}, followed by all lines that this step has executed. */
         public Stream<Frame> allLines() {
             return Stream.concat(namedLines(), execution.lines.stream());
         }
@@ -198,9 +233,11 @@ public record Trace(
     /**
      * Where a step is in the journal.
      *
-     * @param position the number of the event, from 0. A timer or a stall has that of the next event
+     * @param position the number of the step's event, from 0. Timers and stalls are not in the journal, and have the
+     *                 number of the next event
+     * @param nanos    the time since the start of the run
      * @param node     the node at which a timer or a stall happened; empty for events of the journal
-     * @param messages the number of its message, and that of a folded reply
+     * @param messages the number of the step's message, and of the reply if that shares the step
      */
     public record Place(long position, long nanos, String node, List<Long> messages) {
 
@@ -210,22 +247,23 @@ public record Trace(
     }
 
     /**
-     * What a step says.
+     * The text of a step.
      *
-     * @param actors  the parties of its flow, such as {@code n0 → lin-kv}; empty for the nemesis
-     * @param reply   empty unless it is folded into this step
-     * @param outcome the remarks of its flow, such as {@code dropped by the partition}; may be empty
+     * @param actors  who takes part, such as {@code n0 → lin-kv}; empty for the nemesis
+     * @param text    what happens, such as {@code read key=1}
+     * @param reply   empty unless the reply shares the step of its request
+     * @param outcome the remarks of the step's {@link Flow}, such as {@code dropped by the partition}; may be empty
      */
     public record Wording(String actors, String text, String reply, String outcome) {}
 
     /**
      * What the program did in a step, as far as a replay has recorded it.
      *
-     * @param source    its most telling line
-     * @param changes   of the fields and files of nodes, such as {@code n1.seen: +7}
-     * @param changedAt the line that made each change
-     * @param lines     all lines that it executed
-     * @param fields    by node and name, all fields of the nodes that took part, after the step
+     * @param source    the step's main line: the one that best explains the step
+     * @param changes   the changes to the fields and files of nodes, such as {@code n1.seen: +7}
+     * @param changedAt by change, the line that made it
+     * @param lines     all lines that the step has executed
+     * @param fields    by node and name, the value after the step of each field of the nodes that took part
      */
     public record Execution(
             Optional<SourceExcerpt> source,
@@ -238,23 +276,5 @@ public record Trace(
             changedAt = Objects.requireNonNullElse(changedAt, Map.of());
             lines = Objects.requireNonNullElse(lines, List.of());
         }
-    }
-
-    /** Whether its trail says in which steps a missed write was stored. */
-    public boolean namesStoringSteps() {
-        return trail.isPresent() && !trail.get().sentences.isEmpty();
-    }
-
-    /** The most important steps first. Among equals, the later ones are nearer to the failure. */
-    public List<Step> byRank() {
-        return steps.reversed().stream().sorted(Comparator.comparingInt(Step::rank).thenComparing(Step::role)).toList();
-    }
-
-    /** The numbers of its messages, the most important first, and those of a series last. */
-    public List<Long> messages() {
-        return byRank().stream()
-                .sorted(Comparator.comparing(step -> step.kind == Kind.SERIES))
-                .flatMap(step -> step.place.messages.stream())
-                .toList();
     }
 }

@@ -17,12 +17,19 @@ import bench.report.explain.trace.fold.Ranking;
 import bench.report.explain.trace.timeline.Timeline;
 import bench.report.explain.trace.timeline.TurnEntries;
 
-/** Makes the trace of a finding: it chooses events, folds them into steps, and describes the most important steps. */
+/**
+ * Makes the {@link Trace} of a finding. It chooses the events that bear on the finding, folds them into steps, and
+ * describes the most important steps.
+ *
+ * <p>The constructor does all work that needs only the run's journal, so that {@link #trace} can be called twice.
+ */
 public final class Tracer {
     private final List<String> nodes;
     private final Timeline timeline;
     private final ProofEvents proof;
     private final Slice slice;
+
+    /** Present if the failure is a read that has missed an earlier write. */
     private final Optional<WriteRoute> route;
 
     public Tracer(Run run, Finding finding) {
@@ -30,11 +37,14 @@ public final class Tracer {
         this.nodes = run.nodes();
         this.timeline = new Timeline(run, new HashSet<>(invocations), ProofEvents.lastMessageOf(finding));
         this.proof = new ProofEvents(timeline, finding, invocations);
-        this.slice = proof.passes() ? Slice.ofPass(timeline) : Slice.of(timeline, proof);
-        this.route = WriteRoute.of(run, proof, slice);
+        this.slice = proof.passes() ? Slice.ofPass(timeline) : Slice.ofFailure(timeline, proof);
+        this.route = WriteRoute.find(run, proof, slice);
     }
 
-    /** By how much the numbers that stores gave to the operations of the proof were below the newest ones. */
+    /**
+     * Returns by how much, in total, the numbers that a finding's operations read from key-value stores were below the
+     * newest values. For example, a stale read of 5 from a key that already holds 8 falls short by 3.
+     */
     public static long staleShortfall(Run run, Finding finding) {
         List<Op> invocations = ProofEvents.invocationsOf(run, finding);
         Timeline timeline = new Timeline(run, new HashSet<>(invocations), OptionalLong.empty());
@@ -42,50 +52,61 @@ public final class Tracer {
     }
 
     /**
-     * Call this first without a replay, which needs to know the messages of the trace, and then once with it.
+     * Returns the trace, with the source lines that the replay has recorded.
      *
-     * @param crash present if that is the failure which the trace is to explain
+     * <p>A replay needs to know which messages the trace shows. So call this first with {@link Replay#NONE}, and then
+     * once with the real replay.
+     *
+     * @param crash present if the failure that the trace is to explain is a crash
      */
     public Trace trace(Replay replay, Optional<Crash> crash) {
-        Choice choice = new Choice(timeline, proof, slice, route, new TurnEntries(timeline, replay));
-        List<Fold> folds = Folding.of(choice);
-        Ranking ranking = new Ranking(choice, folds);
-        List<Fold> kept = ranking.best();
-        Extent extent =
-                !slice.isComplete
-                        ? Extent.SELECTION
-                        : kept.size() <= Trace.MAX_WHOLE_STEPS ? Extent.WHOLE : Extent.LONG;
+        TurnEntries turnEntries = new TurnEntries(timeline, replay);
+        Choice choice = new Choice(timeline, proof, slice, route, turnEntries);
+        Ranking ranking = new Ranking(choice, Folding.of(choice));
+        List<Fold> folds = ranking.foldsToStore();
+        Extent extent = extentOf(folds);
 
-        StepBuilder builder = new StepBuilder(choice, kept, nodes, replay);
-        List<Trace.Step> steps = kept.stream().map(fold -> builder.step(fold, ranking.rankOf(fold))).toList();
+        StepBuilder builder = new StepBuilder(choice, folds, nodes, replay);
+        List<Trace.Step> steps = folds.stream().map(fold -> builder.step(fold, ranking.rankOf(fold))).toList();
         List<Trace.Code> listing = replay.code(steps.stream().flatMap(Trace.Step::allLines).toList());
-        OptionalInt crashStep = crash.isPresent() ? crash.get().indexAmong(kept) : OptionalInt.empty();
+        OptionalInt crashStep = crash.isPresent() ? crash.get().indexAmong(folds) : OptionalInt.empty();
+        Optional<Trace.Trail> trail = choice.trail.map(writeTrail -> describe(writeTrail, folds, extent));
+
         return new Trace(
                 steps,
                 timeline.messageCount(),
                 extent,
                 listing,
                 builder.clientNames(),
-                coverage(choice, replay),
-                choice.trail.map(trail -> describe(trail, kept, extent)),
-                List.of(),
+                coverageOf(turnEntries, replay),
+                trail,
+                List.of(), // RaftTables adds the tables later
                 crashStep);
     }
 
-    private static Trace.Coverage coverage(Choice choice, Replay replay) {
-        if (!choice.recorded.hasLines()) {
+    private Extent extentOf(List<Fold> steps) {
+        if (!slice.isComplete) {
+            return Extent.SELECTION;
+        }
+        return steps.size() <= Trace.MAX_WHOLE_STEPS ? Extent.WHOLE : Extent.LONG;
+    }
+
+    private static Trace.Coverage coverageOf(TurnEntries turnEntries, Replay replay) {
+        if (!turnEntries.hasLines()) {
             return Trace.Coverage.SENDS;
         }
         return replay.hasOwnLoop() ? Trace.Coverage.WITH_READ_LOOP : Trace.Coverage.EXECUTED;
     }
 
-    /** In a few plain steps, a reader finds the write without being told where it is. */
+    /** Says in which steps a missed write was stored and lost, unless a reader can see that at a glance. */
     private static Trace.Trail describe(WriteTrail trail, List<Fold> steps, Extent extent) {
-        boolean isPlain =
-                extent == Extent.WHOLE
-                        && steps.size() <= Folding.FEW_STEPS
-                        && steps.stream().noneMatch(fold -> fold.form == Fold.Form.PERIODIC);
-        return new Trace.Trail(
-                trail.beginNanos(), isPlain ? List.of() : trail.sentences(steps.stream().map(Fold::effects).toList()));
+        boolean isShort = extent == Extent.WHOLE && steps.size() <= Folding.FEW_STEPS;
+        boolean hasPeriodicStep = steps.stream().anyMatch(fold -> fold.form == Fold.Form.PERIODIC);
+        if (isShort && !hasPeriodicStep) {
+            return new Trace.Trail(trail.beginNanos(), List.of());
+        }
+
+        List<String> sentences = trail.sentences(steps.stream().map(Fold::effects).toList());
+        return new Trace.Trail(trail.beginNanos(), sentences);
     }
 }

@@ -1,16 +1,19 @@
 /**
- * From a finding to its trace, in the same way for every workload and language. {@code Tracer} runs the first four of
- * these phases, whose result is a {@code Trace}. That is stored with the run, and the report draws it.
+ * Makes and prints the trace of a finding: the numbered steps that show how the run came to fail. This works in the
+ * same way for every workload and language.
+ *
+ * <p>Each phase has a subpackage. {@code Tracer} runs the first four, whose result is a {@code Trace}. The trace is
+ * stored with the run, and the HTML report draws it.
  *
  * <ol>
- * <li>{@code timeline} orders the events of the journal, and the turns of a replay.
- * <li>{@code choose} takes the events that bear on the proof.
- * <li>{@code fold} makes steps of them, and ranks these.
+ * <li>{@code timeline} puts the events of the journal, and what a replay has recorded, into one order.
+ * <li>{@code choose} takes the events that bear on the proof, which is what the checker has named as evidence.
+ * <li>{@code fold} groups these events into steps, and ranks the steps by importance.
  * <li>{@code describe} gives each step its text and its source lines.
  * <li>{@code print} lays a trace out as text.
  * </ol>
  *
- * <p>These packages are closed to new heuristics: a single bug gets none of its own. If a trace misses a cause, let the
- * checker name more of its proof, or let the shrinker remove more of the run.
+ * <p>Do not add a heuristic to these packages for the sake of a single bug. If a trace misses a cause, let the checker
+ * name more of its proof, or let the shrinker remove more of the run.
  */
 package bench.report.explain.trace;

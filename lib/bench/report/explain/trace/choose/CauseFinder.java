@@ -2,25 +2,36 @@ package bench.report.explain.trace.choose;
 
 import module java.base;
 import bench.history.Op;
-import bench.net.Service;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.Shape;
 import bench.report.explain.trace.timeline.Timeline;
 
-/** Follows the links from a proof to its causes: along operations, along messages, and through the stores. */
+/**
+ * Adds to a {@link Slice} the events that led to the proof of a finding. It follows three kinds of link:
+ *
+ * <ul>
+ * <li>from a client's operation to the messages that were sent for it,
+ * <li>from a message to the earlier message that caused it,
+ * <li>from a request to a key-value store to the earlier writes of the same key.
+ * </ul>
+ *
+ * <p>Later links start from what earlier ones have added, so the methods are called in this order.
+ */
 public final class CauseFinder {
 
-    /** A run with so few operations has been shrunk, or nearly so: each of them may matter. */
+    /** A run with at most this many operations has been shrunk, or nearly so, and each of them may matter. */
     private static final int FEW_OPERATIONS = 10;
 
-    /** Enough to get from a reply through a leader and its quorum back to the request. */
+    /** Enough causes to get from a reply through a leader and its quorum back to the request. */
     static final int MAX_CAUSES = 6;
 
     private final Timeline timeline;
     private final ProofEvents proof;
     private final Slice slice;
+
+    /** All messages up to the end of the slice, in order. */
     private final List<MessageEntry> messages;
 
     CauseFinder(Timeline timeline, ProofEvents proof, Slice slice) {
@@ -30,174 +41,176 @@ public final class CauseFinder {
         this.messages = MessageEntry.among(slice.entries).toList();
     }
 
-    /** Adds the last operations of the proof, and the others if they are few. */
-    void addOperations() {
-        proof.operations.reversed().stream().limit(FEW_OPERATIONS).forEach(this::addOperation);
-        List<Op> others = proof.byOperation.keySet().stream().filter(op -> !op.isFinal()).toList();
-        if (others.size() <= FEW_OPERATIONS) {
-            others.forEach(this::addOperation);
-        } else if (!proof.operations.isEmpty() && proof.operations.stream().allMatch(Op::isFinal)) {
-            // Final reads alone lead nowhere, so the most troubled operation is a sample.
-            Predicate<Entry> isTrouble =
-                    entry -> entry.isMishap() || entry.isError() || timeline.calls().interrupted.containsKey(entry);
-            others.stream()
-                    .filter(op -> op.value() != null)
-                    .max(Comparator.comparingLong(op -> proof.byOperation.get(op).stream().filter(isTrouble).count()))
-                    .ifPresent(this::addOperation);
-        }
-    }
-
-    /** Adds what led to the events of the proof, and what the nodes knew there. */
-    void addMessages() {
-        proof.named.forEach(this::addChain);
-        if (!proof.namesMessages()) {
-            addLastInputs(proof.lastNode(), proof.last().position());
-        }
-        MessageEntry.among(proof.named.reversed())
-                .filter(it -> it.loss().isPresent())
-                .findFirst()
-                .ifPresent(this::addNextInputs);
-    }
-
-    /** Adds the proof's calls to stores, the writes that all chosen calls have met, and what came in between. */
-    void addStoreCalls() {
-        MessageEntry.among(proof.named.reversed())
-                .filter(Entry::isClientRequest)
-                .limit(FEW_OPERATIONS)
-                .flatMap(request -> StoreCalls.of(request, messages).stream())
-                .flatMap(call -> Stream.concat(Stream.of(call), call.reply().stream()))
-                .forEach(slice::addEssential);
-        addWrites();
-        addInterruptions();
-    }
-
-    /** Adds all that an operation has caused, what its node did meanwhile, and how others could have learned of it. */
-    private void addOperation(Op operation) {
-        proof.byOperation.get(operation).forEach(entry -> slice.add(entry, roleOf(entry)));
-        List<Entry> exchange = proof.exchangeOf(operation);
-        Entry request = exchange.getFirst();
-        if (timeline.calls().interrupted.get(request) instanceof MessageEntry call && call.reply().isPresent()) {
-            slice.add(call, Role.CAUSE);
-        }
-        Map<String, Entry> informedBy = new HashMap<>(Map.of(request.dest, request));
-        Set<Shape.Link> links = new HashSet<>();
-        for (MessageEntry entry : messages) {
-            if (entry.isClientRequest()
-                    && entry.dest.equals(request.dest)
-                    && entry.position() > request.position()
-                    && entry.position() < exchange.getLast().begin.position()) {
-                slice.add(entry, Role.CONTEXT);
-            }
-            Entry source = informedBy.get(entry.src);
-            boolean isOfOther = !entry.owner.operation().orElse(operation).equals(operation);
-            if (source == null
-                    || source.position() > entry.begin.position()
-                    || entry.isOfClient()
-                    || isOfOther
-                    || entry.request.isPresent() && !slice.roles.containsKey(entry.request.get()) && entry.isBare()) {
-                continue;
-            }
-            boolean isMeanwhile = source == request && entry.begin.position() < exchange.getLast().position();
-            boolean mayCarry = !proof.namesMessages() || source == request && slice.nodes.contains(entry.dest);
-            if (links.add(entry.link()) && mayCarry || isMeanwhile) {
-                slice.add(entry, source == request ? roleOf(entry) : Role.CONTEXT);
-            }
-            if (entry.hasArrived()
-                    && !entry.isToService()
-                    && informedBy.putIfAbsent(entry.dest, entry) == null
-                    && slice.nodes.contains(entry.dest)) {
-                for (Entry hop = entry; hop != request; hop = informedBy.get(hop.src)) {
-                    slice.add(hop, Role.CAUSE);
-                }
-            }
-        }
-    }
-
-    private Role roleOf(Entry entry) {
-        boolean isReply = entry instanceof MessageEntry message && message.request.isPresent();
-        return entry.isOfClient() || Service.NAMES.contains(entry.dest) || slice.nodes.contains(entry.dest) && !isReply
-                ? Role.CAUSE
-                : Role.CONTEXT;
-    }
-
-    private void addChain(Entry effect) {
-        chainOf(effect).forEach(entry -> slice.add(entry, Role.CAUSE));
-        slice.add(effect.reply(), Role.CAUSE);
-        slice.add(timeline.originOf(effect), Role.CAUSE);
-        slice.add(timeline.originOf(effect).flatMap(Entry::reply), Role.CAUSE);
-    }
-
-    /** An event, its cause, the cause of that, and so on. A reply that a timer has sent leads to its request. */
+    /** Returns an event, the message that caused it, the cause of that message, and so on, up to a limit. */
     public static List<Entry> chainOf(Entry effect) {
         List<Entry> chain = new ArrayList<>();
         Optional<? extends Entry> next = Optional.of(effect);
         while (next.isPresent() && chain.size() < MAX_CAUSES) {
-            Entry entry = next.get();
-            chain.add(entry);
-            next = entry.cause().isEmpty() && entry instanceof MessageEntry reply ? reply.request : entry.cause();
+            chain.add(next.get());
+            next = causeOf(next.get());
         }
         return chain;
     }
 
-    /** Adds the last message of each shape that another server has sent to the node of the failure. */
-    private void addLastInputs(String node, long before) {
-        Set<Shape.Link> links = new HashSet<>();
-        for (MessageEntry entry : messages.reversed()) {
-            if (entry.dest.equals(node)
-                    && !entry.isOfClient()
-                    && entry.position() < before
-                    && links.add(entry.link())) {
-                Stream.of(entry.request, Optional.of(entry), entry.reply())
-                        .forEach(each -> slice.add(each, Role.CONTEXT));
-            }
+    /** Returns the message that caused an event. For a reply that a timer has sent, that is the request. */
+    private static Optional<MessageEntry> causeOf(Entry entry) {
+        if (entry.cause().isEmpty() && entry instanceof MessageEntry message) {
+            return message.request;
+        }
+        return entry.cause();
+    }
+
+    /** Adds the events of the proof's last operations, and those of all other operations if the run has few. */
+    void addOperations() {
+        proof.operations.reversed().stream().limit(FEW_OPERATIONS).forEach(this::addOperation);
+
+        List<Op> beforeFinalReads = proof.entriesByOperation.keySet().stream().filter(op -> !op.isFinal()).toList();
+        boolean proofHasOnlyFinalReads = !proof.operations.isEmpty() && proof.operations.stream().allMatch(Op::isFinal);
+        if (beforeFinalReads.size() <= FEW_OPERATIONS) {
+            beforeFinalReads.forEach(this::addOperation);
+        } else if (proofHasOnlyFinalReads) {
+            // Final reads alone lead to no cause, so the operation with the most trouble serves as a sample.
+            beforeFinalReads.stream()
+                    .filter(op -> op.value() != null)
+                    .max(Comparator.comparingLong(this::countTrouble))
+                    .ifPresent(this::addOperation);
         }
     }
 
-    /** Adds the first message of each shape that the sender of a lost one got next, which may be why it gave up. */
-    private void addNextInputs(Entry lost) {
-        Set<Shape> shapes = new HashSet<>();
-        for (MessageEntry entry : messages) {
-            if (entry.dest.equals(lost.src)
-                    && entry.hasArrived()
-                    && !entry.isOfClient()
-                    && entry.position() > lost.begin.position()
-                    && shapes.add(entry.shape())) {
-                slice.add(entry.request, Role.CONTEXT);
-                slice.add(entry, Role.CONTEXT);
+    private void addOperation(Op operation) {
+        new OperationCauses(timeline, proof, slice, operation).addFrom(messages);
+    }
+
+    private long countTrouble(Op operation) {
+        return proof.entriesByOperation.get(operation).stream().filter(this::isTrouble).count();
+    }
+
+    private boolean isTrouble(Entry entry) {
+        return entry.isDisturbance() || entry.isError() || timeline.calls().callInterruptedBy(entry).isPresent();
+    }
+
+    /** Adds the messages that led to the events of the proof, and those that show what the nodes knew there. */
+    void addMessages() {
+        proof.named.forEach(this::addWithCauses);
+        if (!proof.namesMessages()) {
+            addLastInputs(proof.lastNode(), proof.lastEvent().position());
+        }
+
+        Optional<MessageEntry> lastLost =
+                MessageEntry.among(proof.named.reversed()).filter(message -> message.loss().isPresent()).findFirst();
+        lastLost.ifPresent(this::addInputsAfterLoss);
+    }
+
+    /** Adds an event with its chain of causes, its reply, and the exchange with the client that it serves. */
+    private void addWithCauses(Entry event) {
+        chainOf(event).forEach(entry -> slice.add(entry, Role.CAUSE));
+        slice.addIfPresent(event.reply(), Role.CAUSE);
+
+        Optional<MessageEntry> clientRequest = timeline.originOf(event);
+        slice.addIfPresent(clientRequest, Role.CAUSE);
+        slice.addIfPresent(clientRequest.flatMap(Entry::reply), Role.CAUSE);
+    }
+
+    /** Adds the last message of each type and outcome that each server has sent to a node before a position. */
+    private void addLastInputs(String node, long beforePosition) {
+        Map<Shape.Link, MessageEntry> lastInputs = new LinkedHashMap<>();
+        for (MessageEntry message : messages.reversed()) {
+            if (isFromServerTo(node, message) && message.position() < beforePosition) {
+                lastInputs.putIfAbsent(message.link(), message);
             }
+        }
+
+        for (MessageEntry input : lastInputs.values()) {
+            slice.addIfPresent(input.request, Role.CONTEXT);
+            slice.add(input, Role.CONTEXT);
+            slice.addIfPresent(input.reply(), Role.CONTEXT);
         }
     }
 
-    /** Adds the last write to each key that a chosen request has used, and the last one that met a conflict. */
-    private void addWrites() {
+    /**
+     * Adds the first message of each type and outcome that the sender of a lost message received afterwards. One of
+     * these may be why the sender did not try again.
+     */
+    private void addInputsAfterLoss(MessageEntry lost) {
+        Map<Shape, MessageEntry> nextInputs = new LinkedHashMap<>();
+        for (MessageEntry message : messages) {
+            boolean arrivesLater = message.hasArrived() && message.position() > lost.begin.position();
+            if (isFromServerTo(lost.src, message) && arrivesLater) {
+                nextInputs.putIfAbsent(message.shape(), message);
+            }
+        }
+
+        for (MessageEntry input : nextInputs.values()) {
+            slice.addIfPresent(input.request, Role.CONTEXT);
+            slice.add(input, Role.CONTEXT);
+        }
+    }
+
+    private static boolean isFromServerTo(String node, MessageEntry message) {
+        return message.dest.equals(node) && !message.involvesClient();
+    }
+
+    /** Adds the proof's calls to stores, the writes that all chosen calls have met, and what came in between. */
+    void addStoreCalls() {
+        List<MessageEntry> lastRequests =
+                MessageEntry.among(proof.named.reversed())
+                        .filter(Entry::isClientRequest)
+                        .limit(FEW_OPERATIONS)
+                        .toList();
+        for (MessageEntry request : lastRequests) {
+            for (MessageEntry call : StoreCalls.madeFor(request, messages)) {
+                slice.addEssential(call);
+                call.reply().ifPresent(slice::addEssential);
+            }
+        }
+
+        addEarlierWrites();
+        addInterruptingRequests();
+    }
+
+    /** For each chosen request to a store, adds the last earlier write of its key, and the key's last conflict. */
+    private void addEarlierWrites() {
+        List<MessageEntry> chosen = messages.stream().filter(message -> slice.has(message, Role.CAUSE)).toList();
         Set<Entry> visited = new HashSet<>();
-        for (MessageEntry call : messages.stream().filter(entry -> slice.has(entry, Role.CAUSE)).toList()) {
-            slice.add(call.lastWrite(), Role.CAUSE);
-            for (MessageEntry write = call;
-                    write.lastWrite().isPresent() && visited.add(write);
-                    write = write.lastWrite().get()) {
-                if (write.destroys() || chainOf(write).stream().anyMatch(Entry::isError)) {
-                    addChain(write);
-                    addChain(write.lastWrite().get());
-                    break;
-                }
-            }
+        for (MessageEntry call : chosen) {
+            slice.addIfPresent(call.lastWrite(), Role.CAUSE);
+            addLastConflict(call, visited);
         }
     }
 
-    /** Adds the requests that reached a node while it waited for a chosen write to a store. */
-    private void addInterruptions() {
-        messages.stream()
-                .filter(entry ->
-                        timeline.calls().interrupted.get(entry) instanceof MessageEntry call
-                                && call.isToService()
-                                && !call.type().equals("read")
-                                && slice.has(call, Role.CAUSE)
-                                && !entry.isBare())
-                .toList()
-                .reversed()
-                .stream()
-                .limit(MAX_CAUSES)
-                .forEach(entry -> slice.add(entry, Role.CAUSE));
+    /**
+     * Walks back from a call through the writes of its key, up to the first request that destroyed a value or followed
+     * an error, such as a failed compare-and-set. Adds that request and the write before it.
+     *
+     * @param visited the requests that earlier walks have passed. This walk stops at them, and adds its own
+     */
+    private void addLastConflict(MessageEntry call, Set<Entry> visited) {
+        MessageEntry current = call;
+        while (current.lastWrite().isPresent() && !visited.contains(current)) {
+            visited.add(current);
+            MessageEntry previousWrite = current.lastWrite().get();
+            if (current.destroysUnseenValue() || chainOf(current).stream().anyMatch(Entry::isError)) {
+                addWithCauses(current);
+                addWithCauses(previousWrite);
+                return;
+            }
+            current = previousWrite;
+        }
+    }
+
+    /** Adds the last few requests that clients sent to a node while that waited for a chosen write to a store. */
+    private void addInterruptingRequests() {
+        List<MessageEntry> requests = messages.stream().filter(this::interruptsChosenWrite).toList();
+        requests.reversed().stream().limit(MAX_CAUSES).forEach(request -> slice.add(request, Role.CAUSE));
+    }
+
+    private boolean interruptsChosenWrite(MessageEntry request) {
+        Optional<MessageEntry> interrupted = timeline.calls().callInterruptedBy(request);
+        if (interrupted.isEmpty()) {
+            return false;
+        }
+        MessageEntry call = interrupted.get();
+        boolean writesToStore = call.isToService() && !call.type().equals("read");
+        return writesToStore && slice.has(call, Role.CAUSE) && !request.hasNoPayload();
     }
 }

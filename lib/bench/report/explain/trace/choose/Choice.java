@@ -14,45 +14,55 @@ import bench.report.explain.trace.timeline.TurnEntries;
 import bench.report.explain.trace.timeline.WaitGraph;
 
 /**
- * The entries of a trace with their roles: a {@link Slice} of the journal, the route of a missed write, and the turns
- * of a replay that belong to these.
+ * The final choice of the entries that a trace may show, each with its role.
+ *
+ * <p>It combines three sources: the {@link Slice}, which has chosen among the events of the journal; the messages that
+ * carried a missed write, if the failure is one; and what a replay has recorded inside the nodes, such as timers and
+ * waits. It then removes what comes too late to matter.
  */
 public final class Choice {
 
     public final Timeline timeline;
     public final ProofEvents proof;
     public final Slice slice;
-    public final TurnEntries recorded;
+    public final TurnEntries turnEntries;
+
+    /** If a read has missed a write, the messages that carried the write. */
     public final Optional<WriteRoute> route;
+
+    /** Where the nodes stored and lost that write. Present whenever {@link #route} is. */
     public final Optional<WriteTrail> trail;
 
-    /** The operations in which the failure shows. */
-    public final Set<Op> failing = new HashSet<>();
+    /** The invocations of the operations in which the failure shows. */
+    public final Set<Op> failingOperations = new HashSet<>();
 
-    /** The entries that tell what became of a missed write. */
+    /** The entries that show what became of a missed write; empty if there is none. */
     public final Set<Entry> decisive = new HashSet<>();
 
     private final List<Entry> entries;
     private final Map<Entry, Role> roles;
 
-    public Choice(Timeline timeline, ProofEvents proof, Slice slice, Optional<WriteRoute> route, TurnEntries recorded) {
+    public Choice(
+            Timeline timeline, ProofEvents proof, Slice slice, Optional<WriteRoute> route, TurnEntries turnEntries) {
         this.timeline = timeline;
         this.proof = proof;
         this.slice = slice;
-        this.recorded = recorded;
+        this.turnEntries = turnEntries;
         this.route = route;
-        this.trail = route.map(this::follow);
+        this.trail = route.map(this::findTrail);
         this.entries = new ArrayList<>(slice.entries);
         this.roles = new HashMap<>(slice.roles);
-        slice.entriesWith(Role.FAILURE).forEach(entry -> entry.owner.operation().ifPresent(failing::add));
-        route.ifPresent(this::addRoute);
-        recorded.active.forEach(this::addTurn);
+        slice.entriesWith(Role.FAILURE).forEach(entry -> entry.owner.operation().ifPresent(failingOperations::add));
+
+        route.ifPresent(this::addMissedWrite);
+        turnEntries.active.forEach(this::addReplayed);
+
         entries.removeIf(this::comesTooLate);
         entries.sort(Entry.IN_ORDER);
-        proof.turn.ifPresent(this::endWith);
+        proof.violatingTurn.ifPresent(this::endWith);
     }
 
-    /** In order. Those without a role only count as repetitions of others. */
+    /** Returns the entries in order. An entry without a role gets no step, but may count as a repetition of another. */
     public List<Entry> entries() {
         return Collections.unmodifiableList(entries);
     }
@@ -61,87 +71,108 @@ public final class Choice {
         return Collections.unmodifiableMap(roles);
     }
 
-    private WriteTrail follow(WriteRoute write) {
-        List<Entry> span =
-                Stream.concat(slice.entries.stream(), recorded.active.stream())
-                        .filter(write::spans)
+    private WriteTrail findTrail(WriteRoute writeRoute) {
+        List<Entry> fromWriteToFailure =
+                Stream.concat(slice.entries.stream(), turnEntries.active.stream())
+                        .filter(writeRoute::spans)
                         .sorted(Entry.IN_ORDER)
                         .toList();
-        return new WriteTrail(write.write, span, recorded);
+        return new WriteTrail(writeRoute.write, fromWriteToFailure, turnEntries);
     }
 
-    private void addRoute(WriteRoute write) {
-        decisive.addAll(write.decisive);
+    private void addMissedWrite(WriteRoute writeRoute) {
+        decisive.addAll(writeRoute.decisive);
         decisive.addAll(trail.orElseThrow().entries());
-        write.meanwhile.forEach(entry -> roles.putIfAbsent(entry, Role.CONTEXT));
-        decisive.forEach(entry -> roles.merge(entry, Role.CAUSE, BinaryOperator.minBy(Role::compareTo)));
+
+        BinaryOperator<Role> stronger = BinaryOperator.minBy(Role::compareTo);
+        writeRoute.meanwhile.forEach(entry -> roles.putIfAbsent(entry, Role.CONTEXT));
+        decisive.forEach(entry -> roles.merge(entry, Role.CAUSE, stronger));
     }
 
-    private void addTurn(Entry.Replayed entry) {
+    /** Adds a turn, a wait or a stall of the replay. Only a small run has room for those that are mere context. */
+    private void addReplayed(Entry.Replayed entry) {
         Role role = decisive.contains(entry) ? Role.CAUSE : roleOf(entry);
         boolean matters = role != Role.CONTEXT || slice.isComplete;
-        if (matters && entry.position() <= slice.end && !proof.isLeftOut(entry)) {
+        if (matters && entry.position() <= slice.endPosition && !proof.isLeftOut(entry)) {
             roles.put(entry, role);
             entries.add(entry);
         }
     }
 
-    /** A turn counts if it has sent one of the chosen messages, and a wait or a stall if its operation counts. */
     private Role roleOf(Entry.Replayed entry) {
-        boolean isLinked = entry.owner.isOneOf(proof.invocations) || entry.owner.isOneOf(failing);
         return switch (entry.activity) {
-            case Entry.Runs(Turn turn) when hasSentAChosenMessage(turn) -> Role.CAUSE;
-            case Entry.Waits(var chain) when chain.isCycle() && stopsAFailedRequest(chain) -> Role.PROOF;
-            case Entry.Waits(var chain)
-                    when chain.first().waitsFor().target() instanceof Wait.BlockingSleep
-                            && slice.nodes.contains(entry.src) ->
-                    Role.CAUSE;
-            default -> isLinked ? Role.CAUSE : Role.CONTEXT;
+            case Entry.Runs(Turn turn) when hasSentChosenMessage(turn) -> Role.CAUSE;
+            case Entry.Waits(WaitGraph.Chain chain) when chain.isCycle() && blocksFailedRequest(chain) -> Role.PROOF;
+            case Entry.Waits(WaitGraph.Chain chain) when blocksNodeOfProof(entry.src, chain) -> Role.CAUSE;
+            default -> isNamedByFinding(entry.owner) ? Role.CAUSE : Role.CONTEXT;
         };
     }
 
-    private boolean hasSentAChosenMessage(Turn turn) {
+    private boolean hasSentChosenMessage(Turn turn) {
         return turn.sent().stream().flatMap(id -> timeline.message(id).stream()).anyMatch(slice.roles::containsKey);
     }
 
-    /** Whether the task of a failed request is a part of this deadlock, or waits for one of its locks. */
-    private boolean stopsAFailedRequest(WaitGraph.Chain cycle) {
-        if (cycle.links().stream().anyMatch(link -> hasFailed(timeline.ownerOf(link.task().origin())))) {
+    /** Whether a wait is a sleep that blocks a whole node, and the proof is about that node. */
+    private boolean blocksNodeOfProof(String node, WaitGraph.Chain chain) {
+        return chain.first().waitsFor().target() instanceof Wait.BlockingSleep && slice.proofNodes.contains(node);
+    }
+
+    /** Whether the handler of a failed request is a part of this deadlock, or waits for one of its locks. */
+    private boolean blocksFailedRequest(WaitGraph.Chain deadlock) {
+        if (deadlock.links().stream().anyMatch(link -> hasFailed(timeline.ownerOf(link.task().origin())))) {
             return true;
         }
-        return cycle.hasOnlyLocks()
-                && recorded.active.stream()
-                        .anyMatch(other ->
-                                other.activity instanceof Entry.Waits(var chain)
-                                        && hasFailed(other.owner)
-                                        && chain.links().contains(cycle.first()));
+        return deadlock.hasOnlyLocks()
+                && turnEntries.active.stream().anyMatch(entry -> isFailedRequestWaitingFor(deadlock, entry));
     }
 
-    /** Whether this is a request that the finding is about, and that got an error or no reply. */
-    private boolean hasFailed(Owner owner) {
-        return (owner.isOneOf(failing) || owner.isOneOf(proof.invocations))
-                && timeline.message(owner.request()).flatMap(Entry::reply).map(Entry::isError).orElse(true);
+    private boolean isFailedRequestWaitingFor(WaitGraph.Chain deadlock, Entry.Replayed entry) {
+        return entry.activity instanceof Entry.Waits(WaitGraph.Chain chain)
+                && hasFailed(entry.owner)
+                && chain.links().contains(deadlock.first());
     }
 
-    /** Context ends with the slice, but for a message that was held back. The route of a write may end even earlier. */
+    /** Whether the finding is about this request, and the request got an error or no reply. */
+    private boolean hasFailed(Owner request) {
+        if (!isNamedByFinding(request)) {
+            return false;
+        }
+        Optional<MessageEntry> reply = timeline.message(request.request()).flatMap(Entry::reply);
+        return reply.isEmpty() || reply.get().isError();
+    }
+
+    private boolean isNamedByFinding(Owner request) {
+        return request.isOneOf(proof.invocations) || request.isOneOf(failingOperations);
+    }
+
+    /**
+     * Whether an entry takes effect too late to matter. Context ends with the slice, except for a message that was held
+     * back. If a write was missed, the trace may end even earlier: as soon as the failure is certain.
+     */
     private boolean comesTooLate(Entry entry) {
+        boolean isContextAfterEnd = entry.position() > slice.endPosition && roles.get(entry) == Role.CONTEXT;
         boolean isHeldBack = entry instanceof MessageEntry message && message.isLate();
-        if (entry.position() > slice.end && roles.get(entry) == Role.CONTEXT && !isHeldBack) {
+        if (isContextAfterEnd && !isHeldBack) {
             return true;
         }
-        boolean isNeeded = slice.essential.contains(entry) || roles.getOrDefault(entry, Role.CAUSE).isProof();
-        return !isNeeded && route.isPresent() && route.get().isIrrelevant(entry);
+
+        boolean isProof = roles.containsKey(entry) && roles.get(entry).isProof();
+        if (isProof || slice.essential.contains(entry)) {
+            return false;
+        }
+        return route.isPresent() && route.get().comesTooLate(entry);
     }
 
-    /** Nothing that follows a broken invariant matters. */
+    /** Marks the turn that broke an invariant as the failure, and removes all that follows. */
     private void endWith(Violation.NodeTurn turn) {
-        entries.removeIf(entry -> entry.nanos() > turn.nanos() && !entry.isOf(turn));
-        entries.stream()
-                .filter(entry -> entry.isOf(turn))
-                .findFirst()
-                .ifPresent(failure -> {
-                    roles.put(failure, Role.FAILURE);
-                    entries.subList(entries.indexOf(failure) + 1, entries.size()).clear();
-                });
+        entries.removeIf(entry -> entry.nanos() > turn.nanos() && !entry.isPartOf(turn));
+
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i).isPartOf(turn)) {
+                roles.put(entries.get(i), Role.FAILURE);
+                entries.subList(i + 1, entries.size()).clear();
+                return;
+            }
+        }
     }
 }

@@ -1,12 +1,10 @@
 package bench.report.explain.trace.choose;
 
 import module java.base;
-import bench.check.Phrases;
 import bench.check.Violation;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Op;
-import bench.history.format.Json;
 import bench.net.Message;
 import bench.node.NodeFailure;
 import bench.report.explain.Run;
@@ -17,74 +15,82 @@ import bench.report.explain.trace.timeline.Timeline;
 import bench.run.result.Judge;
 import bench.workload.model.QuietRun;
 
-/** The events that a finding names as its proof, the one in which the failure shows, and where its trace ends. */
+/**
+ * Finds the proof of a finding on the timeline of its run: the events that the finding names, the event in which the
+ * failure shows, and the position at which the trace ends.
+ *
+ * <p>A finding can point to its proof in four ways:
+ *
+ * <ul>
+ * <li>It names operations or messages, such as a write and the read that missed it.
+ * <li>It names the turn of a node after which an invariant did not hold.
+ * <li>It names only a node, and perhaps a time, as for an exception or a crash.
+ * <li>It shows only at the end, in the {@link Audit}, where the bench asks for the nodes' final state.
+ * </ul>
+ */
 public final class ProofEvents {
-
-    /** A few usual timeouts, in which a trace shows what the nodes do once the faults have ended. */
-    private static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** The invocations of the operations that the finding names. */
     public final List<Op> invocations;
 
-    /** The values that the finding is about. */
+    /** The values that the finding is about, such as a lost element or a key. */
     public final List<Object> values;
 
-    /** The events of each operation of the run, but for those that are {@linkplain #isLeftOut left out}. */
-    final Map<Op, List<Entry>> byOperation = new LinkedHashMap<>();
+    /** If the finding is a broken invariant, the turn of a node after which the invariant did not hold. */
+    public final Optional<Violation.NodeTurn> violatingTurn;
 
-    /** The operations of the proof that the timeline has. */
+    /** If one request stands for many that the bench has repeated, its label, such as {@code the last of 9 tries}. */
+    public final Map<Entry, String> tryLabels = new HashMap<>();
+
+    /** By invocation, the events of each operation of the run that is not {@linkplain #isLeftOut left out}. */
+    final Map<Op, List<Entry>> entriesByOperation;
+
+    /** Those of the {@link #invocations} that have events on the timeline. */
     final List<Op> operations;
 
-    /** Their requests and replies, and the messages or the incident that the finding names, in order. */
+    /** In order: the requests and replies of these operations, and the other events that the finding points to. */
     final List<Entry> named;
 
-    /** If the finding is about the end of the run, the requests with which the bench has found that, and replies. */
-    final List<MessageEntry> audit;
-
-    /** The turn after which an invariant did not hold. */
-    public final Optional<Violation.NodeTurn> turn;
-
+    /** Whether only the state in which the run ends proves the finding. */
     final boolean showsAtEnd;
 
-    /** For the one try that stands for a request which the bench has repeated, which of how many it is. */
-    public final Map<Entry, String> tries = new HashMap<>();
+    /** The bench's final requests that prove the finding. It has none unless the finding {@link #showsAtEnd}. */
+    final Audit audit;
 
     private final Timeline timeline;
     private final Finding finding;
-    private final Set<Op> retries;
 
-    /** @param proof the result of {@link #invocationsOf} */
-    public ProofEvents(Timeline timeline, Finding finding, List<Op> proof) {
-        Optional<Violation> violation = violationOf(finding);
+    /** The tries between the first and the last of a request that the bench has repeated. */
+    private final Set<Op> skippedTries = new HashSet<>();
+
+    /** @param invocations the result of {@link #invocationsOf} */
+    public ProofEvents(Timeline timeline, Finding finding, List<Op> invocations) {
         this.timeline = timeline;
         this.finding = finding;
-        this.invocations = proof;
-        this.values =
-                finding.code().equals(Judge.LIMITS)
-                        ? proof.stream().map(Op::value).toList() // a slow value
-                        : violation.map(Violation::values).orElse(List.of());
-        this.turn =
-                violation
-                        .flatMap(Violation::moment)
-                        .filter(Violation.NodeTurn.class::isInstance)
-                        .map(Violation.NodeTurn.class::cast);
-        this.showsAtEnd = violation.filter(Violation::showsAtEnd).isPresent();
-        timeline.entries.forEach(entry ->
-                entry.owner
-                        .operation()
-                        .ifPresent(operation ->
-                                byOperation.computeIfAbsent(operation, _ -> new ArrayList<>()).add(entry)));
-        this.operations = proof.stream().filter(byOperation::containsKey).toList();
-        Set<Entry> all = turn.isPresent() ? startOf(turn.get()) : namedBy(proof);
-        this.named = timeline.entries.stream().filter(all::contains).toList();
-        this.audit = showsAtEnd ? auditOf(values) : List.of();
-        this.retries = innerRetries();
-        byOperation.keySet().removeAll(retries);
+        this.invocations = invocations;
+        this.values = valuesOf(finding, invocations);
+        this.violatingTurn = momentOf(finding, Violation.NodeTurn.class);
+        this.showsAtEnd = violationOf(finding).filter(Violation::showsAtEnd).isPresent();
+
+        this.entriesByOperation = groupByOperation(timeline.entries);
+        this.operations = invocations.stream().filter(entriesByOperation::containsKey).toList();
+        Set<Entry> namedEvents = violatingTurn.isPresent() ? findStartOf(violatingTurn.get()) : findNamedEvents();
+        this.named = timeline.entries.stream().filter(namedEvents::contains).toList();
+
+        this.audit = new Audit(timeline);
+        if (showsAtEnd) {
+            audit.chooseRequestsFor(values);
+            tryLabels.putAll(audit.tryLabels);
+        }
+        QuietRun.firstTry(operations).ifPresent(this::skipTriesAfter);
     }
 
-    /** None if the finding is about one moment of a node, and not about what clients have seen. */
+    /**
+     * Returns the invocations of the operations that a finding names. A broken invariant has none, because it is about
+     * one moment of a node, and not about what clients have seen.
+     */
     public static List<Op> invocationsOf(Run run, Finding finding) {
-        if (violationOf(finding).flatMap(Violation::moment).isPresent()) {
+        if (momentOf(finding, Violation.Moment.class).isPresent()) {
             return List.of();
         }
         return finding.operations().stream()
@@ -94,16 +100,108 @@ public final class ProofEvents {
                 .toList();
     }
 
-    /** Present if a node has broken a rule by sending this message. */
+    /** If a node has broken an invariant by sending a message, returns the number of that message. */
     public static OptionalLong lastMessageOf(Finding finding) {
-        return violationOf(finding).flatMap(Violation::moment).stream()
-                .filter(Violation.Sending.class::isInstance)
-                .mapToLong(moment -> ((Violation.Sending) moment).message())
-                .findFirst();
+        Optional<Violation.Sending> sending = momentOf(finding, Violation.Sending.class);
+        return sending.isPresent() ? OptionalLong.of(sending.get().message()) : OptionalLong.empty();
     }
 
     private static Optional<Violation> violationOf(Finding finding) {
         return finding.detail(ViolationDetail.class).map(ViolationDetail::violation);
+    }
+
+    /** Returns the moment at which an invariant was broken, if the finding has one of this type. */
+    private static <M extends Violation.Moment> Optional<M> momentOf(Finding finding, Class<M> type) {
+        return violationOf(finding).flatMap(Violation::moment).filter(type::isInstance).map(type::cast);
+    }
+
+    private static List<Object> valuesOf(Finding finding, List<Op> invocations) {
+        if (finding.code().equals(Judge.LIMITS)) { // the finding is about a value that spread too slowly
+            return invocations.stream().map(Op::value).toList();
+        }
+        return violationOf(finding).map(Violation::values).orElse(List.of());
+    }
+
+    private static Map<Op, List<Entry>> groupByOperation(List<Entry> entries) {
+        Map<Op, List<Entry>> groups = new LinkedHashMap<>();
+        for (Entry entry : entries) {
+            Optional<Op> operation = entry.owner.operation();
+            if (operation.isPresent()) {
+                groups.computeIfAbsent(operation.get(), _ -> new ArrayList<>()).add(entry);
+            }
+        }
+        return groups;
+    }
+
+    private Set<Entry> findNamedEvents() {
+        Set<Entry> events = new HashSet<>();
+        operations.forEach(operation -> events.addAll(exchangeOf(operation)));
+        List<MessageEntry> messages = finding.messages().stream().flatMap(id -> timeline.message(id).stream()).toList();
+        events.addAll(messages);
+
+        if (invocations.isEmpty()) {
+            // The errors with which nodes have answered init or the workload's setup.
+            messages.stream()
+                    .filter(Entry::isSetup)
+                    .flatMap(message -> message.reply().stream())
+                    .filter(Entry::isError)
+                    .forEach(events::add);
+            findIncident().ifPresent(events::add);
+        }
+        return events;
+    }
+
+    /**
+     * Returns the event that stands for a turn: the message that woke the node, or else the first message that the node
+     * sent in the turn, or else the last one that it sent before. The set is empty if there is none of these.
+     */
+    private Set<Entry> findStartOf(Violation.NodeTurn turn) {
+        for (Entry entry : timeline.entries) {
+            if (entry.isPartOf(turn)) {
+                return Set.of(entry);
+            }
+        }
+        for (Entry entry : timeline.entries.reversed()) {
+            if (entry instanceof MessageEntry && entry.src.equals(turn.node()) && entry.nanos() <= turn.nanos()) {
+                return Set.of(entry);
+            }
+        }
+        return Set.of();
+    }
+
+    /** Returns the crash of the finding's first node, or what that node did at the time of the finding. */
+    private Optional<Entry> findIncident() {
+        Comparator<Entry> messagesLast = Comparator.comparing(MessageEntry.class::isInstance);
+        Comparator<Entry> errorsFirst = Comparator.comparing(entry -> !entry.isError());
+        return timeline.entries.stream().filter(this::mayBeIncident).min(messagesLast.thenComparing(errorsFirst));
+    }
+
+    private boolean mayBeIncident(Entry entry) {
+        if (finding.nodes().isEmpty() || !entry.src.equals(finding.nodes().getFirst())) {
+            return false;
+        }
+        if (finding.kind() == Finding.Kind.BREAKDOWN) {
+            // Only a node that crashes or goes deaf has a reason for its change.
+            return entry instanceof Entry.NodeChange change && change.event.why() != null;
+        }
+        return finding.nanos().equals(OptionalLong.of(entry.begin.nanos()));
+    }
+
+    /**
+     * Leaves out the tries between the first and the last of a request. The quiet run, which has no faults, repeats a
+     * request while the reply lags behind, and these two tries stand for all.
+     */
+    private void skipTriesAfter(Op firstTry) {
+        Op lastTry = operations.getLast();
+        for (Op operation : entriesByOperation.keySet()) {
+            if (operation.index() > firstTry.index() && operation.index() < lastTry.index()) {
+                skippedTries.add(operation);
+            }
+        }
+
+        int tryCount = skippedTries.size() + 2; // with the first and the last
+        tryLabels.put(exchangeOf(lastTry).getFirst(), "the last of " + tryCount + " tries");
+        entriesByOperation.keySet().removeAll(skippedTries);
     }
 
     /** Whether there is nothing to prove, because the finding is that a scenario passes. */
@@ -111,193 +209,96 @@ public final class ProofEvents {
         return finding.is(Code.SCENARIO_PASSES);
     }
 
-    /** Whether the finding names the messages that matter. Otherwise any could have carried a value. */
+    /** Whether the finding names the messages that matter. Otherwise any message could have carried a value. */
     boolean namesMessages() {
         return !finding.messages().isEmpty();
     }
 
-    private Set<Entry> namedBy(List<Op> proof) {
-        Set<Entry> all = new HashSet<>();
-        operations.forEach(operation -> all.addAll(exchangeOf(operation)));
-        List<MessageEntry> messages = finding.messages().stream().flatMap(id -> timeline.message(id).stream()).toList();
-        all.addAll(messages);
-        if (proof.isEmpty()) {
-            messages.stream()
-                    .filter(Entry::isSetup)
-                    .flatMap(message -> message.reply().stream())
-                    .filter(Entry::isError)
-                    .forEach(all::add);
-            incident().ifPresent(all::add);
-        }
-        return all;
-    }
-
-    /** The message that woke the node, or else the first that it sent, or else the last event before the turn. */
-    private Set<Entry> startOf(Violation.NodeTurn turn) {
-        return timeline.entries.stream()
-                .filter(entry -> entry.isOf(turn))
-                .findFirst()
-                .or(() ->
-                        timeline.entries.reversed().stream()
-                                .filter(entry ->
-                                        entry.nanos() <= turn.nanos()
-                                                && entry instanceof MessageEntry
-                                                && entry.src.equals(turn.node()))
-                                .findFirst())
-                .map(Set::of)
-                .orElse(Set.of());
-    }
-
-    /** What the node of a finding did at its time, or how that node crashed. */
-    private Optional<Entry> incident() {
-        return timeline.entries.stream()
-                .filter(entry -> finding.nodes().indexOf(entry.src) == 0)
-                .filter(entry ->
-                        finding.kind() == Finding.Kind.BREAKDOWN
-                                ? entry instanceof Entry.NodeChange change && change.event.why() != null
-                                : finding.nanos().equals(OptionalLong.of(entry.begin.nanos())))
-                .min(
-                        Comparator.<Entry, Boolean>comparing(MessageEntry.class::isInstance)
-                                .thenComparing(entry -> !entry.isError()));
-    }
-
-    /** The request that an operation is named after, and how it ended. Without its messages, the operation itself. */
-    List<Entry> exchangeOf(Op operation) {
-        List<Entry> all = byOperation.get(operation);
-        List<Entry> ends = all.stream().filter(Entry.Operation.class::isInstance).toList();
-        List<MessageEntry> requests = MessageEntry.among(all).filter(Entry::isClientRequest).toList();
-        if (requests.isEmpty()) {
-            return ends;
-        }
-        Entry.Operation last = (Entry.Operation) ends.getLast();
-        MessageEntry request =
-                requests.stream()
-                        .filter(entry -> last.op.isOk() && entry.type().equals(operation.f()))
-                        .findFirst()
-                        .orElse(requests.getLast());
-        return List.of(request, request.reply().isEmpty() || last.isTimeout() ? last : request.reply().get());
-    }
-
-    /** For each key, the last read on each node. A cluster that is stuck has no keys, but a repeated request. */
-    private List<MessageEntry> auditOf(List<Object> keys) {
-        List<MessageEntry> requests =
-                MessageEntry.among(timeline.entries)
-                        .filter(entry -> entry.begin.position() > timeline.auditPosition() && entry.isClientRequest())
-                        .toList();
-        Map<List<Object>, MessageEntry> last = new HashMap<>();
-        if (keys.isEmpty() && !requests.isEmpty()) {
-            last.put(keys, typicalRepetition(requests));
-        }
-        for (MessageEntry request : requests) {
-            if (request.reply().filter(reply -> !reply.isError()).isPresent()) {
-                request.body()
-                        .path("txn")
-                        .valueStream()
-                        .map(step -> Json.read(step.path(1)))
-                        .filter(keys::contains)
-                        .forEach(key -> last.put(List.of(key, request.dest), request));
-            }
-        }
-        return last.values().stream()
-                .flatMap(request -> Stream.concat(Stream.of(request), request.reply().stream()))
-                .distinct()
-                .sorted(Entry.IN_ORDER)
-                .toList();
+    /** Whether an event serves a request that the bench has only repeated, or the audit of an unrelated key. */
+    public boolean isLeftOut(Entry entry) {
+        return entry.owner.isOneOf(skippedTries) || audit.leavesOut(entry);
     }
 
     /**
-     * An early repetition that has got the same answer as the last one. The minutes after it would only add steps,
-     * because each repetition may leave something behind.
+     * Returns the request of an operation, followed by its reply, or by the operation's end if no reply came in time.
+     * If the timeline has no messages of the operation, returns its invocation and its completion.
      */
-    private MessageEntry typicalRepetition(List<MessageEntry> requests) {
-        MessageEntry last = requests.getLast();
-        List<MessageEntry> all = requests.stream().filter(request -> request.src.equals(last.src)).toList();
-        long settledNanos = all.getFirst().nanos() + SETTLING_NANOS;
-        MessageEntry typical =
-                all.stream()
-                        .filter(request -> request.nanos() >= settledNanos && request.dest.equals(last.dest))
-                        .filter(request -> answerTo(request).equals(answerTo(last)))
-                        .findFirst()
-                        .orElse(last);
-        tries.put(typical, "try %d of %d".formatted(all.indexOf(typical) + 1, all.size()));
-        return typical;
-    }
-
-    private static Optional<String> answerTo(MessageEntry request) {
-        return request.reply().map(reply -> reply.linked.header().code() + Phrases.withoutValues(reply.text));
-    }
-
-    /** The quiet run repeats a request whose reply lags. Its first try and its last one stand for all. */
-    private Set<Op> innerRetries() {
-        if (!(QuietRun.firstTry(operations).orElse(null) instanceof Op first)) {
-            return Set.of();
+    List<Entry> exchangeOf(Op operation) {
+        List<Entry> entries = entriesByOperation.get(operation);
+        List<Entry> startAndEnd = entries.stream().filter(Entry.Operation.class::isInstance).toList();
+        List<MessageEntry> requests = MessageEntry.among(entries).filter(Entry::isClientRequest).toList();
+        if (requests.isEmpty()) {
+            return startAndEnd;
         }
-        Set<Op> inner =
-                byOperation.keySet().stream()
-                        .filter(op -> op.index() > first.index() && op.index() < operations.getLast().index())
-                        .collect(Collectors.toSet());
-        tries.put(exchangeOf(operations.getLast()).getFirst(), "the last of " + (inner.size() + 2) + " tries");
-        return inner;
+
+        Entry.Operation end = (Entry.Operation) startAndEnd.getLast();
+        MessageEntry request = end.op.isOk() ? requestNamedLike(operation, requests) : requests.getLast();
+        boolean isAnswered = request.reply().isPresent() && !end.isTimeout();
+        return List.of(request, isAnswered ? request.reply().get() : end);
     }
 
-    /** Whether it belongs to a request that the bench has only repeated, or to the audit of another key. */
-    public boolean isLeftOut(Entry entry) {
-        return entry.owner.isOneOf(retries)
-                || !audit.isEmpty()
-                        && timeline.originOf(entry)
-                                .filter(it -> it.begin.position() > timeline.auditPosition() && !audit.contains(it))
-                                .isPresent();
-    }
-
-    /** The last of the named events, or the end of the last operation. The proof must name some. */
-    Entry last() {
-        Entry last = named.getLast();
-        boolean isNamed = last instanceof MessageEntry it && finding.messages().contains(it.id());
-        return isNamed || operations.isEmpty() ? last : exchangeOf(operations.getLast()).getLast();
-    }
-
-    /** The events in which the failure shows. Only a replay can tell that for a {@link #turn}. */
-    List<? extends Entry> failures() {
-        return showsAtEnd
-                ? audit.stream().filter(entry -> entry.reply().isEmpty()).toList()
-                : turn.isPresent() ? List.of() : List.of(last());
-    }
-
-    /** The node at which the proof ends. */
-    String lastNode() {
-        return turn.map(Violation.NodeTurn::node).orElse(Message.isClient(last().dest) ? last().src : last().dest);
-    }
-
-    /** If its last request got no reply, the audit lasts until the client's next one. */
-    private long endOfAudit() {
-        MessageEntry last = audit.getLast();
-        if (!last.isClientRequest()) {
-            return last.position();
-        }
-        return MessageEntry.among(timeline.entries)
-                .filter(next -> next.src.equals(last.src) && next.position() > last.position())
-                .mapToLong(next -> next.begin.position() - 1)
+    /** An operation may send several requests. Returns the first whose type is the operation's name, or the last. */
+    private static MessageEntry requestNamedLike(Op operation, List<MessageEntry> requests) {
+        return requests.stream()
+                .filter(request -> request.type().equals(operation.f()))
                 .findFirst()
-                .orElse(last.position());
+                .orElse(requests.getLast());
     }
 
-    /** After an exception, the trace still shows what its client got. After a failed init, it shows why that failed. */
-    long endPosition() {
+    /** Returns the last event of the proof. The proof must have {@link #named} events. */
+    Entry lastEvent() {
         Entry last = named.getLast();
-        if (turn.isPresent()) {
-            return timeline.positionAt(turn.get().nanos() + 1);
-        } else if (showsAtEnd) {
-            return audit.isEmpty() ? timeline.auditPosition() : endOfAudit();
-        } else if (finding.detail() instanceof NodeFailure failure && failure.kind() == NodeFailure.Kind.PROTOCOL) {
-            return timeline.entries.reversed().stream()
-                    .filter(entry -> entry == last || List.of(entry.src, entry.dest).contains(failure.node()))
-                    .findFirst()
-                    .orElseThrow()
-                    .position();
+        boolean isNamedMessage = last instanceof MessageEntry message && finding.messages().contains(message.id());
+        if (isNamedMessage || operations.isEmpty()) {
+            return last;
         }
-        Optional<MessageEntry> reply = timeline.originOf(last).flatMap(Entry::reply);
-        return last instanceof Entry.Log && reply.isPresent()
-                ? Math.max(last.position(), reply.get().position())
-                : last.position();
+        return exchangeOf(operations.getLast()).getLast();
+    }
+
+    /** Returns the events in which the failure shows. A {@link #violatingTurn} has none until it is replayed. */
+    List<? extends Entry> failures() {
+        if (showsAtEnd) { // the replies, and the requests that got none
+            return audit.messages.stream().filter(message -> message.reply().isEmpty()).toList();
+        }
+        return violatingTurn.isPresent() ? List.of() : List.of(lastEvent());
+    }
+
+    /** Returns the node at which the proof ends. */
+    String lastNode() {
+        if (violatingTurn.isPresent()) {
+            return violatingTurn.get().node();
+        }
+        Entry last = lastEvent();
+        return Message.isClient(last.dest) ? last.src : last.dest;
+    }
+
+    /** Returns the position in the journal at which the trace ends. The proof must have {@link #named} events. */
+    long endPosition() {
+        if (violatingTurn.isPresent()) {
+            return timeline.positionAt(violatingTurn.get().nanos() + 1);
+        }
+        if (showsAtEnd) {
+            return audit.endPosition();
+        }
+
+        Entry last = named.getLast();
+        if (finding.detail() instanceof NodeFailure failure && failure.kind() == NodeFailure.Kind.PROTOCOL) {
+            // After a failed init, the node's later events show why it failed.
+            return lastEventOf(failure.node(), last).position();
+        }
+        Optional<MessageEntry> replyToClient = timeline.originOf(last).flatMap(Entry::reply);
+        if (last instanceof Entry.Log && replyToClient.isPresent()) {
+            // After an exception, the trace still shows what the client got.
+            return Math.max(last.position(), replyToClient.get().position());
+        }
+        return last.position();
+    }
+
+    /** Returns the last event in which a node takes part, or the given event if that comes later. */
+    private Entry lastEventOf(String node, Entry atLeast) {
+        return timeline.entries.reversed().stream()
+                .filter(entry -> entry == atLeast || List.of(entry.src, entry.dest).contains(node))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -12,98 +12,108 @@ import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.Timeline;
 
 /**
- * Chooses the events of a trace, and gives each a role. This is a backward slice of the run, in four phases:
+ * Chooses the events of a run's journal that a trace may show, and gives each a role. Like a backward slice of a
+ * program, it starts at the failure and works back, in four phases:
  *
  * <ol>
  * <li>Proof: the events that the finding names, as {@link ProofEvents} has found them.
- * <li>Causes: what is linked to these by operations, messages and stores, as a {@link CauseFinder} follows them.
- * <li>Faults: those that were active during a cause, and in a scenario all.
+ * <li>Causes: what is linked to the proof by operations, messages and stores, as {@link CauseFinder} follows them.
+ * <li>Faults: those that were active during a cause. In a scenario, whose faults were chosen one by one, all of them.
  * <li>Context: in a small run, every other event.
  * </ol>
  *
  * <p>An event that is chosen twice keeps the stronger role. A {@link Choice} then adds what only a replay knows, such
- * as the turns of timers and the route of a lost write.
+ * as the turns of timers, and the route of a missed write.
  */
 public final class Slice {
 
-    /** A run with at most this many operations and events is kept whole, and replayed with all of its turns. */
-    private static final int MAX_SMALL_OPERATIONS = 24;
-
+    /** A run with more events is never small. A small run is kept whole, and replayed with all of its turns. */
     private static final int MAX_SMALL_EVENTS = 20_000;
 
-    /** Enough for writes before and during a fault, with a read after each. */
+    /** A run with more operations is only small if they form few series. */
+    private static final int MAX_SMALL_OPERATIONS = 24;
+
+    /** A series is a row of operations of one type. Four allow writes before and during a fault, each with reads. */
     private static final int MAX_SMALL_SERIES = 4;
 
     /** A scenario with more faults than this has not been shrunk, so few of them matter. */
     private static final int MAX_NEEDED_FAULTS = 40;
 
+    /** All events that come early enough to matter, in order. Only those with a role are chosen. */
+    public final List<Entry> entries;
+
+    /** The position in the journal of the last event that matters. */
+    public final long endPosition;
+
+    /** Whether the run is small, so that every event up to the end is chosen. */
+    public final boolean isComplete;
+
+    /** The events that are shown however long the trace is: a scenario's faults, and the proof's calls to stores. */
+    public final Set<Entry> essential = new HashSet<>();
+
+    /** The chosen events. */
     final Map<Entry, Role> roles = new HashMap<>();
 
     /** The nodes that the proof is about. */
-    final Set<String> nodes = new HashSet<>();
+    final Set<String> proofNodes = new HashSet<>();
 
-    /** What is shown however long the trace is: the faults of a scenario, and the proof's calls to stores. */
-    public final Set<Entry> essential = new HashSet<>();
-
-    /** All events that come early enough to matter. */
-    public final List<Entry> entries;
-
-    /** The position of the last event that matters. */
-    public final long end;
-
-    /** Whether every event up to there has a role. */
-    public final boolean isComplete;
-
-    private Slice(List<Entry> entries, long end) {
+    private Slice(List<Entry> entries, long endPosition) {
         this.entries = entries;
-        this.end = end;
+        this.endPosition = endPosition;
         this.isComplete = !entries.isEmpty() && isSmall(entries);
     }
 
-    public static Slice of(Timeline timeline, ProofEvents proof) {
+    /** Returns the slice that leads to a failure. It is empty if the timeline has no event of the proof. */
+    public static Slice ofFailure(Timeline timeline, ProofEvents proof) {
         if (proof.named.isEmpty()) {
             return new Slice(List.of(), -1);
         }
+
         long end = proof.endPosition();
-        List<Entry> planned = plannedFaults(timeline);
-        Slice slice =
-                new Slice(
-                        timeline.entries.stream()
-                                .filter(entry ->
-                                        planned.contains(entry)
-                                                || entry.begin.position() <= end && !proof.isLeftOut(entry))
-                                .toList(),
-                        end);
+        List<Entry> scenarioFaults = scenarioFaults(timeline);
+        Predicate<Entry> mayMatter = entry -> entry.begin.position() <= end && !proof.isLeftOut(entry);
+        List<Entry> entries = timeline.entries.stream().filter(mayMatter.or(scenarioFaults::contains)).toList();
+
+        Slice slice = new Slice(entries, end);
         slice.addProof(proof);
         slice.addCauses(new CauseFinder(timeline, proof, slice));
-        slice.addFaults(planned);
-        slice.addContext(_ -> false);
+        slice.addFaults(scenarioFaults);
+        slice.addRestIfComplete(_ -> Role.CONTEXT);
         return slice;
     }
 
-    /** A scenario that passes has no proof, so all is context. It has no events if it is long. */
+    /**
+     * Returns the slice of a scenario that passes. There is no proof, so the operations and the disturbances count as
+     * causes, and all else as context. If the scenario is not small, no event is chosen.
+     */
     public static Slice ofPass(Timeline timeline) {
-        Slice slice =
-                new Slice(
-                        timeline.entries.stream()
-                                .filter(entry ->
-                                        entry.isInjected()
-                                                || entry.isMishap()
-                                                || !(entry instanceof MessageEntry message)
-                                                || message.hasArrived())
-                                .toList(),
-                        Long.MAX_VALUE);
-        slice.addContext(entry -> entry.owner.operation().isPresent() || entry.isMishap());
-        slice.essential.addAll(plannedFaults(timeline));
+        List<Entry> entries = timeline.entries.stream().filter(entry -> !isMerelyInFlight(entry)).toList();
+        Slice slice = new Slice(entries, Long.MAX_VALUE);
+        slice.addRestIfComplete(Slice::roleInPass);
+        slice.essential.addAll(scenarioFaults(timeline));
         return slice;
+    }
+
+    /** Whether this is a message that has not arrived only because the run has ended. */
+    private static boolean isMerelyInFlight(Entry entry) {
+        boolean isUndelivered = entry instanceof MessageEntry message && !message.hasArrived();
+        return isUndelivered && !entry.isInjected() && !entry.isDisturbance();
+    }
+
+    private static Role roleInPass(Entry entry) {
+        boolean servesOperation = entry.owner.operation().isPresent();
+        return servesOperation || entry.isDisturbance() ? Role.CAUSE : Role.CONTEXT;
     }
 
     private void addProof(ProofEvents proof) {
         proof.named.forEach(entry -> add(entry, Role.PROOF));
-        proof.audit.forEach(entry -> add(entry, Role.PROOF));
+        proof.audit.messages.forEach(entry -> add(entry, Role.PROOF));
         proof.failures().forEach(entry -> add(entry, Role.FAILURE));
-        (proof.showsAtEnd ? entries : proof.named).forEach(entry -> nodes.add(entry.dest));
-        nodes.removeIf(Message::isClient);
+
+        // A proof that needs the final state of the run is about all nodes.
+        List<Entry> eventsAtProofNodes = proof.showsAtEnd ? entries : proof.named;
+        eventsAtProofNodes.forEach(entry -> proofNodes.add(entry.dest));
+        proofNodes.removeIf(Message::isClient);
     }
 
     private void addCauses(CauseFinder causes) {
@@ -112,49 +122,52 @@ public final class Slice {
         causes.addStoreCalls();
     }
 
-    /** Also adds all restarts with what they have lost, and the first logged errors. */
-    private void addFaults(List<Entry> planned) {
-        planned.forEach(this::addEssential);
-        long from = entries.stream().filter(entry -> has(entry, Role.CAUSE)).findFirst().orElseThrow().begin.position();
-        Set<String> errors = new HashSet<>();
+    /** Adds the faults that had not ended by the first cause, all restarts with what they lost, and logged errors. */
+    private void addFaults(List<Entry> scenarioFaults) {
+        scenarioFaults.forEach(this::addEssential);
+        Entry firstCause = entries.stream().filter(entry -> has(entry, Role.CAUSE)).findFirst().orElseThrow();
+        long start = firstCause.begin.position();
+
+        Set<Entry> loggedErrors = firstLoggedErrors();
         for (Entry entry : entries) {
-            if (entry instanceof Entry.Fault fault && (fault.end().isEmpty() || fault.end().get().position() > from)) {
+            boolean befallsNode = entry instanceof Entry.NodeChange || entry instanceof Entry.PowerLoss;
+            if (entry instanceof Entry.Fault fault && lastsBeyond(fault, start)) {
                 add(entry, Role.CAUSE);
-            } else if (entry instanceof Entry.NodeChange
-                    || entry instanceof Entry.PowerLoss
-                    || entry instanceof Entry.Log log
-                            && entry.isError()
-                            && errors.size() < CauseFinder.MAX_CAUSES
-                            && errors.add(Phrases.withoutValues(Printable.brief(log.event.line())))) {
-                add(entry, nodes.contains(entry.src) || entry.position() > from ? Role.CAUSE : Role.CONTEXT);
+            } else if (befallsNode || loggedErrors.contains(entry)) {
+                boolean mayAffectProof = proofNodes.contains(entry.src) || entry.position() > start;
+                add(entry, mayAffectProof ? Role.CAUSE : Role.CONTEXT);
             }
         }
     }
 
-    private void addContext(Predicate<Entry> isCause) {
-        entries.stream()
-                .filter(entry -> isComplete && isWorthAStep(entry))
-                .forEach(entry -> roles.putIfAbsent(entry, isCause.test(entry) ? Role.CAUSE : Role.CONTEXT));
+    private static boolean lastsBeyond(Entry.Fault fault, long position) {
+        return fault.end().isEmpty() || fault.end().get().position() > position;
     }
 
-    /** A shrunk run has few operations, or else needs a size. Then it has long series of one kind of operation. */
-    private static boolean isSmall(List<Entry> entries) {
-        if (entries.size() > MAX_SMALL_EVENTS) {
-            return false;
+    /** Returns the first few logged errors. Errors that differ only in their values count as one. */
+    private Set<Entry> firstLoggedErrors() {
+        Map<String, Entry> firstByText = new HashMap<>();
+        for (Entry entry : entries) {
+            if (entry instanceof Entry.Log log && log.isError() && firstByText.size() < CauseFinder.MAX_CAUSES) {
+                firstByText.putIfAbsent(Phrases.withoutValues(Printable.brief(log.event.line())), log);
+            }
         }
-        List<String> kinds =
-                entries.stream()
-                        .flatMap(entry -> entry.owner.operation().stream())
-                        .filter(op -> !op.isFinal())
-                        .distinct()
-                        .map(Op::f)
-                        .toList();
-        return kinds.size() <= MAX_SMALL_OPERATIONS
-                || IntStream.range(1, kinds.size()).filter(i -> !kinds.get(i).equals(kinds.get(i - 1))).count()
-                        < MAX_SMALL_SERIES;
+        return new HashSet<>(firstByText.values());
     }
 
-    /** An operation shows as its messages, unless its client gives up. A restart has the step of its init. */
+    /** In a small run, chooses the events that have no role yet. */
+    private void addRestIfComplete(Function<Entry, Role> roleOf) {
+        if (!isComplete) {
+            return;
+        }
+        for (Entry entry : entries) {
+            if (isWorthAStep(entry)) {
+                roles.putIfAbsent(entry, roleOf.apply(entry));
+            }
+        }
+    }
+
+    /** An operation shows as its messages, unless its client gives up. The reply to init shares the step of init. */
     private static boolean isWorthAStep(Entry entry) {
         return switch (entry) {
             case Entry.Operation operation -> operation.isTimeout();
@@ -163,46 +176,82 @@ public final class Slice {
         };
     }
 
-    private static List<Entry> plannedFaults(Timeline timeline) {
-        List<Entry> faults = timeline.entries.stream().filter(Entry::isInjected).toList();
-        if (!timeline.isScenario || faults.size() > MAX_NEEDED_FAULTS) {
-            return List.of();
+    /**
+     * Whether a run looks as if it has been shrunk. Usually it then has few operations. If the failure needs many, for
+     * example to fill a batch, they form long series of one type.
+     */
+    private static boolean isSmall(List<Entry> entries) {
+        if (entries.size() > MAX_SMALL_EVENTS) {
+            return false;
         }
-        return faults.stream().filter(fault -> !isDroppedAnyway(fault, faults)).toList();
+        List<String> operationTypes =
+                entries.stream()
+                        .flatMap(entry -> entry.owner.operation().stream())
+                        .filter(op -> !op.isFinal())
+                        .distinct()
+                        .map(Op::f)
+                        .toList();
+        return operationTypes.size() <= MAX_SMALL_OPERATIONS || countSeries(operationTypes) <= MAX_SMALL_SERIES;
     }
 
-    /** A delay changes nothing if the partition that drops the message had begun before that was sent. */
-    private static boolean isDroppedAnyway(Entry late, List<Entry> faults) {
-        return late instanceof MessageEntry message
-                && message.loss().equals(Optional.of(Event.Loss.CUT))
-                && faults.stream()
-                        .filter(Entry::isFault)
-                        .mapToLong(Entry::position)
-                        .noneMatch(begin -> late.begin.position() < begin && begin < late.position());
+    /** Counts the rows of equal elements in a list that is not empty. For example, {@code [a, a, b, a]} has three. */
+    private static int countSeries(List<String> types) {
+        int count = 1;
+        for (int i = 1; i < types.size(); i++) {
+            if (!types.get(i).equals(types.get(i - 1))) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    /** Returns the faults of a shrunk or hand-written scenario, including its message faults. Other runs have none. */
+    private static List<Entry> scenarioFaults(Timeline timeline) {
+        List<Entry> injected = timeline.entries.stream().filter(Entry::isInjected).toList();
+        if (!timeline.isScenario || injected.size() > MAX_NEEDED_FAULTS) {
+            return List.of();
+        }
+        return injected.stream().filter(entry -> !isPointlessDelay(entry, injected)).toList();
+    }
+
+    /** Whether a message was held back in vain: the partition that drops it had begun before the message was sent. */
+    private static boolean isPointlessDelay(Entry entry, List<Entry> injected) {
+        if (!(entry instanceof MessageEntry message && message.isLostTo(Event.Loss.CUT))) {
+            return false;
+        }
+        return injected.stream()
+                .filter(Entry::isFault)
+                .mapToLong(Entry::position)
+                .noneMatch(faultStart -> message.begin.position() < faultStart && faultStart < message.position());
+    }
+
+    /** Returns the events with this role or a stronger one, in no particular order. */
+    public Stream<Entry> entriesWith(Role atLeast) {
+        return roles.keySet().stream().filter(entry -> has(entry, atLeast));
+    }
+
+    /** Whether an event is chosen with this role or a stronger one. */
+    public boolean has(Entry entry, Role atLeast) {
+        return roles.containsKey(entry) && roles.get(entry).compareTo(atLeast) <= 0;
+    }
+
+    /**
+     * Chooses an event, unless it has a stronger role already. The start or end of an operation is only chosen as a
+     * part of the proof. Otherwise the operation's messages show it.
+     */
+    void add(Entry entry, Role role) {
+        boolean isShownByMessages = entry instanceof Entry.Operation && !role.isProof();
+        if (!isShownByMessages && !has(entry, role)) {
+            roles.put(entry, role);
+        }
+    }
+
+    void addIfPresent(Optional<? extends Entry> entry, Role role) {
+        entry.ifPresent(present -> add(present, role));
     }
 
     void addEssential(Entry entry) {
         essential.add(entry);
         add(entry, Role.CAUSE);
-    }
-
-    /** The entries with this role or a stronger one, in no order. */
-    public Stream<Entry> entriesWith(Role atLeast) {
-        return roles.keySet().stream().filter(entry -> has(entry, atLeast));
-    }
-
-    public boolean has(Entry entry, Role atLeast) {
-        return roles.containsKey(entry) && roles.get(entry).compareTo(atLeast) <= 0;
-    }
-
-    void add(Optional<? extends Entry> entry, Role role) {
-        entry.ifPresent(present -> add(present, role));
-    }
-
-    /** Outside the proof, an operation shows as its messages. */
-    void add(Entry entry, Role role) {
-        if (!has(entry, role) && (role.isProof() || !(entry instanceof Entry.Operation))) {
-            roles.put(entry, role);
-        }
     }
 }

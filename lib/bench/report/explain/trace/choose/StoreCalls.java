@@ -5,42 +5,66 @@ import bench.history.Cause;
 import bench.report.explain.trace.timeline.MessageEntry;
 import tools.jackson.databind.JsonNode;
 
-/** Finds all calls to a store that a client's request has led to. */
+/**
+ * Finds the calls to a key-value store that a node has made for one request of a client.
+ *
+ * <p>The journal usually says which request a call serves. But a node that runs as a separate process does not report
+ * which request it resumes after a sleep or a lock. Such a call is counted if the request was still open, and the call
+ * looks like a continuation of the request's earlier calls.
+ */
 final class StoreCalls {
+    private final MessageEntry request;
 
-    private StoreCalls() {}
+    /** The calls found so far, and their keys. */
+    private final Set<MessageEntry> calls = new LinkedHashSet<>();
 
-    /**
-     * A process does not say for which request it goes on after a sleep or a lock. Such a call counts if the request
-     * was still open, and it has a key that the request has used, or follows from another call that counts.
-     *
-     * @param messages in the order of the run
-     */
-    static Set<MessageEntry> of(MessageEntry request, List<MessageEntry> messages) {
-        long end = request.reply().map(reply -> reply.begin.position()).orElse(Long.MAX_VALUE);
-        Set<MessageEntry> calls = new LinkedHashSet<>();
-        Set<JsonNode> keys = new HashSet<>();
-        for (MessageEntry call : messages) {
-            if (!call.isToService() || call.begin.position() < request.position() || call.begin.position() > end) {
-                continue;
-            }
-            boolean isOwn = call.owner.request().equals(OptionalLong.of(request.id()));
-            boolean mayBeOwn =
-                    call.src.equals(request.dest)
-                            && call.linked.attribution().task() == Cause.UNKNOWN
-                            && (call.owner.request().isEmpty() || call.hasDoubtfulOwner());
-            if (isOwn
-                    || mayBeOwn
-                            && (keys.isEmpty()
-                                    || keys.contains(call.body().path("key"))
-                                    || call.cause()
-                                            .flatMap(reply -> reply.request)
-                                            .filter(calls::contains)
-                                            .isPresent())) {
-                calls.add(call);
-                keys.add(call.body().path("key"));
-            }
+    private final Set<JsonNode> keys = new HashSet<>();
+
+    private StoreCalls(MessageEntry request) {
+        this.request = request;
+    }
+
+    /** Returns the calls for a client's request among these messages, which are in the order of the run. */
+    static Set<MessageEntry> madeFor(MessageEntry request, List<MessageEntry> messages) {
+        StoreCalls finder = new StoreCalls(request);
+        messages.forEach(finder::consider);
+        return finder.calls;
+    }
+
+    private void consider(MessageEntry message) {
+        if (!message.isToService() || !isSentWhileRequestIsOpen(message)) {
+            return;
         }
-        return calls;
+
+        boolean isKnownToServeRequest = message.owner.request().equals(OptionalLong.of(request.id()));
+        if (isKnownToServeRequest || (mayServeRequest(message) && continuesEarlierCalls(message))) {
+            calls.add(message);
+            keys.add(keyOf(message));
+        }
+    }
+
+    private boolean isSentWhileRequestIsOpen(MessageEntry call) {
+        long replyPosition = request.reply().map(reply -> reply.begin.position()).orElse(Long.MAX_VALUE);
+        return request.position() <= call.begin.position() && call.begin.position() <= replyPosition;
+    }
+
+    /** Whether the request's node makes this call, and the journal does not reliably say for which request. */
+    private boolean mayServeRequest(MessageEntry call) {
+        boolean isTaskUnknown = call.linked.attribution().task() == Cause.UNKNOWN;
+        boolean isOwnerUncertain = call.owner.request().isEmpty() || call.hasDoubtfulOwner();
+        return call.src.equals(request.dest) && isTaskUnknown && isOwnerUncertain;
+    }
+
+    /** Whether this call would be the first, has the key of an earlier call, or was caused by the reply to one. */
+    private boolean continuesEarlierCalls(MessageEntry call) {
+        if (keys.isEmpty() || keys.contains(keyOf(call))) {
+            return true;
+        }
+        Optional<MessageEntry> previousCall = call.cause().flatMap(reply -> reply.request);
+        return previousCall.isPresent() && calls.contains(previousCall.get());
+    }
+
+    private static JsonNode keyOf(MessageEntry call) {
+        return call.body().path("key");
     }
 }

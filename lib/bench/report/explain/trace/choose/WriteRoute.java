@@ -2,106 +2,138 @@ package bench.report.explain.trace.choose;
 
 import module java.base;
 import bench.check.linear.RegisterCall;
-import bench.history.Op;
 import bench.report.explain.Run;
 import bench.report.explain.trace.Trace.Role;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
 
-/** The messages that tell what became of a {@link MissedWrite}. They are in the journal of any kind of program. */
+/**
+ * The messages that show what became of a {@link MissedWrite}, a write that a later read should have seen: to which
+ * nodes it was sent, why it was acknowledged, and what else the nodes said until the read failed.
+ *
+ * <p>This needs only the run's journal, so it works for programs in any language.
+ */
 public final class WriteRoute {
-    /** From a reply back through a forwarded one and an acknowledgement to what was acknowledged. */
+    /** Enough to get from a client's reply through a forwarded reply and an acknowledgement to what that answered. */
     private static final int MAX_CAUSES = 4;
 
     final MissedWrite write;
 
-    /** The first messages with the write for each receiver, and those that led to its reply and to the failure. */
+    /** The first messages that carry the write to each receiver, and those that led to its reply and to the failure. */
     final Set<Entry> decisive = new HashSet<>();
 
-    /** The first and the last message of each link and shape between the write and the failure, such as votes. */
+    /** A sample of all traffic between the write and the failure, such as the votes of an election. */
     final Set<Entry> meanwhile = new HashSet<>();
 
     /** The position at which the failure is certain. An operation of the proof may still time out after that. */
-    private final long end;
+    private final long failurePosition;
 
-    /** Only a restart loses an element of a set or a log. Otherwise it is not sent, which the slice shows. */
-    public static Optional<WriteRoute> of(Run run, ProofEvents events, Slice slice) {
-        if (events.showsAtEnd || events.passes()) {
+    /** Returns the route if the failure is a missed write that may have been stored and then lost. */
+    public static Optional<WriteRoute> find(Run run, ProofEvents proof, Slice slice) {
+        if (proof.showsAtEnd || proof.passes() || !slice.roles.containsValue(Role.FAILURE)) {
             return Optional.empty();
         }
-        List<Op> proof = events.invocations;
+
+        // The value of a key can be overwritten, but only a restart loses an element of a set or a log. Without a
+        // restart, a missing element was never sent, and the slice shows that already.
+        boolean canBeOverwritten =
+                proof.invocations.stream().allMatch(op -> RegisterCall.isOne(op) || op.f().equals("txn"));
         boolean hasRestart = slice.entries.stream().anyMatch(Entry.NodeChange.class::isInstance);
-        boolean canBeReplaced = proof.stream().allMatch(op -> RegisterCall.isOne(op) || op.f().equals("txn"));
-        return slice.roles.containsValue(Role.FAILURE) && (hasRestart || canBeReplaced)
-                ? MissedWrite.in(run, proof).map(write -> new WriteRoute(write, slice))
-                : Optional.empty();
+        if (!canBeOverwritten && !hasRestart) {
+            return Optional.empty();
+        }
+        return MissedWrite.find(run, proof.invocations).map(write -> new WriteRoute(write, slice));
     }
 
     private WriteRoute(MissedWrite write, Slice slice) {
         this.write = write;
-        this.end =
-                slice.roles.keySet().stream()
-                        .filter(entry ->
-                                slice.roles.get(entry) == Role.FAILURE
-                                        || slice.roles.get(entry) == Role.PROOF
-                                                && entry instanceof MessageEntry
-                                                && !entry.isError())
-                        .mapToLong(Entry::position)
-                        .max()
-                        .orElseThrow();
-        List<MessageEntry> messages =
-                MessageEntry.among(slice.entries)
-                        .filter(message -> message.nanos() >= write.operation().time())
-                        .toList();
-        for (MessageEntry message : messages) {
-            if (slice.roles.get(message) == Role.FAILURE || message.isOfClient() && isOfWrite(message)) {
+        this.failurePosition = findFailurePosition(slice);
+
+        List<MessageEntry> sinceWrite =
+                MessageEntry.among(slice.entries).filter(message -> message.nanos() >= writeNanos()).toList();
+        for (MessageEntry message : sinceWrite) {
+            boolean isExchangeWithWriter = message.involvesClient() && servesWrite(message);
+            if (slice.has(message, Role.FAILURE) || isExchangeWithWriter) {
                 CauseFinder.chainOf(message).stream().limit(MAX_CAUSES).filter(this::spans).forEach(decisive::add);
             }
         }
-        List<MessageEntry> ofServers = messages.stream().filter(message -> !message.isOfClient()).toList();
-        addCarriers(ofServers);
-        ofServers.stream()
-                .filter(this::spans)
-                .collect(Collectors.groupingBy(MessageEntry::link))
-                .values()
-                .forEach(equal -> meanwhile.addAll(List.of(equal.getFirst(), equal.getLast())));
+
+        List<MessageEntry> betweenServers = sinceWrite.stream().filter(message -> !message.involvesClient()).toList();
+        addCarriers(betweenServers);
+        addSampleOf(betweenServers);
     }
 
-    /** For each receiver, the first message with the write that was lost, and the first one that arrived. */
+    /** Returns the position of the failing event, or of the proof's last message that is no error, if that is later. */
+    private static long findFailurePosition(Slice slice) {
+        Predicate<Entry> isSuccessfulMessage = entry -> entry instanceof MessageEntry && !entry.isError();
+        return slice.entriesWith(Role.PROOF)
+                .filter(entry -> slice.has(entry, Role.FAILURE) || isSuccessfulMessage.test(entry))
+                .mapToLong(Entry::position)
+                .max()
+                .orElseThrow();
+    }
+
+    /** Adds, for each receiver, the first message with the write that arrived, and the first failed try before it. */
     private void addCarriers(List<MessageEntry> messages) {
         Set<String> reached = new HashSet<>();
-        Set<String> tried = new HashSet<>();
+        Set<String> triedInVain = new HashSet<>();
         for (MessageEntry message : messages) {
-            if (message.begin.nanos() >= write.operation().time()
-                    && message.begin.position() <= end
-                    && !reached.contains(message.dest)
-                    && write.isIn(message.body())
-                    && (message.hasArrived() ? reached : tried).add(message.dest)) {
+            boolean isSentInTime = message.begin.nanos() >= writeNanos() && message.begin.position() <= failurePosition;
+            if (!isSentInTime || reached.contains(message.dest) || !write.appearsIn(message.body())) {
+                continue;
+            }
+
+            if (message.hasArrived()) {
+                reached.add(message.dest);
+                decisive.add(message);
+            } else if (!triedInVain.contains(message.dest)) {
+                triedInVain.add(message.dest);
                 decisive.add(message);
             }
         }
     }
 
-    /** The value of the write, which may be null. */
+    /** Adds the first and the last message of each type and outcome from each sender to each receiver. */
+    private void addSampleOf(List<MessageEntry> messages) {
+        Collection<List<MessageEntry>> groups =
+                messages.stream().filter(this::spans).collect(Collectors.groupingBy(MessageEntry::link)).values();
+        for (List<MessageEntry> similar : groups) {
+            meanwhile.add(similar.getFirst());
+            meanwhile.add(similar.getLast());
+        }
+    }
+
+    /** Returns a list whose only element is the written value, which may be null. */
     public List<Object> values() {
         return Collections.singletonList(write.access().value());
     }
 
-    private boolean isOfWrite(Entry entry) {
+    /** Whether an event takes effect between the request of the write and the failure. */
+    public boolean spans(Entry entry) {
+        return entry.nanos() >= writeNanos() && entry.position() <= failurePosition;
+    }
+
+    /**
+     * Whether an event follows the failure, and so does not matter. The exception is a message about the write that was
+     * still in flight at the failure, because its delay may be the cause.
+     */
+    public boolean comesTooLate(Entry entry) {
+        if (entry.position() <= failurePosition) {
+            return false;
+        }
+        boolean wasInFlight =
+                entry instanceof MessageEntry message
+                        && message.loss().isEmpty()
+                        && message.begin.position() <= failurePosition;
+        boolean isAboutWrite = decisive.contains(entry) || servesWrite(entry);
+        return !(wasInFlight && isAboutWrite);
+    }
+
+    private boolean servesWrite(Entry entry) {
         return entry.owner.isOneOf(List.of(write.operation()));
     }
 
-    /** Whether an event comes between the request of the write and the failure. */
-    public boolean spans(Entry entry) {
-        return entry.nanos() >= write.operation().time() && entry.position() <= end;
-    }
-
-    /** After the failure, only a message about the write still matters, which was under way and has come too late. */
-    public boolean isIrrelevant(Entry entry) {
-        return entry.position() > end
-                && !(entry instanceof MessageEntry message
-                        && message.loss().isEmpty()
-                        && entry.begin.position() <= end
-                        && (decisive.contains(entry) || isOfWrite(entry)));
+    private long writeNanos() {
+        return write.operation().time();
     }
 }

@@ -9,55 +9,109 @@ import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.Timeline;
 import bench.workload.model.QuietRun;
 
-/** Gives each client of a trace a letter that no node has. The transactions of a proof keep their checker's names. */
+/**
+ * Gives the clients in a trace short names: A, B, C and so on, in the order in which they appear.
+ *
+ * <p>The transactions of a proof are called T1, T2 and so on instead, as in the checker's sentences. No client gets the
+ * name of a node.
+ */
 final class ClientNames {
 
     private static final int LETTERS = 26;
 
     private final List<String> nodes;
     private final Timeline timeline;
+
+    /** By the invocation of an operation, the name of its client. */
     private final Map<Op, String> names = new HashMap<>();
 
+    /** The letters handed out so far. All operations of one process share a letter. */
+    private final Map<Integer, String> lettersByProcess = new HashMap<>();
+
+    private int nextLetterIndex;
+
+    /**
+     * Names the clients of a proof, and of the events that a trace shows.
+     *
+     * @param proof the invocations of the proof's operations
+     * @param shown the first event of each step, in order
+     */
     ClientNames(List<String> nodes, Timeline timeline, List<Op> proof, List<Entry> shown) {
         this.nodes = nodes;
         this.timeline = timeline;
-        proof.stream().filter(op -> op.f().equals("txn")).forEach(op -> names.put(op, own("T" + (names.size() + 1))));
-        Iterator<String> letters =
-                Stream.iterate(0, i -> i + 1)
-                        .map(i -> Character.toString('A' + i % LETTERS) + (i < LETTERS ? "" : "." + i / LETTERS))
-                        .filter(letter -> !nodes.contains(letter))
-                        .iterator();
-        Map<Integer, String> byProcess = new HashMap<>();
-        Function<Op, String> letterOf = op -> byProcess.computeIfAbsent(op.process(), _ -> letters.next());
+
+        for (Op operation : proof) {
+            if (operation.f().equals("txn")) {
+                names.put(operation, distinctFromNodes("T" + (names.size() + 1)));
+            }
+        }
+
+        // If the bench has repeated a request, the proof ends with the last try, which is named like the first try.
         Optional<Op> firstTry = QuietRun.firstTry(proof);
-        shown.stream()
-                .filter(Entry::isOfClient)
-                .flatMap(entry -> entry.owner.operation().stream())
-                .filter(op -> firstTry.isEmpty() || !op.equals(proof.getLast()))
-                .forEach(op -> names.computeIfAbsent(op, letterOf));
-        firstTry.ifPresent(first -> names.put(proof.getLast(), names.computeIfAbsent(first, letterOf)));
+        for (Op operation : operationsOfClients(shown)) {
+            boolean isLastTry = firstTry.isPresent() && operation.equals(proof.getLast());
+            if (!isLastTry) {
+                names.computeIfAbsent(operation, this::letterOf);
+            }
+        }
+        if (firstTry.isPresent()) {
+            String nameOfFirstTry = names.computeIfAbsent(firstTry.get(), this::letterOf);
+            names.put(proof.getLast(), nameOfFirstTry);
+        }
     }
 
-    /** The name of a node cannot have a prime. */
-    private String own(String name) {
+    private static List<Op> operationsOfClients(List<Entry> entries) {
+        return entries.stream()
+                .filter(Entry::involvesClient)
+                .flatMap(entry -> entry.owner.operation().stream())
+                .toList();
+    }
+
+    private String letterOf(Op operation) {
+        return lettersByProcess.computeIfAbsent(operation.process(), _ -> takeNextLetter());
+    }
+
+    private String takeNextLetter() {
+        while (nodes.contains(letterAt(nextLetterIndex))) {
+            nextLetterIndex++;
+        }
+        return letterAt(nextLetterIndex++);
+    }
+
+    /** Returns A to Z, then A.1 to Z.1, then A.2, and so on. */
+    private static String letterAt(int index) {
+        String letter = Character.toString('A' + index % LETTERS);
+        return index < LETTERS ? letter : letter + "." + index / LETTERS;
+    }
+
+    /** Adds a prime to a name that a node has too. The name of a node cannot contain a prime. */
+    private String distinctFromNodes(String name) {
         return nodes.contains(name) ? name + "'" : name;
     }
 
-    /** The client whose request an event serves. */
-    Optional<String> of(Entry entry) {
+    /** Returns the name of the client whose operation an event serves. */
+    Optional<String> clientServedBy(Entry entry) {
         return entry.owner.operation().map(names::get);
     }
 
-    /** The sender or the receiver of an event. A client without an operation is the bench itself. */
-    String party(String id, Entry entry) {
-        Optional<MessageEntry> origin = timeline.originOf(entry);
-        if (!Message.isClient(id) || origin.isPresent() && !origin.get().src.equals(id)) {
+    /**
+     * Returns what the trace calls the sender or the receiver of an event. Servers keep their ids, and so do clients
+     * whose request the event does not serve. A client that sends a request without an operation is the bench itself.
+     *
+     * @param id the event's {@code src} or {@code dest}
+     */
+    String nameOf(String id, Entry entry) {
+        Optional<MessageEntry> request = timeline.originOf(entry);
+        boolean servesAnotherClient = request.isPresent() && !request.get().src.equals(id);
+        if (!Message.isClient(id) || servesAnotherClient) {
             return Printable.text(id);
         }
-        return origin.isPresent() && entry.owner.operation().isEmpty() ? own("bench") : of(entry).orElse(id);
+
+        boolean isBench = request.isPresent() && entry.owner.operation().isEmpty();
+        return isBench ? distinctFromNodes("bench") : clientServedBy(entry).orElse(id);
     }
 
-    /** By the index of each invocation. */
+    /** Returns the name of each operation's client, by the index of the operation's invocation in the history. */
     Map<Integer, String> byIndex() {
         Map<Integer, String> byIndex = new TreeMap<>();
         names.forEach((op, name) -> byIndex.put(op.index(), name));

@@ -4,118 +4,160 @@ import module java.base;
 import bench.base.text.Printable;
 import bench.base.text.Times;
 import bench.engine.replay.Turn;
+import bench.history.Event;
 import bench.report.explain.FaultHistory;
 import bench.report.explain.trace.Flow;
 import bench.report.explain.trace.Flow.Fate;
 import bench.report.explain.trace.Flow.Remark;
 import bench.report.explain.trace.Trace;
-import bench.report.explain.trace.choose.ProofEvents;
 import bench.report.explain.trace.fold.Fold;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.Timeline;
+import bench.report.explain.trace.timeline.TurnEntries;
 import bench.run.log.LogReader;
 
 /**
- * Works out the {@link Flow} of each step.
+ * Works out the {@link Flow} of each step of a trace: who takes part, what became of the step's message, and remarks
+ * such as {@code dropped by the partition} or {@code 3× until 1.500}.
  *
- * @param steps all of the trace, in order
- * @param tries see {@link ProofEvents#tries}
+ * <p>A remark with an empty text stands for no remark, and is left out of the flow.
+ *
+ * @param steps     all steps of the trace, in order
+ * @param tryLabels labels such as {@code try 2 of 60}, for requests that stand for many repeated ones
  */
 record FlowBuilder(
         List<Fold> steps,
         List<String> nodes,
         Timeline timeline,
+        TurnEntries turnEntries,
         ClientNames names,
         StepLines lines,
-        Map<Entry, String> tries) {
+        Map<Entry, String> tryLabels) {
 
-    /** A request that arrives this shortly before the end of a run may just not have its reply yet. */
+    /** A request that arrives within 100 ms of the end of a run may just not have its reply yet. */
     private static final long REPLY_TIME_NANOS = 100_000_000;
 
-    Flow of(Fold fold) {
-        Entry first = fold.first();
-        List<String> receivers =
-                fold.entries().stream().map(entry -> names.party(entry.dest, entry)).distinct().sorted().toList();
-        Remark until = plain("until " + Times.exact(fold.entries().getLast().nanos()));
-        if (fold.form == Fold.Form.SERIES) {
-            return new Flow(List.of("…"), receivers, Fate.DELIVERED, 0, false, List.of(until));
-        } else if (fold.form == Fold.Form.PERIODIC) {
-            List<String> busy =
-                    nodes.stream()
-                            .filter(node ->
-                                    receivers.contains(node)
-                                            || fold.entries().stream().anyMatch(entry -> entry.src.equals(node)))
-                            .sorted()
-                            .toList();
-            return new Flow(busy, List.of(), Fate.NO_MESSAGE, 0, false, remarks(losses(fold), inertia(fold), until));
-        } else if (first instanceof MessageEntry message) {
-            return ofMessage(fold, message, receivers);
+    /** The value of {@link Flow#sentBefore} for an arrow that begins and ends in its own step. */
+    private static final int NO_STEP = 0;
+
+    private static final Remark NO_REMARK = new Remark("", false);
+
+    Flow flowOf(Fold step) {
+        if (step.form == Fold.Form.SERIES) {
+            return messageFlow("…", step, Fate.DELIVERED, NO_STEP, remarks(until(step)));
         }
-        List<String> places =
-                switch (first) {
-                    case Entry.Fault fault -> FaultHistory.nodesHitBy(fault.event, nodes);
-                    case Entry.Replayed _ -> receivers;
-                    default -> List.of(names.party(first.src, first));
-                };
-        boolean isException = first instanceof Entry.Log log && LogReader.exceptionIn(log.event).isPresent();
-        return new Flow(
-                places,
-                List.of(),
-                Fate.NO_MESSAGE,
-                0,
-                first.isFault() || isException,
-                remarks(fault(first.kind() == Trace.Kind.DEADLOCK ? "a deadlock" : ""), repetitions(fold)));
+        if (step.form == Fold.Form.PERIODIC) {
+            return ofPeriodicEvents(step);
+        }
+        return step.first() instanceof MessageEntry message ? ofMessage(step, message) : ofOtherEvent(step);
     }
 
-    private Flow ofMessage(Fold fold, MessageEntry message, List<String> receivers) {
+    private Flow ofPeriodicEvents(Fold step) {
+        Set<String> parties = new HashSet<>(receiversOf(step));
+        step.entries().forEach(entry -> parties.add(entry.src));
+        List<String> busyNodes = nodes.stream().filter(parties::contains).sorted().toList();
+
+        List<Remark> remarks = remarks(countLosses(step), noteIfNothingChanges(step), until(step));
+        return flowWithoutMessage(busyNodes, /* isFault= */ false, remarks);
+    }
+
+    private Flow ofOtherEvent(Fold step) {
+        Entry event = step.first();
+        List<String> places =
+                switch (event) {
+                    case Entry.Fault fault -> FaultHistory.nodesHitBy(fault.event, nodes);
+                    case Entry.Replayed _ -> receiversOf(step);
+                    default -> List.of(names.nameOf(event.src, event));
+                };
+
+        boolean isException = event instanceof Entry.Log log && LogReader.exceptionIn(log.event).isPresent();
+        boolean isFault = event.isFault() || isException;
+        Remark deadlock = event.kind() == Trace.Kind.DEADLOCK ? fault("a deadlock") : NO_REMARK;
+        return flowWithoutMessage(places, isFault, remarks(deadlock, countRepetitions(step)));
+    }
+
+    private Flow ofMessage(Fold step, MessageEntry message) {
         Fate fate = fateOf(message);
-        List<Fold> inFlight =
-                steps.subList(0, steps.indexOf(fold)).stream()
+
+        // A message is shown where it arrived, so these steps above it happened while it was in flight.
+        List<Fold> stepsInFlight =
+                steps.subList(0, steps.indexOf(step)).stream()
                         .filter(above -> above.first().position() > message.begin.position())
                         .toList();
-        int crossed =
-                inFlight.stream()
-                        .filter(above -> seemsToPrecede(above, message))
-                        .findFirst()
-                        .map(above -> steps.indexOf(above) + 1)
-                        .orElse(0);
+        int crossedStep = firstMisleadingStep(stepsInFlight, message);
+        List<Remark> remarks = remarksOn(step, message, crossedStep);
+
+        // The arrow of a slow message spans its whole flight. Other arrows slope only where a reader could be misled.
         boolean isSlow = fate == Fate.LATE || fate == Fate.DUPLICATED;
-        boolean namesTime = fate == Fate.LATE && tookVisibleTime(message);
-        String sentBefore = (fold.reply().isPresent() ? "the request was " : "") + "sent before step " + crossed;
-        return new Flow(
-                List.of(names.party(message.src, message)),
-                receivers,
-                fate,
-                isSlow ? steps.indexOf(fold) + 1 - inFlight.size() : crossed,
-                false,
-                remarks(
-                        fault(message.isLate() && !message.hasArrived() ? "held back" : ""),
-                        describe(fate, message),
-                        plain(crossed > 0 && !namesTime ? sentBefore : ""),
-                        fault(message.surprise()),
-                        plain(lines.ignoredAt(fold).isPresent() ? "changes nothing" : ""),
-                        plain(tries.getOrDefault(message, "")),
-                        repetitions(fold)));
+        int sentBefore = isSlow ? numberOf(step) - stepsInFlight.size() : crossedStep;
+        return messageFlow(names.nameOf(message.src, message), step, fate, sentBefore, remarks);
+    }
+
+    private List<Remark> remarksOn(Fold step, MessageEntry message, int crossedStep) {
+        Remark heldBack = message.isLate() && !message.hasArrived() ? fault("held back") : NO_REMARK;
+        Remark fate = describeFate(fateOf(message), message);
+        Remark crossing = noteCrossing(step, message, crossedStep);
+        Remark ofStore = fault(message.storeRemark());
+        Remark ignored = lines.lineThatIgnored(step).isPresent() ? plain("changes nothing") : NO_REMARK;
+        Remark whichTry = plain(tryLabels.getOrDefault(message, ""));
+        return remarks(heldBack, fate, crossing, ofStore, ignored, whichTry, countRepetitions(step));
+    }
+
+    private Flow messageFlow(String sender, Fold step, Fate fate, int sentBefore, List<Remark> remarks) {
+        return new Flow(List.of(sender), receiversOf(step), fate, sentBefore, /* isFault= */ false, remarks);
+    }
+
+    private static Flow flowWithoutMessage(List<String> places, boolean isFault, List<Remark> remarks) {
+        return new Flow(places, List.of(), Fate.NO_MESSAGE, NO_STEP, isFault, remarks);
+    }
+
+    private List<String> receiversOf(Fold step) {
+        return step.entries().stream().map(entry -> names.nameOf(entry.dest, entry)).distinct().sorted().toList();
+    }
+
+    private int numberOf(Fold step) {
+        return steps.indexOf(step) + 1;
     }
 
     /**
-     * Whether a reader would take a step above a message for something that its sender knew of: a fault, what happened
-     * at the sender, or for a client, another client's reply. No other step could have changed the message.
+     * Returns the number of the first step that the sender of a message seems to have known of, because that step is
+     * shown above the message, although it happened after the message was sent. Otherwise returns {@link #NO_STEP}.
      */
-    private static boolean seemsToPrecede(Fold above, MessageEntry message) {
-        if (message.isOfClient() && message.owner.operation().isEmpty() || above.isSummary()) {
-            return false;
+    private int firstMisleadingStep(List<Fold> stepsInFlight, MessageEntry message) {
+        boolean isExchangeWithBench = message.involvesClient() && message.owner.operation().isEmpty();
+        if (isExchangeWithBench) {
+            return NO_STEP;
         }
-        return Stream.concat(above.entries().stream(), above.reply().stream())
-                .anyMatch(event ->
-                        event.isFault()
-                                || event.dest.equals(message.src)
-                                        && !(event instanceof Entry.Log)
-                                        && !(event instanceof MessageEntry other && !other.hasArrived())
-                                || message.isClientRequest() && event.isOfClient() && !event.isClientRequest());
+
+        for (Fold step : stepsInFlight) {
+            Stream<Entry> events = Stream.concat(step.entries().stream(), step.reply().stream());
+            if (!step.isSummary() && events.anyMatch(event -> couldHaveInfluenced(event, message))) {
+                return numberOf(step);
+            }
+        }
+        return NO_STEP;
     }
 
+    /** Whether an event could have changed a message, had it come before the message was sent. */
+    private static boolean couldHaveInfluenced(Entry event, MessageEntry message) {
+        boolean isUndelivered = event instanceof MessageEntry other && !other.hasArrived();
+        boolean reachesSender = event.dest.equals(message.src) && !isUndelivered && !(event instanceof Entry.Log);
+        boolean answersClient = event.involvesClient() && !event.isClientRequest();
+        return event.isFault() || reachesSender || (message.isClientRequest() && answersClient);
+    }
+
+    /** Says before which step a message was sent, unless the remark on a late message gives the time already. */
+    private static Remark noteCrossing(Fold step, MessageEntry message, int crossedStep) {
+        boolean isSendTimeShown = fateOf(message) == Fate.LATE && tookVisibleTime(message);
+        if (crossedStep == NO_STEP || isSendTimeShown) {
+            return NO_REMARK;
+        }
+        String subject = step.reply().isPresent() ? "the request was " : "";
+        return plain(subject + "sent before step " + crossedStep);
+    }
+
+    /** Whether the times of sending and arrival differ as they are printed. */
     private static boolean tookVisibleTime(MessageEntry message) {
         return !Times.exact(message.begin.nanos()).equals(Times.exact(message.nanos()));
     }
@@ -124,66 +166,84 @@ record FlowBuilder(
         if (!message.hasArrived()) {
             return message.loss().isPresent() ? Fate.LOST : Fate.IN_FLIGHT;
         }
-        return message.isCopy ? Fate.DUPLICATED : message.isDelayed() ? Fate.LATE : Fate.DELIVERED;
+        if (message.isDuplicate) {
+            return Fate.DUPLICATED;
+        }
+        return message.isDelayed() ? Fate.LATE : Fate.DELIVERED;
     }
 
-    private Remark describe(Fate fate, MessageEntry message) {
-        String sent = Times.exact(message.begin.nanos());
+    private Remark describeFate(Fate fate, MessageEntry message) {
+        String sendTime = Times.exact(message.begin.nanos());
         return switch (fate) {
-            case LOST ->
-                    fault(
-                            switch (message.loss().orElseThrow()) {
-                                case CUT -> "dropped by the partition";
-                                case LOSS -> "dropped";
-                                case DEAD -> "lost: the receiver is down";
-                            });
+            case LOST -> fault(describeLoss(message.loss().orElseThrow()));
             case DUPLICATED -> fault("a duplicate");
-            case LATE -> fault(tookVisibleTime(message) ? "late: sent at " + sent : "overtaken");
-            case IN_FLIGHT -> plain(timeline.endsWith(message) ? "" : "still in flight at the end");
-            case DELIVERED, NO_MESSAGE -> fault(isNeverAnswered(message) ? "never answered" : "");
+            case LATE -> fault(tookVisibleTime(message) ? "late: sent at " + sendTime : "overtaken");
+            case IN_FLIGHT -> timeline.endsWith(message) ? NO_REMARK : plain("still in flight at the end");
+            case DELIVERED, NO_MESSAGE -> isNeverAnswered(message) ? fault("never answered") : NO_REMARK;
         };
     }
 
-    /** Nodes may number messages that they confirm in another way, or not at all. The helper numbers only calls. */
+    private static String describeLoss(Event.Loss loss) {
+        return switch (loss) {
+            case CUT -> "dropped by the partition";
+            case LOSS -> "dropped";
+            case DEAD -> "lost: the receiver is down";
+        };
+    }
+
+    /** Whether a message should have got a reply, and has not. */
     private boolean isNeverAnswered(MessageEntry message) {
-        boolean lacksReply =
-                message.wantsReply
-                        && message.reply().isEmpty()
-                        && timeline.endNanos() - message.nanos() > REPLY_TIME_NANOS;
-        return lacksReply
-                && (message.isClientRequest()
-                        || timeline.answeredTypes.contains(message.type())
-                        || lines.turns().senderOf(message).flatMap(Turn::fields).isPresent());
-    }
-
-    /** For the init of nodes that started at different times, this names the last start. */
-    private static Remark repetitions(Fold fold) {
-        Set<Long> counts =
-                Set.copyOf(
-                        fold.entries().stream()
-                                .collect(Collectors.groupingBy(entry -> entry.dest, Collectors.counting()))
-                                .values());
-        String last = Times.exact(fold.entries().getLast().nanos());
-        if (counts.equals(Set.of(1L))) {
-            boolean isStaggered = fold.first().isInit() && !last.equals(Times.exact(fold.first().nanos()));
-            return plain(isStaggered ? "the last at " + last : "");
+        boolean hadTimeForReply = timeline.endNanos() - message.nanos() > REPLY_TIME_NANOS;
+        if (!message.wantsReply || message.reply().isPresent() || !hadTimeForReply) {
+            return false;
         }
-        return plain(
-                (counts.size() == 1 ? counts.iterator().next() + "×" : fold.entries().size() + " in all")
-                        + " until "
-                        + last);
+
+        // A msg_id alone proves little: nodes may number messages that they confirm in another way, or not at all.
+        // But the helper numbers only calls. A script on the helper is known by the fields that its replay records.
+        boolean isSentByScript = turnEntries.turnThatProduced(message).flatMap(Turn::fields).isPresent();
+        return message.isClientRequest() || timeline.answeredTypes.contains(message.type()) || isSentByScript;
     }
 
-    private static Remark losses(Fold periodic) {
+    /**
+     * Says how often the step's event happened to each receiver, or in all if that differs between them. For the init
+     * of nodes that started at different times, names the last start instead.
+     */
+    private static Remark countRepetitions(Fold step) {
+        Map<String, Long> countsByReceiver =
+                step.entries().stream().collect(Collectors.groupingBy(entry -> entry.dest, Collectors.counting()));
+        Set<Long> distinctCounts = Set.copyOf(countsByReceiver.values());
+        String lastTime = lastTimeOf(step);
+
+        boolean happensOnceEach = distinctCounts.equals(Set.of(1L));
+        if (happensOnceEach) {
+            boolean isStaggeredStart = step.first().isInit() && !lastTime.equals(Times.exact(step.first().nanos()));
+            return isStaggeredStart ? plain("the last at " + lastTime) : NO_REMARK;
+        }
+        boolean isEqualForAll = distinctCounts.size() == 1;
+        String count = isEqualForAll ? distinctCounts.iterator().next() + "×" : step.entries().size() + " in all";
+        return plain(count + " until " + lastTime);
+    }
+
+    private static Remark until(Fold step) {
+        return plain("until " + lastTimeOf(step));
+    }
+
+    private static String lastTimeOf(Fold step) {
+        return Times.exact(step.entries().getLast().nanos());
+    }
+
+    private static Remark countLosses(Fold periodic) {
         long lost = MessageEntry.among(periodic.entries()).filter(message -> message.loss().isPresent()).count();
-        return fault(lost > 0 ? lost + " lost" : "");
+        return lost > 0 ? fault(lost + " lost") : NO_REMARK;
     }
 
-    private Remark inertia(Fold periodic) {
-        boolean isKnown =
-                MessageEntry.among(periodic.entries()).filter(MessageEntry::hasArrived).allMatch(lines.turns()::isInert)
-                        && periodic.entries().stream().anyMatch(lines.turns()::isInert);
-        return plain(isKnown && periodic.effects().isEmpty() ? "changes nothing" : "");
+    /** Says that periodic events change nothing, if the replay has confirmed that for each message that arrived. */
+    private Remark noteIfNothingChanges(Fold periodic) {
+        Stream<MessageEntry> arrivals = MessageEntry.among(periodic.entries()).filter(MessageEntry::hasArrived);
+        boolean isConfirmed =
+                arrivals.allMatch(turnEntries::changesNothing)
+                        && periodic.entries().stream().anyMatch(turnEntries::changesNothing);
+        return isConfirmed && periodic.effects().isEmpty() ? plain("changes nothing") : NO_REMARK;
     }
 
     private static List<Remark> remarks(Remark... candidates) {
@@ -194,6 +254,7 @@ record FlowBuilder(
         return new Remark(Printable.text(text), false);
     }
 
+    /** Returns a remark on something that would not happen in an undisturbed run. */
     private static Remark fault(String text) {
         return new Remark(Printable.text(text), true);
     }

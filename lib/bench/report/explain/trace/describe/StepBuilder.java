@@ -1,7 +1,6 @@
 package bench.report.explain.trace.describe;
 
 import module java.base;
-import bench.base.text.Printable;
 import bench.engine.replay.Turn;
 import bench.finding.Frame;
 import bench.report.explain.SourceExcerpt;
@@ -17,79 +16,97 @@ import bench.report.explain.trace.choose.WriteTrail;
 import bench.report.explain.trace.fold.Fold;
 import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
+import bench.report.explain.trace.timeline.Timeline;
 
-/** Makes the steps of a trace from its folds. */
+/**
+ * Turns each fold, a group of events that belong together, into a {@link Step} of the stored trace. It puts together
+ * the step's text, its sender and receivers, and what the program did in it.
+ */
 public final class StepBuilder {
 
     private final int nodeCount;
+
+    /** If a read has missed a write, where the nodes stored and lost that write. */
     private final Optional<WriteTrail> trail;
+
     private final ClientNames clients;
     private final StepLines lines;
     private final StepText text;
     private final FlowBuilder flows;
 
-    /** @param folds all of the trace, in order */
+    /** @param folds all folds of the trace, in order */
     public StepBuilder(Choice choice, List<Fold> folds, List<String> nodes, Replay replay) {
-        List<Entry> shown = folds.stream().filter(fold -> !fold.isSummary()).map(Fold::first).toList();
-        List<Object> subject = choice.route.map(WriteRoute::values).orElse(choice.proof.values);
+        List<Entry> shownEvents = folds.stream().filter(fold -> !fold.isSummary()).map(Fold::first).toList();
+        List<Object> valuesOfFinding = choice.route.map(WriteRoute::values).orElse(choice.proof.values);
+        Timeline timeline = choice.timeline;
+
         this.nodeCount = nodes.size();
         this.trail = choice.trail;
-        this.clients = new ClientNames(nodes, choice.timeline, choice.proof.invocations, shown);
-        this.lines = new StepLines(replay, choice.recorded);
-        this.text = new StepText(nodes, subject, choice.timeline, clients);
-        this.flows = new FlowBuilder(folds, nodes, choice.timeline, clients, lines, choice.proof.tries);
+        this.clients = new ClientNames(nodes, timeline, choice.proof.invocations, shownEvents);
+        this.lines = new StepLines(replay, choice.turnEntries);
+        this.text = new StepText(nodes, valuesOfFinding, timeline, clients);
+        this.flows =
+                new FlowBuilder(folds, nodes, timeline, choice.turnEntries, clients, lines, choice.proof.tryLabels);
     }
 
-    /** What the steps call the client of each operation, by the index of its invocation. */
+    /** Returns the name that the steps give to the client of each operation, by the index of its invocation. */
     public Map<Integer, String> clientNames() {
         return clients.byIndex();
     }
 
     public Step step(Fold fold, int rank) {
-        Entry first = fold.first();
-        Flow flow = flows.of(fold);
-        Place place =
-                new Place(
-                        first.position(),
-                        first.nanos(),
-                        first instanceof Entry.Replayed ? first.dest : "",
-                        messagesOf(fold));
-        Wording wording =
-                new Wording(
-                        first instanceof Entry.Fault ? "" : flow.describeParties(nodeCount),
-                        text.what(fold),
-                        text.reply(fold),
-                        flow.describeOutcome());
-        return new Step(place, fold.kind(), fold.role(), rank, wording, execution(fold, place), Optional.of(flow));
+        Flow flow = flows.flowOf(fold);
+        Place place = placeOf(fold);
+        Wording wording = wordingOf(fold, flow);
+        Execution execution = executionOf(fold, place.messages());
+        return new Step(place, fold.kind(), fold.role(), rank, wording, execution, Optional.of(flow));
     }
 
-    private static List<Long> messagesOf(Fold fold) {
-        List<Entry> named =
+    private static Place placeOf(Fold fold) {
+        Entry first = fold.first();
+        String node = first instanceof Entry.Replayed ? first.dest : "";
+        return new Place(first.position(), first.nanos(), node, messageNumbersOf(fold));
+    }
+
+    /** Returns the numbers of all requests of a series. For other steps, those of the first message and its reply. */
+    private static List<Long> messageNumbersOf(Fold fold) {
+        List<Entry> events =
                 fold.form == Fold.Form.SERIES
                         ? fold.entries()
                         : Stream.concat(Stream.of(fold.first()), fold.reply().stream()).toList();
-        return MessageEntry.among(named).map(MessageEntry::id).toList();
+        return MessageEntry.among(events).map(MessageEntry::id).toList();
     }
 
-    private Execution execution(Fold fold, Place place) {
+    private Wording wordingOf(Fold fold, Flow flow) {
+        String actors = fold.first() instanceof Entry.Fault ? "" : flow.describeParties(nodeCount);
+        return new Wording(actors, text.describe(fold), text.describeReply(fold), flow.describeOutcome());
+    }
+
+    private Execution executionOf(Fold fold, List<Long> messages) {
         List<String> changes = new ArrayList<>();
         Map<String, Frame> changedAt = new LinkedHashMap<>();
         for (Turn.Effect effect : fold.effects()) {
-            String change = trail.map(write -> write.textOf(effect)).orElse(effect.text());
+            String change = trail.isPresent() ? trail.get().textOf(effect) : effect.text();
             changes.add(change);
             effect.line().ifPresent(line -> changedAt.put(change, line));
         }
-        Map<String, Map<String, String>> fields = new TreeMap<>();
-        fold.turns().forEach(turn -> turn.fields().ifPresent(after -> fields.put(turn.node(), after)));
-        return new Execution(source(fold, place), changes, changedAt, lines.all(fold), fields);
+
+        Map<String, Map<String, String>> fieldsByNode = new TreeMap<>();
+        for (Turn turn : fold.turns()) {
+            turn.fields().ifPresent(fields -> fieldsByNode.put(turn.node(), fields));
+        }
+        return new Execution(mainLineOf(fold, messages), changes, changedAt, lines.allLines(fold), fieldsByNode);
     }
 
-    /** The line of a wait says what the task waits for. */
-    private Optional<SourceExcerpt> source(Fold fold, Place place) {
-        Optional<SourceExcerpt> main = fold.isSummary() ? Optional.empty() : lines.main(fold, place.messages());
-        if (fold.first() instanceof Entry.Replayed entry && entry.activity instanceof Entry.Waits(var chain)) {
-            return main.map(line -> line.withText(Printable.text(text.of(chain).ofFinding())));
+    /** Returns the source line that best explains a step. For a wait, its sentence says what the task waits for. */
+    private Optional<SourceExcerpt> mainLineOf(Fold fold, List<Long> messages) {
+        if (fold.isSummary()) {
+            return Optional.empty();
         }
-        return main;
+        Optional<SourceExcerpt> mainLine = lines.mainLine(fold, messages);
+        if (fold.first() instanceof Entry.Replayed entry && entry.activity instanceof Entry.Waits(var chain)) {
+            return mainLine.map(line -> line.withText(text.describeWaitAsSentence(chain)));
+        }
+        return mainLine;
     }
 }

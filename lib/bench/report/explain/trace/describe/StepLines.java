@@ -15,119 +15,161 @@ import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.TurnEntries;
 import bench.report.explain.trace.timeline.WaitGraph;
 
-/** Chooses among the recorded lines of a step. */
-record StepLines(Replay replay, TurnEntries turns) {
+/**
+ * Finds the source lines of each step of a trace: all lines that the step has executed, for the listing of the code,
+ * and the one main line that is printed beside the step.
+ */
+record StepLines(Replay replay, TurnEntries turnEntries) {
 
-    /** All lines of a step: those that sent its message, those that it executed, and those that sent its reply. */
-    List<Frame> all(Fold fold) {
-        Entry first = fold.first();
-        Stream<Frame> further =
-                Stream.concat(Stream.of(first), fold.reply().stream())
-                        .flatMap(entry -> turns.furtherLinesOf(entry).stream());
-        Stream<Frame> executed = Stream.concat(fold.turns().stream().flatMap(turn -> turn.lines().stream()), further);
+    /** Returns all lines of a step: those that sent its message, those that handled it, and those that replied. */
+    List<Frame> allLines(Fold step) {
+        Entry first = step.first();
+        List<Frame> lines = new ArrayList<>(stackOf(first));
+        step.turns().forEach(turn -> lines.addAll(turn.lines()));
+        lines.addAll(turnEntries.furtherLinesOf(first));
+
+        if (step.reply().isPresent()) {
+            MessageEntry reply = step.reply().get();
+            lines.addAll(turnEntries.furtherLinesOf(reply));
+            lines.addAll(stackOf(reply));
+        }
+
         boolean isRestart = first instanceof Entry.NodeChange change && change.event.state() == Event.State.STARTED;
-        Set<Frame> ofStart = first.isInit() || isRestart ? turns.lines.ofStart() : Set.of();
-        return Stream.of(
-                        stackOf(first).stream(),
-                        executed,
-                        fold.reply().stream().flatMap(it -> stackOf(it).stream()),
-                        ofStart.stream())
-                .flatMap(lines -> lines)
-                .distinct()
-                .toList();
+        if (first.isInit() || isRestart) {
+            lines.addAll(turnEntries.lineUse.startupLines());
+        }
+        return lines.stream().distinct().toList();
     }
 
     /**
-     * The line that tells most: the one that made a change, or the branch that ignored the message, or else the one
-     * that sent the message or its reply. Without fields, a message that ends in its receiver gets a line there.
+     * Returns the line that best explains a step, with a sentence about it. Init has none.
+     *
+     * @param messageNumbers the step's messages, which the excerpt refers to
      */
-    Optional<SourceExcerpt> main(Fold fold, List<Long> messages) {
-        if (fold.first().isInit()) {
+    Optional<SourceExcerpt> mainLine(Fold step, List<Long> messageNumbers) {
+        Entry first = step.first();
+        if (first.isInit()) {
             return Optional.empty();
         }
-        if (!(fold.first() instanceof MessageEntry entry)) {
-            return quote(ofOtherEvent(fold), fold.first().dest + " was", messages);
+        if (first instanceof MessageEntry message) {
+            return mainLineOfMessage(step, message, messageNumbers);
         }
-        String type = entry.type().isEmpty() ? "the message" : "\"" + Printable.brief(entry.type()) + "\"";
-        String receiver = Message.isClient(entry.dest) ? "its client" : entry.dest;
-        boolean endsThere =
-                turns.turnAt(entry).filter(turn -> turn.sent().isEmpty() && turn.fields().isEmpty()).isPresent()
-                        && fold.reply().isEmpty();
-        return Stream.of(
-                        quote(changedAt(fold), "This step made its first change", messages),
-                        quote(ignoredAt(fold), entry.dest + " ignored " + type, messages),
-                        quote(handledAt(entry).filter(_ -> endsThere), entry.dest + " handled " + type, messages),
-                        quote(sentAt(entry), entry.src + " sent " + type + " to " + receiver, messages),
-                        quote(fold.reply().flatMap(this::sentAt), entry.dest + " answered " + type, messages),
-                        quote(handledAt(entry), entry.dest + " handled " + type, messages),
-                        quote(entry.request.flatMap(this::sentAt), entry.dest + " asked for this", messages))
-                .flatMap(Optional::stream)
-                .findFirst();
+        return quote(mainLineOfOtherEvent(step), first.dest + " was", messageNumbers);
     }
 
-    private Optional<SourceExcerpt> quote(Optional<Frame> line, String event, List<Long> messages) {
-        return line.map(known -> replay.quote(event, known, messages));
-    }
+    /** Prefers the line that made a change, then the branch that ignored the message, then the line that sent it. */
+    private Optional<SourceExcerpt> mainLineOfMessage(Fold step, MessageEntry message, List<Long> numbers) {
+        String type = message.type().isEmpty() ? "the message" : "\"" + Printable.brief(message.type()) + "\"";
+        String node = message.dest;
+        String receiver = Message.isClient(node) ? "its client" : node;
+        Optional<Frame> handlingLine = lineThatHandled(message);
+        Optional<Frame> finalLine = endsInReceiver(step, message) ? handlingLine : Optional.empty();
 
-    private Optional<Frame> ofOtherEvent(Fold fold) {
-        Entry entry = fold.first();
-        if (entry instanceof Entry.Log log) {
-            return turns.senderOf(log).map(turn -> turn.logged().get(log.event.line()));
-        }
-        Optional<Turn> turn = turns.turnAt(entry);
-        return Stream.of(
-                        turn.flatMap(Turn::timeout).flatMap(Turn.Effect::line),
-                        changedAt(fold),
-                        turn.flatMap(Turn::lastBranch),
-                        handledAt(entry),
-                        stackOf(entry).stream().findFirst())
-                .flatMap(Optional::stream)
-                .findFirst();
-    }
-
-    private static Optional<Frame> changedAt(Fold fold) {
-        return fold.effects().stream().flatMap(effect -> effect.line().stream()).findFirst();
+        List<Optional<SourceExcerpt>> bestFirst = new ArrayList<>();
+        bestFirst.add(quote(lineOfFirstChange(step), "This step made its first change", numbers));
+        bestFirst.add(quote(lineThatIgnored(step), node + " ignored " + type, numbers));
+        bestFirst.add(quote(finalLine, node + " handled " + type, numbers));
+        bestFirst.add(quote(lineThatSent(message), message.src + " sent " + type + " to " + receiver, numbers));
+        bestFirst.add(quote(step.reply().flatMap(this::lineThatSent), node + " answered " + type, numbers));
+        bestFirst.add(quote(handlingLine, node + " handled " + type, numbers));
+        bestFirst.add(quote(message.request.flatMap(this::lineThatSent), node + " asked for this", numbers));
+        return firstPresent(bestFirst);
     }
 
     /**
-     * The last branch of a script that has neither changed anything for a message, nor sent more than "ok". Another
-     * node's message may also be ignored without a branch, as by a merge.
+     * Whether the receiver of a message sends nothing in response, and its fields were not recorded. No change can then
+     * be shown, so a line of the handler takes the place of the change.
      */
-    Optional<Frame> ignoredAt(Fold fold) {
-        if (!(fold.first() instanceof MessageEntry message)
-                || message.isSetup
-                || !fold.effects().isEmpty()
-                || !fold.entries().stream().allMatch(turns::isInert)) {
+    private boolean endsInReceiver(Fold step, MessageEntry message) {
+        Optional<Turn> handler = turnEntries.turnAt(message);
+        if (handler.isEmpty() || step.reply().isPresent()) {
+            return false;
+        }
+        return handler.get().sent().isEmpty() && handler.get().fields().isEmpty();
+    }
+
+    private Optional<Frame> mainLineOfOtherEvent(Fold step) {
+        Entry event = step.first();
+        if (event instanceof Entry.Log log) {
+            return turnEntries.turnThatProduced(log).map(turn -> turn.logged().get(log.event.line()));
+        }
+
+        Optional<Turn> turn = turnEntries.turnAt(event);
+        Optional<Frame> timedOutCall = turn.flatMap(Turn::timeout).flatMap(Turn.Effect::line);
+        return timedOutCall
+                .or(() -> lineOfFirstChange(step))
+                .or(() -> turn.flatMap(Turn::lastBranch))
+                .or(() -> lineThatHandled(event))
+                .or(() -> stackOf(event).stream().findFirst());
+    }
+
+    private Optional<SourceExcerpt> quote(Optional<Frame> line, String event, List<Long> messageNumbers) {
+        return line.map(frame -> replay.quote(event, frame, messageNumbers));
+    }
+
+    private static <T> Optional<T> firstPresent(List<Optional<T>> candidates) {
+        return candidates.stream().flatMap(Optional::stream).findFirst();
+    }
+
+    private static Optional<Frame> lineOfFirstChange(Fold step) {
+        return step.effects().stream().flatMap(effect -> effect.line().stream()).findFirst();
+    }
+
+    /**
+     * If the receiver is known to have ignored a step's message, returns the line that decided so. A message counts as
+     * ignored if its handler has changed nothing, and has sent at most a plain "ok".
+     */
+    Optional<Frame> lineThatIgnored(Fold step) {
+        if (!(step.first() instanceof MessageEntry message) || message.isSetup || !changesNothing(step)) {
             return Optional.empty();
         }
-        Turn turn = turns.turnAt(message).orElseThrow();
-        boolean onlyAcknowledges =
-                message.reply().filter(reply -> turn.sent().equals(List.of(reply.id())) && reply.isBare()).isPresent();
-        boolean isGossip = !message.isOfClient() && message.request.isEmpty();
-        return !turn.sent().isEmpty() && !onlyAcknowledges
-                ? Optional.empty()
-                : turn.lastBranch().or(() -> isGossip ? turn.lines().stream().findFirst() : Optional.empty());
+        Turn handler = turnEntries.turnAt(message).orElseThrow();
+        if (!handler.sent().isEmpty() && !onlyAcknowledges(handler, message)) {
+            return Optional.empty();
+        }
+        if (handler.lastBranch().isPresent()) {
+            return handler.lastBranch();
+        }
+
+        // Another node's message may also be ignored without a branch, for example by a merge that adds nothing.
+        boolean isGossip = !message.involvesClient() && message.request.isEmpty();
+        return isGossip ? handler.lines().stream().findFirst() : Optional.empty();
     }
 
-    private Optional<Frame> handledAt(Entry entry) {
-        return turns.turnAt(entry).flatMap(turns.lines::mostSpecific);
+    private boolean changesNothing(Fold step) {
+        return step.effects().isEmpty() && step.entries().stream().allMatch(turnEntries::changesNothing);
     }
 
-    private Optional<Frame> sentAt(MessageEntry message) {
+    private static boolean onlyAcknowledges(Turn handler, MessageEntry message) {
+        if (message.reply().isEmpty()) {
+            return false;
+        }
+        MessageEntry reply = message.reply().get();
+        return handler.sent().equals(List.of(reply.id())) && reply.hasNoPayload();
+    }
+
+    private Optional<Frame> lineThatHandled(Entry entry) {
+        return turnEntries.turnAt(entry).flatMap(turnEntries.lineUse::mostSpecificLine);
+    }
+
+    private Optional<Frame> lineThatSent(MessageEntry message) {
         return stackOf(message).stream().findFirst();
     }
 
-    /** Where a message was sent, a timer was set, or a task waits. */
+    /** Returns the lines at which a message was sent, a timer was set, or a task waits or is stalled. */
     private List<Frame> stackOf(Entry entry) {
         return switch (entry) {
             case MessageEntry message -> replay.sentAt(message.id());
-            case Entry.Replayed replayed ->
-                    switch (replayed.activity) {
-                        case Entry.Runs(Turn turn) -> turn.task().setAt().stream().limit(1).toList();
-                        case Entry.Waits(WaitGraph.Chain chain) -> chain.lines();
-                        case Entry.Stalls(Stall stall) -> stall.stack();
-                    };
+            case Entry.Replayed replayed -> stackOf(replayed.activity);
             default -> List.of();
+        };
+    }
+
+    private static List<Frame> stackOf(Entry.Activity activity) {
+        return switch (activity) {
+            case Entry.Runs(Turn turn) -> turn.task().setAt().stream().limit(1).toList();
+            case Entry.Waits(WaitGraph.Chain chain) -> chain.lines();
+            case Entry.Stalls(Stall stall) -> stall.stack();
         };
     }
 }

@@ -5,99 +5,148 @@ import bench.base.text.Printable;
 import bench.history.format.Json;
 import tools.jackson.databind.JsonNode;
 
-/** Shortens JSON to the parts that matter: those with a value that the finding is about, and the ends of each list. */
+/**
+ * Shortens a JSON value to the parts that matter for a finding, and replaces the rest with an ellipsis.
+ *
+ * <p>The parts that mention a value of the finding are kept first, then the ends of each list. For example, if the
+ * finding is that 42 was lost, a long list may become {@code [0,1,…,42,…,98,99]}. An element that occurs many times is
+ * shown once, as in {@code [7 (12×),8]}.
+ */
 final class ValueText {
-    /** Less room would leave nothing of an element. */
+    /** The least room for one part, in characters. Less would leave nothing of the part. */
     private static final int MIN_PART_LENGTH = 24;
 
-    /** A value that occurs twice is hardly longer than its count. */
+    /** The room that is left after a counted value of the finding. The count matters, so one neighbour is enough. */
+    private static final int ROOM_AFTER_COUNT = MIN_PART_LENGTH / 2;
+
+    private static final int BRACKETS_LENGTH = 2;
+
+    /** An element is counted if it occurs this often. An element that occurs twice is hardly longer than its count. */
     private static final int MIN_COUNT = 3;
 
-    /** In a short list of compound values, such as a transaction, the order tells more than a count. */
+    /** In a list of up to this many compound values, such as a transaction, the order tells more than a count. */
     private static final int MAX_ORDERED_ITEMS = 8;
 
+    /** Whether a JSON text mentions one of the finding's values. */
     private final Predicate<String> mentionsValue;
 
-    /** A field of an object, or an element of a list with the number of its occurrences. */
+    /**
+     * A field of an object, or an element of a list.
+     *
+     * @param label the name of a field with its colon; empty for an element
+     * @param count how many equal elements this part stands for
+     */
     private record Part(String label, JsonNode value, int count) {
 
-        String whole() {
-            return with(value.toString());
+        String fullText() {
+            return textWith(value.toString());
         }
 
-        String with(String valueText) {
+        String textWith(String valueText) {
             return label + valueText + (count == 1 ? "" : " (" + count + "×)");
         }
     }
 
     /** @param values what the finding is about, such as a lost element or a key */
     ValueText(List<Object> values) {
-        List<String> texts =
+        List<String> regexes =
                 values.stream()
                         .filter(value -> value instanceof Number || value instanceof String)
-                        .map(value -> "(?<![\\w.-])" + Pattern.quote(Json.write(value)) + "(?![\\w.])")
+                        .map(ValueText::regexFor)
                         .toList();
-        this.mentionsValue = texts.isEmpty() ? _ -> false : Pattern.compile(String.join("|", texts)).asPredicate();
+        this.mentionsValue = regexes.isEmpty() ? _ -> false : Pattern.compile(String.join("|", regexes)).asPredicate();
     }
 
-    /** The value in about this many characters. */
-    String of(JsonNode value, int length) {
-        String whole = value.toString();
-        if (whole.length() <= length || !value.isContainer()) {
-            return Printable.shortened(whole, length);
+    /** Returns a regex that finds a value only as a whole, so that 7 is not found in 17, -7 or 7.5. */
+    private static String regexFor(Object value) {
+        return "(?<![\\w.-])" + Pattern.quote(Json.write(value)) + "(?![\\w.])";
+    }
+
+    /** Returns the text of a value in about this many characters. */
+    String shorten(JsonNode value, int length) {
+        String fullText = value.toString();
+        if (fullText.length() <= length || !value.isContainer()) {
+            return Printable.shortened(fullText, length);
         }
-        List<Part> parts = partsOf(value);
-        SortedMap<Integer, String> kept = new TreeMap<>();
-        int room = length;
-        for (int index : byImportance(parts)) {
-            Part part = parts.get(index);
-            if (part.whole().length() > room && !kept.isEmpty()) {
-                break;
-            }
-            kept.put(index, part.with(of(part.value, Math.max(MIN_PART_LENGTH, room - 2))));
-            room -= kept.get(index).length() + 1;
-            if (part.count > 1 && mentionsValue.test(part.value.toString())) {
-                room = Math.min(room, MIN_PART_LENGTH / 2); // the count is what matters, so one neighbour is enough
-            }
-        }
+
+        List<Part> parts = value.isObject() ? fieldsOf(value) : elementsOf(value);
+        Map<Integer, String> keptParts = chooseParts(parts, length);
+
         StringJoiner text = value.isArray() ? new StringJoiner(",", "[", "]") : new StringJoiner(",", "{", "}");
-        IntStream.range(0, parts.size())
-                .filter(index -> index == 0 || kept.containsKey(index) || kept.containsKey(index - 1))
-                .forEach(index -> text.add(kept.getOrDefault(index, "…")));
+        for (int i = 0; i < parts.size(); i++) {
+            if (keptParts.containsKey(i)) {
+                text.add(keptParts.get(i));
+            } else if (i == 0 || keptParts.containsKey(i - 1)) {
+                text.add("…"); // one ellipsis for each gap
+            }
+        }
         return text.toString();
     }
 
-    /** Equal elements of a list become one part, where the first of them stands. */
-    private static List<Part> partsOf(JsonNode container) {
-        if (container.isObject()) {
-            return container
-                    .propertyStream()
-                    .map(field -> new Part(Json.write(field.getKey()) + ":", field.getValue(), 1))
-                    .toList();
+    /** Returns the texts of the parts that fit, by index. The most important part is always kept, if only shortened. */
+    private Map<Integer, String> chooseParts(List<Part> parts, int length) {
+        Map<Integer, String> kept = new HashMap<>();
+        int room = length;
+        for (int index : indexesByImportance(parts)) {
+            Part part = parts.get(index);
+            if (part.fullText().length() > room && !kept.isEmpty()) {
+                break;
+            }
+
+            int roomForValue = Math.max(MIN_PART_LENGTH, room - BRACKETS_LENGTH);
+            String text = part.textWith(shorten(part.value, roomForValue));
+            kept.put(index, text);
+            room -= text.length() + ",".length();
+            if (part.count > 1 && mentionsValue.test(part.value.toString())) {
+                room = Math.min(room, ROOM_AFTER_COUNT);
+            }
         }
-        Map<JsonNode, Integer> counts = new LinkedHashMap<>();
-        container.forEach(element -> counts.merge(element, 1, Integer::sum));
+        return kept;
+    }
+
+    private static List<Part> fieldsOf(JsonNode object) {
+        return object.propertyStream()
+                .map(field -> new Part(Json.write(field.getKey()) + ":", field.getValue(), 1))
+                .toList();
+    }
+
+    /** Returns the parts of a list. Frequent equal elements become one part, in the place of the first of them. */
+    private static List<Part> elementsOf(JsonNode list) {
+        Map<JsonNode, Integer> counts = new HashMap<>();
+        list.forEach(element -> counts.merge(element, 1, Integer::sum));
+
         List<Part> parts = new ArrayList<>();
-        Set<JsonNode> counted = new HashSet<>();
-        for (JsonNode element : container) {
-            if (counts.get(element) < MIN_COUNT || element.isContainer() && container.size() <= MAX_ORDERED_ITEMS) {
+        Set<JsonNode> alreadyCounted = new HashSet<>();
+        for (JsonNode element : list) {
+            int count = counts.get(element);
+            boolean orderMatters = element.isContainer() && list.size() <= MAX_ORDERED_ITEMS;
+            if (count < MIN_COUNT || orderMatters) {
                 parts.add(new Part("", element, 1));
-            } else if (counted.add(element)) {
-                parts.add(new Part("", element, counts.get(element)));
+            } else if (!alreadyCounted.contains(element)) {
+                alreadyCounted.add(element);
+                parts.add(new Part("", element, count));
             }
         }
         return parts;
     }
 
-    /** After those that mention a value come the last one, which is mostly the newest, the first one, and so on. */
-    private List<Integer> byImportance(List<Part> parts) {
-        int last = parts.size() - 1;
-        Map<Boolean, List<Integer>> mentioning =
-                IntStream.rangeClosed(0, last)
-                        .mapToObj(i -> i % 2 == 0 ? last - i / 2 : i / 2)
-                        .collect(
-                                Collectors.partitioningBy(
-                                        index -> mentionsValue.test(parts.get(index).label + parts.get(index).value)));
-        return Stream.concat(mentioning.get(true).stream(), mentioning.get(false).stream()).toList();
+    /**
+     * Returns the indexes of the parts that mention a value of the finding, followed by the others. Each group is
+     * ordered from the ends inwards: the last part, which is mostly the newest, the first, the last but one, and so on.
+     */
+    private List<Integer> indexesByImportance(List<Part> parts) {
+        List<Integer> mentioning = new ArrayList<>();
+        List<Integer> others = new ArrayList<>();
+        for (int i = 0; i < parts.size(); i++) {
+            int distanceFromEnd = i / 2;
+            int index = i % 2 == 0 ? parts.size() - 1 - distanceFromEnd : distanceFromEnd;
+            Part part = parts.get(index);
+            if (mentionsValue.test(part.label + part.value)) {
+                mentioning.add(index);
+            } else {
+                others.add(index);
+            }
+        }
+        return Stream.concat(mentioning.stream(), others.stream()).toList();
     }
 }

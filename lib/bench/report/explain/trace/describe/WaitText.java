@@ -8,51 +8,60 @@ import bench.node.stack.Wait;
 import bench.report.explain.trace.timeline.WaitGraph;
 
 /**
- * Says what a task waits for, and what that waits for in turn.
+ * Words a chain of waiting tasks: what the first task waits for, what that waits for in turn, and so on. For example:
+ * {@code waits for the lock mu; its holder, A's handler, took it at line 12 and waits in node.rpc for n1 at line 14}.
  *
- * @param names gives what a task is called, such as {@code A's handler}
+ * @param taskNames gives what a task is called, such as {@code A's handler}
  */
-record WaitText(WaitGraph.Chain chain, Function<Task, String> names) {
+record WaitText(WaitGraph.Chain chain, Function<Task, String> taskNames) {
 
-    String ofStep() {
+    private static final int NANOS_PER_MILLI = 1_000_000;
+
+    /** Returns the text for a step of a trace, which names the node and the first line in other columns. */
+    String forStep() {
         Wait wait = chain.first().waitsFor();
         if (wait.target() instanceof Wait.BlockingSleep(long nanos)) {
-            return "%s blocks the whole node for %d ms".formatted(wait.call(), Math.ceilDiv(nanos, 1_000_000));
+            return "%s blocks the whole node for %d ms".formatted(wait.call(), Math.ceilDiv(nanos, NANOS_PER_MILLI));
         }
-        return "waits " + purpose(wait) + clauses();
+        return "waits " + describeTarget(wait) + describeLaterLinks();
     }
 
-    /** A whole sentence. */
-    String ofFinding() {
-        return "%s waits %s%s%s%s."
-                .formatted(
-                        chain.first().node(),
-                        purpose(chain.first().waitsFor()),
-                        at(chain.first().waitsFor().stack()),
-                        clauses(),
-                        chain.isCycle() ? ", which closes the cycle" : "");
+    /** Returns a whole sentence, which also names the node and the line of the first wait. */
+    String asSentence() {
+        WaitGraph.Link first = chain.first();
+        String ending = chain.isCycle() ? ", which closes the cycle." : ".";
+        return first.node() + " " + describeWait(first.waitsFor()) + describeLaterLinks() + ending;
     }
 
-    private String clauses() {
-        return IntStream.range(1, chain.links().size()).mapToObj(this::clause).collect(Collectors.joining());
+    /** Returns a clause for each task after the first. Each clause begins with a semicolon. */
+    private String describeLaterLinks() {
+        List<WaitGraph.Link> links = chain.links();
+        StringBuilder text = new StringBuilder();
+        for (int i = 1; i < links.size(); i++) {
+            WaitGraph.Link link = links.get(i);
+            String subject = describeSubject(link, links.get(i - 1).waitsFor());
+            text.append("; ").append(subject).append(' ').append(describeWait(link.waitsFor()));
+        }
+        return text.toString();
     }
 
-    private String clause(int index) {
-        WaitGraph.Link link = chain.links().get(index);
-        String subject =
-                switch (chain.links().get(index - 1).waitsFor().target()) {
-                    case Wait.Lock lock ->
-                            "its holder, "
-                                    + names.apply(link.task())
-                                    + ","
-                                    + (lock.lockedAt().isEmpty() ? "" : " took it" + at(lock.lockedAt()) + " and");
-                    case Wait.Children _ -> "one of those tasks";
-                    default -> link.node();
-                };
-        return "; %s waits %s%s".formatted(subject, purpose(link.waitsFor()), at(link.waitsFor().stack()));
+    /** Names a task by its relation to the wait of the task before it. */
+    private String describeSubject(WaitGraph.Link link, Wait previousWait) {
+        return switch (previousWait.target()) {
+            case Wait.Lock lock -> {
+                String whereTaken = lock.lockedAt().isEmpty() ? "" : " took it" + atLine(lock.lockedAt()) + " and";
+                yield "its holder, " + taskNames.apply(link.task()) + "," + whereTaken;
+            }
+            case Wait.Children _ -> "one of those tasks";
+            default -> link.node();
+        };
     }
 
-    private static String purpose(Wait wait) {
+    private String describeWait(Wait wait) {
+        return "waits " + describeTarget(wait) + atLine(wait.stack());
+    }
+
+    private static String describeTarget(Wait wait) {
         return switch (wait.target()) {
             case Wait.Lock lock -> "for the lock " + Printable.brief(lock.name());
             case Wait.Reply reply -> "in " + wait.call() + " for " + reply.from();
@@ -60,14 +69,22 @@ record WaitText(WaitGraph.Chain chain, Function<Task, String> names) {
         };
     }
 
-    /** The file of the first wait is named once, beside the step or in the sentence. */
-    private String at(List<Frame> stack) {
-        List<Frame> first = chain.first().waitsFor().stack();
+    /**
+     * Names the top of a stack, as in {@code at Main.java:12}, with a leading blank. The file of the first wait is
+     * named only once, so other places in that file read {@code at line 14}. Returns nothing for an empty stack.
+     */
+    private String atLine(List<Frame> stack) {
         if (stack.isEmpty()) {
             return "";
         }
-        Frame line = stack.getFirst();
-        boolean isFileNamed = stack != first && !first.isEmpty() && first.getFirst().file().equals(line.file());
-        return " at " + (isFileNamed ? "line " : new File(line.file()).getName() + ":") + line.line();
+        Frame top = stack.getFirst();
+        List<Frame> firstStack = chain.first().waitsFor().stack();
+        boolean isFirstWait = stack == firstStack; // by identity: a later task may wait at the same line
+        boolean isInFirstFile = !firstStack.isEmpty() && firstStack.getFirst().file().equals(top.file());
+
+        if (isInFirstFile && !isFirstWait) {
+            return " at line " + top.line();
+        }
+        return " at " + new File(top.file()).getName() + ":" + top.line();
     }
 }

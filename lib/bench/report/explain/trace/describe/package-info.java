@@ -1,5 +1,7 @@
 /**
- * Turns a fold into a step of the stored trace: who takes part, what happens, and which source lines run. The rule: a
- * step says only what the journal or a replay has recorded. {@code StepBuilder} puts the parts together.
+ * The fourth phase of making a trace: turns each group of events into a step of the stored trace, which says who takes
+ * part, what happens, and which source lines run. {@code StepBuilder} puts these parts together.
+ *
+ * <p>A step says only what the journal or a replay has recorded. It never guesses what the program meant to do.
  */
 package bench.report.explain.trace.describe;

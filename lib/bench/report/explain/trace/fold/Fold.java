@@ -1,8 +1,6 @@
 package bench.report.explain.trace.fold;
 
 import module java.base;
-import bench.base.text.Nouns;
-import bench.engine.replay.Snapshot;
 import bench.engine.replay.Turn;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.Trace.Role;
@@ -10,36 +8,48 @@ import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.TurnEntries;
 
-/** An event with its equals, and their replies if these are folded, too: what one step of a trace shows. */
+/**
+ * The events that one step of a trace shows. Usually these are an event and its repetitions, such as a message that is
+ * sent five times, or to five nodes. If the fold includes replies, each message is shown together with its reply.
+ */
 public final class Fold {
-    final List<Entry> entries = new ArrayList<>();
     public final Form form;
+
+    /** The events, without the replies. The classes of this package add to them, and to the role. */
+    final List<Entry> entries = new ArrayList<>();
+
     Role role = Role.CONTEXT;
 
-    private final boolean hasReply;
-    private final TurnEntries recorded;
+    private final boolean includesReplies;
+    private final TurnEntries turnEntries;
 
+    /** Why the events of a fold share a step. */
     public enum Form {
-        /** No earlier fold has an equal event. */
+        /** The events are equal, and no earlier fold has such an event. */
         NEW,
+        /** The events are equal, and repeat those of an earlier fold. */
         REPETITION,
-        /** The requests of operations whose own steps are left out: see {@link RepeatFolder}. */
+        /** The events are the requests of operations whose own steps are left out: see {@link RepeatFolder}. */
         SERIES,
-        /** Events of any kind that only repeat earlier ones: see {@link PeriodicEvents}. */
+        /** The events are heartbeats, timers and retries that show nothing new: see {@link PeriodicEvents}. */
         PERIODIC
     }
 
-    Fold(Form form, boolean hasReply, TurnEntries recorded) {
+    Fold(Form form, boolean includesReplies, TurnEntries turnEntries) {
         this.form = form;
-        this.hasReply = hasReply;
-        this.recorded = recorded;
+        this.includesReplies = includesReplies;
+        this.turnEntries = turnEntries;
+    }
+
+    static Fold withoutReplies(Form form, TurnEntries turnEntries) {
+        return new Fold(form, false, turnEntries);
     }
 
     public List<Entry> entries() {
         return Collections.unmodifiableList(entries);
     }
 
-    /** The strongest role of its entries. */
+    /** Returns the strongest role of the fold's events. */
     public Role role() {
         return role;
     }
@@ -48,85 +58,68 @@ public final class Fold {
         return entries.getFirst();
     }
 
-    /** Whether it only counts its events, which need not be equal. */
+    /** Whether the step only counts its events, which need not be equal. */
     public boolean isSummary() {
         return form == Form.SERIES || form == Form.PERIODIC;
     }
 
     public Trace.Kind kind() {
-        return form == Form.SERIES ? Trace.Kind.SERIES : form == Form.PERIODIC ? Trace.Kind.PERIODIC : first().kind();
+        return switch (form) {
+            case NEW, REPETITION -> first().kind();
+            case SERIES -> Trace.Kind.SERIES;
+            case PERIODIC -> Trace.Kind.PERIODIC;
+        };
     }
 
-    /** The reply to its first event, if that is folded. */
+    /** Returns the reply to the first event, if the fold includes replies. */
     public Optional<MessageEntry> reply() {
-        return hasReply ? first().reply() : Optional.empty();
+        return includedReplyTo(first());
     }
 
-    boolean hasAny(Collection<Entry> events) {
+    private Optional<MessageEntry> includedReplyTo(Entry entry) {
+        return includesReplies ? entry.reply() : Optional.empty();
+    }
+
+    /** Whether one of the fold's events, or the reply to its first event, is among these. */
+    boolean containsAny(Collection<Entry> events) {
         return Stream.concat(entries.stream(), reply().stream()).anyMatch(events::contains);
     }
 
-    /** The turns that its first event at each receiver has begun, with those that their folded replies have begun. */
+    /**
+     * Returns what the nodes did in this step: the turn that handled the first event at each receiver, and the turn
+     * that handled its included reply. A summary has no turns.
+     */
     public List<Turn> turns() {
-        Set<String> receivers = new HashSet<>();
-        return entries.stream()
-                .filter(entry -> !isSummary() && receivers.add(entry.dest))
-                .flatMap(this::turnsAt)
-                .toList();
+        if (isSummary()) {
+            return List.of();
+        }
+        Map<String, Entry> firstByReceiver = new LinkedHashMap<>();
+        entries.forEach(entry -> firstByReceiver.putIfAbsent(entry.dest, entry));
+        return firstByReceiver.values().stream().flatMap(this::turnsAt).toList();
     }
 
     private Stream<Turn> turnsAt(Entry entry) {
-        return Stream.concat(Stream.of(entry), entry.reply().filter(_ -> hasReply).stream())
-                .flatMap(each -> recorded.turnAt(each).stream());
+        Optional<Turn> turnOfReply = includedReplyTo(entry).flatMap(turnEntries::turnAt);
+        return Stream.concat(turnEntries.turnAt(entry).stream(), turnOfReply.stream());
     }
 
-    /** What its turns have changed. The first init only sets the fields up. */
+    /** Returns what this step has changed in the nodes. Repeated changes of one field are merged. */
     public List<Turn.Effect> effects() {
-        List<Turn.Effect> ofFirst =
-                first().isInit() ? List.of() : turns().stream().flatMap(turn -> turn.effects().stream()).toList();
-        if (form == Form.NEW || form == Form.SERIES) {
-            return ofFirst;
+        return switch (form) {
+            case NEW, SERIES -> effectsOfFirstEvents();
+            case REPETITION -> effectsOfAllEvents().extendToLastValues(effectsOfFirstEvents());
+            case PERIODIC -> effectsOfAllEvents().onePerField();
+        };
+    }
+
+    private List<Turn.Effect> effectsOfFirstEvents() {
+        if (first().isInit()) {
+            return List.of(); // the first init only sets the fields up
         }
-        Map<String, List<Turn.Effect>> all =
-                entries.stream()
-                        .flatMap(this::turnsAt)
-                        .flatMap(turn -> turn.effects().stream())
-                        .collect(Collectors.groupingBy(Fold::fieldOf, TreeMap::new, Collectors.toList()));
-        return form == Form.REPETITION
-                ? ofFirst.stream().map(effect -> fromFirstToLast(all.get(fieldOf(effect))).orElse(effect)).toList()
-                : all.values().stream()
-                        .map(same ->
-                                fromFirstToLast(same)
-                                        .orElse(
-                                                same.size() == 1
-                                                        ? same.getFirst()
-                                                        : merged(same, Nouns.count(same.size(), "change"))))
-                        .toList();
+        return turns().stream().flatMap(turn -> turn.effects().stream()).toList();
     }
 
-    /** The entries of a map count as one field if their keys are numbers, such as the ids of requests. */
-    static String fieldOf(Turn.Effect effect) {
-        return effect.subject().replaceAll("\\[\\d+]", "[…]");
-    }
-
-    /** Empty unless there are several changes, and each replaces the value of the same field. */
-    private static Optional<Turn.Effect> fromFirstToLast(List<Turn.Effect> all) {
-        List<Snapshot.Change> changes =
-                all.stream()
-                        .flatMap(effect -> effect.change().stream())
-                        .filter(change -> !change.isOfItems() && change.subject().equals(fieldOf(all.getFirst())))
-                        .toList();
-        return all.size() == 1 || changes.size() < all.size()
-                ? Optional.empty()
-                : Optional.of(
-                        merged(
-                                all,
-                                changes.getFirst().difference().replaceFirst(" → .*", " → …")
-                                        + changes.getLast().difference().replaceFirst(".*(?= → )", "")));
-    }
-
-    private static Turn.Effect merged(List<Turn.Effect> all, String text) {
-        String field = fieldOf(all.getFirst());
-        return new Turn.Effect(field, field + ": " + text, all.getFirst().line(), Optional.empty());
+    private EffectMerger effectsOfAllEvents() {
+        return new EffectMerger(entries.stream().flatMap(this::turnsAt).flatMap(turn -> turn.effects().stream()));
     }
 }

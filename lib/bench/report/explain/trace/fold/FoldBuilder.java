@@ -11,204 +11,222 @@ import bench.report.explain.trace.timeline.Timeline;
 import bench.report.explain.trace.timeline.TurnEntries;
 
 /**
- * Folds equal events into one step, and a reply into the step of its request.
+ * Groups equal events into folds, each of which becomes one step of a trace. Two kinds of event join an earlier fold: a
+ * repetition, such as a retry, and a multicast, which is the same message sent to several receivers at one time.
  *
- * <p>A repetition must not stand above its cause. So an event that is new ends the folds of the node that it reaches,
- * and a fault ends all. An event that has happened before spares other repetitions, or retries would never fold.
+ * <p>A fold is shown where its first event happened, so joining moves an event up. But no event may appear above its
+ * cause. A fold therefore takes repetitions only while it is <i>open</i>:
+ *
+ * <ul>
+ * <li>A fault that is new closes all folds.
+ * <li>Any other new event closes the folds of the node that it reaches, whose next message may be a reaction to it.
+ * <li>An event that has happened before, but finds no open fold, closes only that node's folds of new events. It spares
+ *     other folds of repetitions, or else the retries of two nodes would never fold.
+ * </ul>
  */
 final class FoldBuilder {
     private final Map<Entry, Role> roles;
-    private final TurnEntries recorded;
+    private final TurnEntries turnEntries;
+
+    /** The events that have a role, in order. */
     private final NavigableSet<Entry> chosen = new TreeSet<>(Entry.IN_ORDER);
 
-    /** By node, what happened to it, and the positions at which it sent a message. */
-    private final Map<String, NavigableSet<Entry>> inputs = new HashMap<>();
+    private final NodeActivity activity;
+    private final ReplyFolding replyFolding;
 
-    private final Map<String, NavigableSet<Long>> outputs = new HashMap<>();
     private final List<Fold> folds = new ArrayList<>();
-    private final Set<Key> seen = new HashSet<>();
 
-    /** By sender, the folds that further events may join. */
-    private final Map<String, Map<Key, Fold>> open = new HashMap<>();
+    /** The keys of the chosen events so far. An event with any other key is new. */
+    private final Set<Key> seenKeys = new HashSet<>();
 
-    /** The folds that further receivers may join. */
+    /** By sender, the folds that repetitions may still join. */
+    private final Map<String, Map<Key, Fold>> openFolds = new HashMap<>();
+
+    /** The folds that the same message to a further receiver may join. */
     private final Map<Multicast, Fold> multicasts = new HashMap<>();
 
+    /** The replies that share the step of their request, and need no step of their own. */
     private final Set<Entry> foldedReplies = new HashSet<>();
 
-    /** Equal for events that a reader need not tell apart. */
+    /** Equal for an event and its repetitions. */
     private record Key(String src, String dest, Gist gist) {}
 
-    /** @param subjects the fields that it changes */
+    /** Equal for the messages of one multicast. */
+    private record Multicast(String src, Gist gist, long sentNanos) {}
+
+    /**
+     * All that a step would show of an event, apart from its sender, its receiver and its time.
+     *
+     * @param reply         the content of the reply that shares the step; otherwise empty
+     * @param request       for a reply, the content of its request; otherwise empty
+     * @param operation     the client's operation that the event is known to serve
+     * @param changedFields the fields of nodes that the event and its reply change
+     */
     private record Gist(
             Shape shape,
             String content,
             String reply,
             String request,
-            String surprise,
+            String storeRemark,
             Optional<Op> operation,
-            List<String> subjects) {}
+            List<String> changedFields) {}
 
-    private record Multicast(String src, Gist gist, long sentNanos) {}
-
-    private FoldBuilder(Timeline timeline, List<Entry> entries, Map<Entry, Role> roles, TurnEntries recorded) {
+    private FoldBuilder(Timeline timeline, List<Entry> entries, Map<Entry, Role> roles, TurnEntries turnEntries) {
         this.roles = roles;
-        this.recorded = recorded;
+        this.turnEntries = turnEntries;
         chosen.addAll(roles.keySet());
-        for (Entry entry : timeline.entries) { // a node was not idle just because the trace leaves out its messages
-            if (entry instanceof MessageEntry message) {
-                outputsOf(message.src).add(message.begin.position());
-                if (message.hasArrived()) {
-                    inputsOf(message.dest).add(message);
-                }
-            }
-        }
-        entries.stream()
-                .filter(entry -> !(entry instanceof MessageEntry) && !entry.isOfClient())
-                .forEach(entry -> inputsOf(entry.dest).add(entry));
+        this.activity = new NodeActivity(timeline, entries);
+        this.replyFolding = new ReplyFolding(chosen, activity, turnEntries);
     }
 
-    /** @param roles of the chosen entries. The others only count as repetitions of these */
-    static List<Fold> fold(Timeline timeline, List<Entry> entries, Map<Entry, Role> roles, TurnEntries recorded) {
-        FoldBuilder builder = new FoldBuilder(timeline, entries, roles, recorded);
+    /**
+     * Returns a mutable list of the folds, in the order of their first events.
+     *
+     * @param roles the chosen entries. Any other entry begins no fold, but is counted if it repeats a chosen one
+     */
+    static List<Fold> fold(Timeline timeline, List<Entry> entries, Map<Entry, Role> roles, TurnEntries turnEntries) {
+        FoldBuilder builder = new FoldBuilder(timeline, entries, roles, turnEntries);
         entries.forEach(builder::add);
         return builder.folds;
     }
 
-    private NavigableSet<Entry> inputsOf(String node) {
-        return inputs.computeIfAbsent(node, _ -> new TreeSet<>(Entry.IN_ORDER));
-    }
-
-    private NavigableSet<Long> outputsOf(String node) {
-        return outputs.computeIfAbsent(node, _ -> new TreeSet<>());
-    }
-
     private void add(Entry entry) {
-        boolean isChosen = roles.containsKey(entry);
-        if (foldedReplies.contains(entry) || !isChosen && (entry.isOfClient() || !open.containsKey(entry.src))) {
+        if (foldedReplies.contains(entry)) {
             return;
         }
-        Optional<MessageEntry> reply = entry.reply().filter(it -> canFold(entry, it));
-        Key key = key(entry, reply);
-        Optional<Fold> fold = roleOf(entry).isProof() ? Optional.empty() : foldToJoin(entry, key);
-        String reached = entry instanceof MessageEntry message && !message.hasArrived() ? "" : entry.dest;
-        if (isChosen && seen.add(key)) {
-            if (entry.isFault()) {
-                open.clear();
-            }
-            open.remove(reached);
-            fold = Optional.of(fold.orElseGet(() -> begin(entry, key, Fold.Form.NEW, reply.isPresent())));
-        } else if (isChosen && fold.isEmpty()) {
-            open.getOrDefault(reached, new HashMap<>()).values().removeIf(other -> other.form == Fold.Form.NEW);
-            fold = Optional.of(begin(entry, key, Fold.Form.REPETITION, reply.isPresent()));
+        boolean isChosen = roles.containsKey(entry);
+        boolean mayRepeatChosenEvent = !entry.involvesClient() && openFolds.containsKey(entry.src);
+        if (!isChosen && !mayRepeatChosenEvent) {
+            return;
         }
-        fold.ifPresent(own -> {
-            open.computeIfAbsent(entry.src, _ -> new HashMap<>()).put(key, own);
-            own.entries.add(entry);
-            own.role = Collections.min(List.of(own.role, roleOf(entry), reply.map(this::roleOf).orElse(Role.CONTEXT)));
-            reply.ifPresent(foldedReplies::add);
-        });
+
+        Optional<MessageEntry> reply = replyFolding.foldableReplyTo(entry);
+        Key key = keyOf(entry, reply);
+        Optional<Fold> fold = findFoldToJoin(entry, key);
+
+        if (isChosen && !seenKeys.contains(key)) {
+            seenKeys.add(key);
+            closeFoldsForNewEvent(entry);
+            if (fold.isEmpty()) {
+                fold = Optional.of(beginFold(entry, key, Fold.Form.NEW, reply.isPresent()));
+            }
+        } else if (isChosen && fold.isEmpty()) {
+            closeFoldsForRepetition(entry);
+            fold = Optional.of(beginFold(entry, key, Fold.Form.REPETITION, reply.isPresent()));
+        }
+
+        if (fold.isPresent()) {
+            join(fold.get(), entry, key, reply);
+        }
+    }
+
+    /** Returns the earlier fold that an event can join. An event of the proof always gets a step of its own. */
+    private Optional<Fold> findFoldToJoin(Entry entry, Key key) {
+        if (roleOf(entry).isProof()) {
+            return Optional.empty();
+        }
+
+        boolean changesFields = !key.gist.changedFields.isEmpty();
+        if (entry instanceof MessageEntry && !changesFields) {
+            Fold multicast = multicasts.get(multicastOf(entry, key));
+            if (multicast != null && canMoveUpTo(multicast, entry)) {
+                return Optional.of(multicast);
+            }
+        }
+
+        Fold earlier = openFolds.getOrDefault(entry.src, Map.of()).get(key);
+        if (earlier == null || entry.isFault()) {
+            return Optional.empty();
+        }
+        // A message that changes a field for the second time gets a step of its own, to show that it does.
+        boolean isSecondChange = changesFields && earlier.form != Fold.Form.REPETITION;
+        return isSecondChange ? Optional.empty() : Optional.of(earlier);
+    }
+
+    /** Whether no chosen event may have changed the receiver of a message since a multicast first arrived anywhere. */
+    private boolean canMoveUpTo(Fold multicast, Entry message) {
+        Set<Entry> skippedInputs = activity.inputsBetween(message.dest, multicast.first(), message);
+        return message.isInit()
+                || skippedInputs.stream().filter(chosen::contains).allMatch(turnEntries::changesNothing);
+    }
+
+    private void closeFoldsForNewEvent(Entry entry) {
+        if (entry.isFault()) {
+            openFolds.clear();
+        } else {
+            openFolds.remove(nodeReachedBy(entry));
+        }
+    }
+
+    private void closeFoldsForRepetition(Entry entry) {
+        Map<Key, Fold> foldsOfNode = openFolds.get(nodeReachedBy(entry));
+        if (foldsOfNode != null) {
+            foldsOfNode.values().removeIf(fold -> fold.form == Fold.Form.NEW);
+        }
+    }
+
+    /** Returns the node that learns of an event, or an empty string for a message that has not arrived. */
+    private static String nodeReachedBy(Entry entry) {
+        return entry instanceof MessageEntry message && !message.hasArrived() ? "" : entry.dest;
+    }
+
+    private Fold beginFold(Entry entry, Key key, Fold.Form form, boolean includesReplies) {
+        Fold fold = new Fold(form, includesReplies, turnEntries);
+        folds.add(fold);
+        if (!roleOf(entry).isProof()) {
+            multicasts.put(multicastOf(entry, key), fold);
+        }
+        return fold;
+    }
+
+    private void join(Fold fold, Entry entry, Key key, Optional<MessageEntry> reply) {
+        fold.entries.add(entry);
+        Role roleOfReply = reply.map(this::roleOf).orElse(Role.CONTEXT);
+        fold.role = Collections.min(List.of(fold.role, roleOf(entry), roleOfReply)); // the strongest role is the least
+
+        openFolds.computeIfAbsent(entry.src, _ -> new HashMap<>()).put(key, fold);
+        reply.ifPresent(foldedReplies::add);
     }
 
     private Role roleOf(Entry entry) {
         return roles.getOrDefault(entry, Role.CONTEXT);
     }
 
-    /** A message that changes a field a second time gets a step of its own, which shows that. */
-    private Optional<Fold> foldToJoin(Entry entry, Key key) {
-        boolean hasEffects = !key.gist.subjects.isEmpty();
-        if (entry instanceof MessageEntry
-                && !hasEffects
-                && multicasts.get(multicast(entry, key)) instanceof Fold others
-                && inputsOf(entry.dest).subSet(others.first(), false, entry, false).stream()
-                        .allMatch(input -> entry.isInit() || !chosen.contains(input) || recorded.isInert(input))) {
-            return Optional.of(others);
-        }
-        return Optional.ofNullable(open.getOrDefault(entry.src, Map.of()).get(key))
-                .filter(earlier -> !entry.isFault() && (!hasEffects || earlier.form == Fold.Form.REPETITION));
-    }
-
-    private Fold begin(Entry entry, Key key, Fold.Form form, boolean hasReply) {
-        folds.add(new Fold(form, hasReply, recorded));
-        if (!roleOf(entry).isProof()) {
-            multicasts.put(multicast(entry, key), folds.getLast());
-        }
-        return folds.getLast();
-    }
-
-    /** Nodes may start at different times, but those that answer init share one step. */
-    private static Multicast multicast(Entry entry, Key key) {
-        return new Multicast(
-                entry.isSetup() ? "" : key.src,
-                key.gist,
-                entry.isInit() && entry.reply().isPresent() ? 0 : entry.begin.nanos());
-    }
-
-    private Key key(Entry entry, Optional<MessageEntry> reply) {
-        List<String> subjects =
-                entry.isSetup()
-                        ? List.of()
-                        : Stream.concat(Stream.of(entry), reply.stream())
-                                .flatMap(each -> effectsOf(each).stream())
-                                .map(Turn.Effect::subject)
-                                .toList();
-        String request = entry instanceof MessageEntry message ? message.request.map(Entry::content).orElse("") : "";
-        String surprise = entry instanceof MessageEntry message ? message.surprise() : "";
-        boolean isInDoubt = entry instanceof MessageEntry message && message.hasDoubtfulOwner();
-        return new Key(
-                entry.src,
-                entry.dest,
-                new Gist(
-                        entry.shape(),
-                        entry.isInit() ? "" : entry.content(),
-                        reply.map(Entry::content).orElse(""),
-                        request,
-                        surprise,
-                        isInDoubt ? Optional.empty() : entry.owner.operation(),
-                        subjects));
-    }
-
-    private List<Turn.Effect> effectsOf(Entry entry) {
-        return recorded.turnAt(entry).map(Turn::effects).orElse(List.of());
-    }
-
     /**
-     * A reply shares the step of its request if its own place tells nothing. So its receiver must have done nothing in
-     * between. Besides, no step comes between them, or it was sent at once and says little, or is a store's or for a
-     * client. A node's reply that changes a field has its own step.
+     * Returns the key of the multicast to which a message may belong. Setup messages count as one multicast whichever
+     * client sends them. So do all answered inits, although the nodes may start at different times.
      */
-    private boolean canFold(Entry entry, MessageEntry reply) {
-        if (!reply.hasArrived() || reply.isDelayed() || reply.position() < entry.position()) {
-            return false;
-        }
-        if (!(entry instanceof MessageEntry request)) {
-            return true; // the init after a restart
-        }
-        SortedSet<Entry> between = chosen.subSet(request, false, reply, false);
-        boolean isAtOnce = reply.cause().equals(Optional.of(request)) && reply.begin.nanos() == request.nanos();
-        if (request.isOfClient()) {
-            boolean followsFromLog = !between.isEmpty() && reply.isError() && between.getFirst() instanceof Entry.Log;
-            return reply.src.equals(request.dest) && (between.isEmpty() || isAtOnce && !followsFromLog)
-                    || request.isSetup;
-        }
-        boolean hasNoEffects = effectsOf(reply).isEmpty();
-        boolean saysLittle =
-                request.isToService()
-                        ? between.isEmpty() || hasNoEffects
-                        : isAtOnce && hasNoEffects && (between.isEmpty() || reply.isBare());
-        return saysLittle && isIdleUntil(reply, request);
+    private static Multicast multicastOf(Entry entry, Key key) {
+        String sender = entry.isSetup() ? "" : key.src;
+        boolean isAnsweredInit = entry.isInit() && entry.reply().isPresent();
+        return new Multicast(sender, key.gist, isAnsweredInit ? 0 : entry.begin.nanos());
     }
 
-    /** Whether the sender of a request has sent nothing, and got nothing but the same reply from other receivers. */
-    private boolean isIdleUntil(MessageEntry reply, MessageEntry request) {
-        return outputsOf(reply.dest).subSet(request.position(), reply.position()).isEmpty()
-                && inputsOf(reply.dest).subSet(request, false, reply, false).stream()
-                        .allMatch(input ->
-                                input instanceof MessageEntry twin
-                                        && twin.request.isPresent()
-                                        && !twin.src.equals(reply.src)
-                                        && twin.content().equals(reply.content())
-                                        && effectsOf(twin).isEmpty()
-                                        && twin.request.get().content().equals(request.content()));
+    private Key keyOf(Entry entry, Optional<MessageEntry> reply) {
+        String content = entry.isInit() ? "" : entry.content(); // each init has another node_id
+        String replyContent = reply.map(Entry::content).orElse("");
+        List<String> changedFields = entry.isSetup() ? List.of() : fieldsChangedBy(entry, reply);
+
+        String requestContent = "";
+        String storeRemark = "";
+        Optional<Op> operation = entry.owner.operation();
+        if (entry instanceof MessageEntry message) {
+            requestContent = message.request.map(Entry::content).orElse("");
+            storeRemark = message.storeRemark();
+            if (message.hasDoubtfulOwner()) {
+                operation = Optional.empty();
+            }
+        }
+
+        Gist gist =
+                new Gist(entry.shape(), content, replyContent, requestContent, storeRemark, operation, changedFields);
+        return new Key(entry.src, entry.dest, gist);
+    }
+
+    private List<String> fieldsChangedBy(Entry entry, Optional<MessageEntry> reply) {
+        return Stream.concat(Stream.of(entry), reply.stream())
+                .flatMap(event -> turnEntries.effectsAt(event).stream())
+                .map(Turn.Effect::subject)
+                .toList();
     }
 }

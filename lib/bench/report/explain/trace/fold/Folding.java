@@ -9,20 +9,37 @@ import bench.report.explain.trace.choose.Slice;
 import bench.report.explain.trace.timeline.Entry;
 
 /**
- * Folds the entries of a {@link Choice}. Equal entries always share a step. A small run has all of its entries, so it
- * needs more: {@link PeriodicEvents} share steps, and so do {@link RepeatFolder}.
+ * Groups the chosen events of a trace into folds, each of which becomes one step.
+ *
+ * <p>Equal events always share a step. That is enough for a large run, of which only a few events are chosen. But all
+ * events of a small run are chosen, so three more things happen to it:
+ *
+ * <ol>
+ * <li>Heartbeats and retries are summed up: see {@link PeriodicEvents}.
+ * <li>Timers that did nothing are added after the last change, because they show why nothing was repaired.
+ * <li>A series of operations that all take the same steps is summed up: see {@link RepeatFolder}.
+ * </ol>
  */
 public final class Folding {
 
-    /** A reader takes in this many steps at once. */
+    /** A reader takes in this many steps at a glance. */
     public static final int FEW_STEPS = 15;
 
-    /** A longer proof lists all operations on a key, and not only those that contradict each other. */
-    private static final int MAX_SINGLED_OPERATIONS = 8;
+    /**
+     * The operations of a proof keep their own steps if it has at most this many. A longer proof lists all operations
+     * on a key, and not only those that contradict each other.
+     */
+    private static final int MAX_OPERATIONS_OF_SHORT_PROOF = 8;
 
     private final Choice choice;
     private final ProofEvents proof;
     private final Slice slice;
+
+    /** Equal for the firings of one timer on one node. */
+    private record TimerOnNode(String node, String content) {}
+
+    /** Equal for the timers of different nodes that do the same, equally often. */
+    private record TimerWithCount(String content, int firings) {}
 
     private Folding(Choice choice) {
         this.choice = choice;
@@ -30,118 +47,137 @@ public final class Folding {
         this.slice = choice.slice;
     }
 
+    /** Returns the folds. Those that sum up or add events may be out of order. */
     public static List<Fold> of(Choice choice) {
         return new Folding(choice).fold();
     }
 
     private List<Fold> fold() {
-        List<Fold> folds = foldEquals(choice.roles());
+        List<Fold> folds = foldEqualEvents(choice.roles());
         if (!slice.isComplete) {
             return folds;
         }
+
         if (proof.passes() || folds.size() > FEW_STEPS) {
-            folds = foldPeriodic();
+            folds = foldWithPeriodicSteps();
         }
         if (!proof.passes()) {
-            folds.addAll(idleTimers(folds));
+            folds.addAll(foldIdleTimers(positionOfLastChange(folds)));
         }
-        return RepeatFolder.collapse(folds, singledOperations(), choice.recorded);
+        return RepeatFolder.collapse(folds, operationsWithOwnSteps(), choice.turnEntries);
     }
 
-    private List<Fold> foldEquals(Map<Entry, Role> roles) {
-        return FoldBuilder.fold(choice.timeline, choice.entries(), roles, choice.recorded);
+    private List<Fold> foldEqualEvents(Map<Entry, Role> roles) {
+        return FoldBuilder.fold(choice.timeline, choice.entries(), roles, choice.turnEntries);
     }
 
-    private List<Fold> foldPeriodic() {
-        PeriodicEvents periodic = new PeriodicEvents(choice.entries(), choice.recorded, this::isNeeded, stuckSince());
-        Map<Entry, Role> roles = new HashMap<>(choice.roles());
-        periodic.idle.forEach(roles::remove);
-        List<Fold> folds = foldEquals(roles);
+    /** Folds the run again, and this time sums up the events that show nothing new. */
+    private List<Fold> foldWithPeriodicSteps() {
+        PeriodicEvents periodic =
+                new PeriodicEvents(choice.entries(), choice.turnEntries, this::needsOwnStep, stuckSincePosition());
+        Map<Entry, Role> remainingRoles = new HashMap<>(choice.roles());
+        periodic.events.forEach(remainingRoles::remove);
+
+        List<Fold> folds = foldEqualEvents(remainingRoles);
         folds.addAll(periodic.foldBeside(folds));
         return folds;
     }
 
-    private boolean isNeeded(Entry entry) {
-        return choice.decisive.contains(entry)
-                || slice.essential.contains(entry)
-                || slice.has(entry, Role.PROOF)
-                || choice.roles().get(entry) == Role.FAILURE;
+    private boolean needsOwnStep(Entry entry) {
+        boolean isProof = slice.has(entry, Role.PROOF) || choice.roles().get(entry) == Role.FAILURE;
+        return isProof || choice.decisive.contains(entry) || slice.essential.contains(entry);
     }
 
-    /** If a request fails, where the last fault has ended. The rounds that follow show why nothing recovers. */
-    private long stuckSince() {
-        boolean isRefused =
-                slice.entriesWith(Role.FAILURE)
-                        .anyMatch(entry ->
-                                entry.isError() || entry.isClientRequest() || entry instanceof Entry.Operation);
-        return !isRefused
-                ? -1
-                : slice.entries.stream()
-                        .filter(Entry.Fault.class::isInstance)
-                        .flatMap(fault -> ((Entry.Fault) fault).end().stream())
-                        .mapToLong(Entry.Moment::position)
-                        .max()
-                        .orElse(-1);
-    }
-
-    /** The operations that keep their own steps, even if they are like earlier ones. */
-    private Set<Op> singledOperations() {
-        Set<Op> singled =
-                new HashSet<>(proof.passes() ? RepeatFolder.withNewAnswers(choice.entries()) : choice.failing);
-        if (proof.invocations.size() <= MAX_SINGLED_OPERATIONS) {
-            singled.addAll(proof.invocations);
+    /**
+     * If the failure is a request that got an error or no reply, returns the position at which the last fault ended.
+     * The round of messages that follows shows why the cluster does not recover. Otherwise returns -1.
+     */
+    private long stuckSincePosition() {
+        if (slice.entriesWith(Role.FAILURE).noneMatch(Folding::isErrorOrMissingReply)) {
+            return -1;
         }
-        Stream.concat(choice.decisive.stream(), slice.essential.stream().filter(Entry::isInjected))
-                .forEach(entry -> entry.owner.operation().ifPresent(singled::add));
-        return singled;
+
+        long lastFaultEnd = -1;
+        for (Entry entry : slice.entries) {
+            if (entry instanceof Entry.Fault fault && fault.end().isPresent()) {
+                lastFaultEnd = Math.max(lastFaultEnd, fault.end().get().position());
+            }
+        }
+        return lastFaultEnd;
     }
 
-    /** After the last change or mishap, a timer that does nothing shows why nothing is repaired. */
-    private List<Fold> idleTimers(List<Fold> others) {
-        long since =
-                others.stream()
-                        .filter(Folding::bringsChange)
-                        .mapToLong(fold -> fold.first().position())
-                        .max()
-                        .orElse(0);
-        Map<Map.Entry<String, String>, List<Entry>> byNode =
-                choice.recorded.idle.stream()
-                        .filter(entry -> entry.position() > since && precedesFailure(entry))
-                        .collect(
-                                Collectors.groupingBy(
-                                        entry -> Map.entry(entry.dest, entry.content()),
-                                        LinkedHashMap::new,
-                                        Collectors.<Entry>toList()));
-        // Nodes share a step if they do the same equally often.
-        Map<Map.Entry<String, Integer>, Fold> folds = new LinkedHashMap<>();
-        byNode.values()
-                .forEach(own ->
-                        folds.computeIfAbsent(
-                                        Map.entry(own.getFirst().content(), own.size()),
-                                        _ -> new Fold(Fold.Form.NEW, false, choice.recorded))
-                                .entries
-                                .addAll(own));
+    /** If no reply came, the failing event is the request itself, or the end of its operation. */
+    private static boolean isErrorOrMissingReply(Entry failure) {
+        return failure.isError() || failure.isClientRequest() || failure instanceof Entry.Operation;
+    }
+
+    /** Returns the operations that keep their own steps, even if they are like earlier ones. */
+    private Set<Op> operationsWithOwnSteps() {
+        Set<Op> operations = new HashSet<>();
+        if (proof.passes()) {
+            operations.addAll(RepeatFolder.operationsWithNewReplies(choice.entries()));
+        } else {
+            operations.addAll(choice.failingOperations);
+        }
+        if (proof.invocations.size() <= MAX_OPERATIONS_OF_SHORT_PROOF) {
+            operations.addAll(proof.invocations);
+        }
+
+        Stream<Entry> scenarioFaults = slice.essential.stream().filter(Entry::isInjected);
+        Stream.concat(choice.decisive.stream(), scenarioFaults)
+                .forEach(entry -> entry.owner.operation().ifPresent(operations::add));
+        return operations;
+    }
+
+    private static long positionOfLastChange(List<Fold> folds) {
+        return folds.stream().filter(Folding::bringsChange).mapToLong(fold -> fold.first().position()).max().orElse(0);
+    }
+
+    /** Whether a step other than the failing one gives the nodes something new to deal with. */
+    private static boolean bringsChange(Fold fold) {
+        if (fold.form != Fold.Form.NEW || fold.role() == Role.FAILURE) {
+            return false;
+        }
+        boolean bringsWork = !fold.role().isProof() && isWorkRequest(fold.first());
+        return bringsWork || fold.first().isDisturbance() || !fold.effects().isEmpty();
+    }
+
+    /** Whether this is a client's request, and neither a final read nor what the bench asks after the operations. */
+    private static boolean isWorkRequest(Entry entry) {
+        if (!entry.isClientRequest()) {
+            return false;
+        }
+        Optional<Op> operation = entry.owner.operation();
+        return operation.isPresent() ? !operation.get().isFinal() : entry.isSetup();
+    }
+
+    /** Returns folds of the timers that did nothing between a position and the failure. */
+    private List<Fold> foldIdleTimers(long afterPosition) {
+        Map<TimerOnNode, List<Entry>> firingsByTimer = new LinkedHashMap<>();
+        for (Entry firing : choice.turnEntries.idleTimers) {
+            if (firing.position() > afterPosition && precedesFailure(firing)) {
+                TimerOnNode timer = new TimerOnNode(firing.dest, firing.content());
+                firingsByTimer.computeIfAbsent(timer, _ -> new ArrayList<>()).add(firing);
+            }
+        }
+
+        Map<TimerWithCount, Fold> folds = new LinkedHashMap<>();
+        firingsByTimer.forEach((timer, firings) -> {
+            TimerWithCount key = new TimerWithCount(timer.content, firings.size());
+            Fold fold = folds.computeIfAbsent(key, _ -> Fold.withoutReplies(Fold.Form.NEW, choice.turnEntries));
+            fold.entries.addAll(firings);
+        });
         folds.values().forEach(fold -> fold.entries.sort(Entry.IN_ORDER));
         return List.copyOf(folds.values());
     }
 
-    /** Whether a step before the failure gives the nodes something new to deal with. */
-    private static boolean bringsChange(Fold fold) {
-        boolean bringsWork = !fold.role().isProof() && isWork(fold.first());
-        return fold.form == Fold.Form.NEW
-                && fold.role() != Role.FAILURE
-                && (fold.first().isMishap() || !fold.effects().isEmpty() || bringsWork);
-    }
-
-    /** Whether it is a request, and neither a final read nor what the bench asks after the last operation. */
-    private static boolean isWork(Entry entry) {
-        return entry.isClientRequest() && entry.owner.operation().map(op -> !op.isFinal()).orElse(entry.isSetup());
-    }
-
     private boolean precedesFailure(Entry entry) {
-        return entry.position() <= slice.end
-                && !proof.isLeftOut(entry)
-                && (choice.route.isEmpty() || !choice.route.get().isIrrelevant(entry))
-                && (proof.turn.isEmpty() || entry.nanos() < proof.turn.get().nanos());
+        if (entry.position() > slice.endPosition || proof.isLeftOut(entry)) {
+            return false;
+        }
+        boolean followsFailingRead = choice.route.isPresent() && choice.route.get().comesTooLate(entry);
+        boolean followsBrokenInvariant =
+                proof.violatingTurn.isPresent() && entry.nanos() >= proof.violatingTurn.get().nanos();
+        return !followsFailingRead && !followsBrokenInvariant;
     }
 }

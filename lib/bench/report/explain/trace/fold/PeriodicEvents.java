@@ -1,189 +1,121 @@
 package bench.report.explain.trace.fold;
 
 import module java.base;
-import bench.engine.replay.Turn;
-import bench.finding.Frame;
-import bench.history.Op;
 import bench.report.explain.trace.choose.CauseFinder;
 import bench.report.explain.trace.timeline.Entry;
-import bench.report.explain.trace.timeline.MessageEntry;
-import bench.report.explain.trace.timeline.Shape;
 import bench.report.explain.trace.timeline.TurnEntries;
 
 /**
- * Finds the heartbeats, timers and retries that only repeat earlier ones, and folds them into a few steps. An event is
- * no repetition if it is the first of its shape, executes a new line, brings a value to a node, or changes a file or a
- * field. Counters and timestamps do not count for that. They are known by how often they change.
+ * Finds the heartbeats, timers and retries of a run that only repeat earlier ones, and folds them into a few steps such
+ * as {@code 39× beat seq=11…49, like those above}.
+ *
+ * <p>An event keeps its own step if it shows something new, as {@link NoveltyDetector} decides, or if it is among the
+ * causes of such an event.
  */
 final class PeriodicEvents {
 
-    /** Fewer events of one type are shown one by one, and fewer in a stretch of the run join the fold before. */
+    /**
+     * The fewest events that are worth a summary. Fewer events of one type are shown one by one, and fewer events in
+     * one stretch of the run share the summary of the neighbouring stretch.
+     */
     private static final int MIN_EVENTS = 6;
 
-    /** A field that changes this often, and twice more for each operation, is a timestamp or counts rounds. */
-    private static final int MIN_ROUNDS = 4;
+    /** The periodic events, in the order of the run. */
+    final Set<Entry> events;
 
-    /** In the order of the run. */
-    final Set<Entry> idle;
-
-    private final TurnEntries recorded;
-    private final Map<String, List<MessageEntry.Field>> parsed = new HashMap<>();
-
-    /** The fields of nodes and of messages that change in each round. */
-    private final Set<String> counters = new HashSet<>();
-
-    /** An operation has examples of its own, for each receiver. */
-    private final Set<List<?>> examples = new HashSet<>();
-
-    private final Set<Frame> lines = new HashSet<>();
-
-    /** By node, the values that messages have brought. */
-    private final Map<String, Set<MessageEntry.Field>> brought = new HashMap<>();
-
-    /** The content of the last message of each shape between two servers. */
-    private final Map<Shape.Link, List<MessageEntry.Field>> latest = new HashMap<>();
-
-    /** All other events since the last request or fault, without their numbers. */
-    private final Set<List<?>> seen = new HashSet<>();
+    private final TurnEntries turnEntries;
 
     /**
-     * @param isNeeded whether an event must have its step in any case
-     * @param restart  from this position on, each shape gets another example
+     * Finds the periodic events among these entries, which are in order.
+     *
+     * @param needsOwnStep       whether an event must keep its step in any case
+     * @param freshStartPosition from this position on, each type of event is shown once more; -1 for none
      */
-    PeriodicEvents(List<Entry> entries, TurnEntries recorded, Predicate<Entry> isNeeded, long restart) {
-        this.recorded = recorded;
-        this.idle = new LinkedHashSet<>(entries);
-        findCounters(entries);
-        long previous = -1;
-        for (Entry entry : entries) { // in order, because each is compared with those before it
-            if (previous < restart && restart <= entry.position()) {
-                examples.clear();
-            }
-            previous = entry.position();
-            if (isNoRepetition(entry) || isNeeded.test(entry)) {
-                CauseFinder.chainOf(entry).forEach(this::keep);
-            }
-        }
-        Map<String, Long> counts =
-                idle.stream().collect(Collectors.groupingBy(entry -> entry.shape().type(), Collectors.counting()));
-        idle.removeIf(entry -> counts.get(entry.shape().type()) < MIN_EVENTS);
-    }
+    PeriodicEvents(
+            List<Entry> entries, TurnEntries turnEntries, Predicate<Entry> needsOwnStep, long freshStartPosition) {
+        this.turnEntries = turnEntries;
+        this.events = new LinkedHashSet<>(entries);
 
-    private void findCounters(List<Entry> entries) {
-        long often = MIN_ROUNDS + 2 * entries.stream().filter(PeriodicEvents::beginsOperation).count();
-        Stream<String> ofMessages =
-                MessageEntry.among(entries)
-                        .filter(message -> !message.isOfClient())
-                        .flatMap(message -> fieldsOf(message).stream())
-                        .distinct()
-                        .map(MessageEntry.Field::name);
-        Map<String, Integer> changes = new HashMap<>();
-        for (String field : Stream.concat(entries.stream().flatMap(this::changedFields), ofMessages).toList()) {
-            if (changes.merge(field, 1, Integer::sum) >= often) {
-                counters.add(field);
+        NoveltyDetector detector = new NoveltyDetector(entries, turnEntries);
+        long previousPosition = -1;
+        for (Entry entry : entries) {
+            if (previousPosition < freshStartPosition && freshStartPosition <= entry.position()) {
+                detector.forgetExamples();
+            }
+            previousPosition = entry.position();
+
+            boolean isNew = detector.note(entry);
+            if (isNew || needsOwnStep.test(entry)) {
+                CauseFinder.chainOf(entry).forEach(this::excludeWithReply);
             }
         }
+        excludeRareTypes();
     }
 
-    private static boolean beginsOperation(Entry entry) {
-        return entry.isClientRequest() && !entry.owner.operation().map(Op::isFinal).orElse(true);
+    private void excludeWithReply(Entry entry) {
+        events.remove(entry);
+        entry.reply().ifPresent(events::remove);
     }
 
-    private Stream<String> changedFields(Entry entry) {
-        return recorded.turnAt(entry).stream().flatMap(turn -> turn.effects().stream()).map(Fold::fieldOf);
+    private void excludeRareTypes() {
+        Map<String, Long> countsByType =
+                events.stream().collect(Collectors.groupingBy(entry -> entry.shape().type(), Collectors.counting()));
+        events.removeIf(entry -> countsByType.get(entry.shape().type()) < MIN_EVENTS);
     }
 
-    private boolean isNoRepetition(Entry entry) {
-        if (entry.isFault() || beginsOperation(entry)) { // an equal message may now have another effect
-            latest.keySet().removeIf(link -> link.dest().equals(entry.dest));
-            seen.clear();
-        }
-        Optional<Turn> turn = recorded.turnAt(entry);
-        boolean isFirst =
-                examples.add(
-                        entry.owner.operation().isEmpty()
-                                ? List.of(entry.shape())
-                                : List.of(entry.shape(), entry.owner.operation(), entry.dest));
-        boolean hasNewLine =
-                lines.addAll(
-                        Stream.concat(
-                                        turn.stream().flatMap(it -> it.lines().stream()),
-                                        recorded.furtherLinesOf(entry).stream())
-                                .toList());
-        boolean bringsValue =
-                entry instanceof MessageEntry message
-                        && message.hasArrived()
-                        && brought.computeIfAbsent(entry.dest, _ -> new HashSet<>()).addAll(contentOf(message));
-        boolean differs = differs(entry);
-        return isFirst
-                || hasNewLine
-                || entry.isOfClient()
-                || entry.isInjected()
-                || switch (turn.map(Turn::change).orElse(Turn.Change.UNKNOWN)) {
-                    case NONE -> differs && !(entry instanceof MessageEntry);
-                    case UNKNOWN -> differs || bringsValue;
-                    case SOME -> bringsValue || !counters.containsAll(changedFields(entry).toList());
-                    case FILE -> true;
-                };
-    }
-
-    private boolean differs(Entry entry) {
-        if (!(entry instanceof MessageEntry message)) {
-            return seen.add(List.of(entry.src, entry.content().replaceAll("\\d+", "")));
-        }
-        List<MessageEntry.Field> content =
-                Stream.concat(Stream.of(message), message.request.stream())
-                        .flatMap(each -> contentOf(each).stream())
-                        .toList();
-        boolean isUnlikeLast =
-                message.hasArrived()
-                        ? !content.equals(latest.put(message.link(), content))
-                        : seen.add(List.of(entry.src, message.type(), content));
-        return isUnlikeLast && !content.isEmpty(); // one heartbeat says what all of them say
-    }
-
-    private List<MessageEntry.Field> contentOf(MessageEntry message) {
-        return fieldsOf(message).stream().filter(field -> !counters.contains(field.name())).toList();
-    }
-
-    private List<MessageEntry.Field> fieldsOf(MessageEntry message) {
-        return parsed.computeIfAbsent(message.content(), _ -> message.fields());
-    }
-
-    private void keep(Entry entry) {
-        idle.remove(entry);
-        entry.reply().ifPresent(idle::remove);
-    }
-
-    /** Folds the idle events that no step counts as repetitions, between requests, faults and the last change. */
+    /**
+     * Returns the summaries that complete these steps: about one for each stretch of the run. Periodic events that one
+     * of the steps already counts as exact repetitions are not counted again.
+     */
     List<Fold> foldBeside(List<Fold> steps) {
-        NavigableSet<Long> borders = new TreeSet<>(Set.of(-1L));
-        Set<Entry> rest = new LinkedHashSet<>(idle);
-        long lastChange = -1;
+        NavigableSet<Long> stretchStarts = stretchStarts(steps);
+        SortedMap<Long, List<Entry>> stretches = new TreeMap<>();
+        for (Entry event : eventsNotCountedBy(steps)) {
+            stretches.computeIfAbsent(stretchStarts.lower(event.position()), _ -> new ArrayList<>()).add(event);
+        }
+
+        List<Fold> summaries = new ArrayList<>();
+        for (List<Entry> stretch : stretches.values()) {
+            if (summaries.isEmpty() || areBothWorthASummary(summaries.getLast().entries, stretch)) {
+                summaries.add(Fold.withoutReplies(Fold.Form.PERIODIC, turnEntries));
+            }
+            summaries.getLast().entries.addAll(stretch);
+        }
+        return summaries;
+    }
+
+    private static boolean areBothWorthASummary(List<Entry> first, List<Entry> second) {
+        return first.size() >= MIN_EVENTS && second.size() >= MIN_EVENTS;
+    }
+
+    private Set<Entry> eventsNotCountedBy(List<Fold> steps) {
+        Set<Entry> remaining = new LinkedHashSet<>(events);
         for (Fold step : steps) {
+            boolean includesReplies = step.reply().isPresent();
             for (Entry entry : step.entries) {
-                rest.remove(entry);
-                step.reply().flatMap(_ -> entry.reply()).ifPresent(rest::remove);
+                remaining.remove(entry);
+                if (includesReplies) {
+                    entry.reply().ifPresent(remaining::remove);
+                }
             }
-            if (step.first().isFault() || beginsOperation(step.first())) {
-                borders.add(step.first().position());
+        }
+        return remaining;
+    }
+
+    /** Returns the positions after which a stretch begins: the start, each operation and fault, and the last change. */
+    private static NavigableSet<Long> stretchStarts(List<Fold> steps) {
+        long beforeFirstEvent = -1;
+        NavigableSet<Long> starts = new TreeSet<>(Set.of(beforeFirstEvent));
+        long lastChange = beforeFirstEvent;
+        for (Fold step : steps) {
+            Entry first = step.first();
+            if (first.isFault() || NoveltyDetector.beginsOperation(first)) {
+                starts.add(first.position());
             } else if (!step.effects().isEmpty()) {
-                lastChange = Math.max(lastChange, step.first().position());
+                lastChange = Math.max(lastChange, first.position());
             }
         }
-        borders.add(lastChange);
-        List<Fold> folds = new ArrayList<>();
-        for (List<Entry> stretch :
-                rest.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        entry -> borders.lower(entry.position()), TreeMap::new, Collectors.toList()))
-                        .values()) {
-            if (folds.isEmpty() || Math.min(stretch.size(), folds.getLast().entries.size()) >= MIN_EVENTS) {
-                folds.add(new Fold(Fold.Form.PERIODIC, false, recorded));
-            }
-            folds.getLast().entries.addAll(stretch);
-        }
-        return folds;
+        starts.add(lastChange);
+        return starts;
     }
 }

@@ -10,123 +10,150 @@ import bench.report.explain.trace.timeline.Entry;
 import bench.report.explain.trace.timeline.Shape;
 
 /**
- * Gives each step its {@link Rank}. A step ranks by its role first. What is rare tells most, so a step then falls back
- * by one for each step of the same shape that is nearer to the proof.
+ * Ranks the steps of a trace by importance, so that the least important can be left out. A lower {@link Rank} is more
+ * important.
+ *
+ * <p>A step starts with the rank of its role: failure, proof, cause or context. What is rare tells most, so a step then
+ * loses one rank for each similar step that is nearer to the proof. Of twenty dropped messages, for example, the one
+ * next to the failure ranks high, and the others rank lower and lower.
  */
 public final class Ranking {
 
-    /** More than anybody reads. It bounds the work of the replay, and the size of the stored trace. */
+    /** More steps than anybody reads. The limit bounds the work of the replay, and the size of the stored trace. */
     private static final int MAX_STEPS = 200;
 
-    /** Of a longer proof, the first steps yield to the causes of the last ones. */
+    /** Of a longer proof, the first steps rank below the causes of the last ones. */
     private static final int MAX_PROOF_STEPS = 12;
 
-    /** Enough to put the set-up behind all other steps. */
+    /** Enough ranks to put the setup behind all other steps. */
     private static final int SETUP_PENALTY = 200;
 
     private final Choice choice;
 
-    /** The positions of the proof's events. */
-    private final NavigableSet<Long> anchors = new TreeSet<>();
+    /** The positions of the proof's events in the journal. */
+    private final NavigableSet<Long> proofPositions = new TreeSet<>();
 
-    /** The ranks before any step counts as essential, by role and then by the distance to the proof. */
-    private final SequencedMap<Fold, Integer> plainRanks = new LinkedHashMap<>();
+    /** The ranks before essential steps are promoted. The keys are sorted by role, then by distance to the proof. */
+    private final SequencedMap<Fold, Integer> baseRanks = new LinkedHashMap<>();
 
-    /** The best step that has executed each line. */
-    private final Set<Fold> covering;
+    /** If a write was missed, any source line may be at fault. This has the best step that executed each line. */
+    private final Set<Fold> coveringSteps;
 
     public Ranking(Choice choice, List<Fold> folds) {
         this.choice = choice;
-        choice.slice.entriesWith(Role.PROOF).forEach(entry -> anchors.add(entry.position()));
-        Map<Shape, Integer> counts = new HashMap<>();
-        List<Fold> nearestFirst =
-                folds.stream()
-                        .sorted(Comparator.comparing(Fold::role).thenComparingLong(this::distanceToProof))
-                        .toList();
-        for (Fold fold : nearestFirst) {
-            int nearerEquals = fold.role().isProof() ? 0 : counts.merge(fold.first().shape(), 1, Integer::sum) - 1;
-            plainRanks.put(fold, byWrite(fold, byRole(fold) + nearerEquals));
+        choice.slice.entriesWith(Role.PROOF).forEach(entry -> proofPositions.add(entry.position()));
+
+        Comparator<Fold> nearestFirst = Comparator.comparing(Fold::role).thenComparingLong(this::distanceToProof);
+        Map<Shape, Integer> countsByShape = new HashMap<>();
+        for (Fold fold : folds.stream().sorted(nearestFirst).toList()) {
+            int rank = rankByRole(fold);
+            if (!fold.role().isProof()) {
+                Shape shape = fold.first().shape();
+                int nearerSimilarSteps = countsByShape.getOrDefault(shape, 0);
+                countsByShape.put(shape, nearerSimilarSteps + 1);
+                rank += nearerSimilarSteps;
+            }
+            baseRanks.put(fold, adjustForMissedWrite(fold, rank));
         }
-        // If a write is missed, any line may be at fault.
-        this.covering = choice.route.isPresent() ? firstAtEachLine() : Set.of();
+
+        this.coveringSteps = choice.route.isPresent() ? findCoveringSteps() : Set.of();
     }
 
     public int rankOf(Fold fold) {
-        boolean isEssential = covering.contains(fold) || fold.hasAny(choice.slice.essential);
-        return isEssential ? Math.min(plainRanks.get(fold), Rank.ESSENTIAL) : plainRanks.get(fold);
+        boolean isEssential = coveringSteps.contains(fold) || fold.containsAny(choice.slice.essential);
+        return isEssential ? Math.min(baseRanks.get(fold), Rank.ESSENTIAL) : baseRanks.get(fold);
     }
 
-    /** The steps that are stored, in the order of the run. Log lines go first, if the rest is then a whole trace. */
-    public List<Fold> best() {
-        List<Fold> all = List.copyOf(plainRanks.keySet());
-        List<Fold> withoutLogs = all.stream().filter(fold -> !isPlainLog(fold)).toList();
-        boolean dropsLogs = all.size() > Trace.MAX_WHOLE_STEPS && withoutLogs.size() <= Trace.MAX_WHOLE_STEPS;
-        return (dropsLogs ? withoutLogs : all)
-                .stream()
-                        .sorted(Comparator.comparingInt(fold -> fold.role().isProof() ? 0 : rankOf(fold)))
-                        .limit(MAX_STEPS + anchors.size())
-                        .sorted(Comparator.comparing(Fold::first, Entry.IN_ORDER))
-                        .toList();
+    /** Returns the proof and the most important other steps, in the order of the run. */
+    public List<Fold> foldsToStore() {
+        Comparator<Fold> mostImportantFirst = Comparator.comparingInt(fold -> fold.role().isProof() ? 0 : rankOf(fold));
+        return candidates().stream()
+                .sorted(mostImportantFirst)
+                .limit(MAX_STEPS + proofPositions.size())
+                .sorted(Comparator.comparing(Fold::first, Entry.IN_ORDER))
+                .toList();
     }
 
-    private static boolean isPlainLog(Fold fold) {
+    /** Returns all steps. But ordinary log lines are dropped if they alone make the trace too long to show whole. */
+    private List<Fold> candidates() {
+        List<Fold> folds = List.copyOf(baseRanks.keySet());
+        List<Fold> withoutLogs = folds.stream().filter(fold -> !isOrdinaryLog(fold)).toList();
+        boolean fitsOnlyWithoutLogs =
+                folds.size() > Trace.MAX_WHOLE_STEPS && withoutLogs.size() <= Trace.MAX_WHOLE_STEPS;
+        return fitsOnlyWithoutLogs ? withoutLogs : folds;
+    }
+
+    private static boolean isOrdinaryLog(Fold fold) {
         return fold.kind() == Trace.Kind.LOG && !fold.first().isError() && !fold.role().isProof();
     }
 
-    private int byRole(Fold fold) {
+    private int rankByRole(Fold fold) {
         Entry first = fold.first();
         int rank = Rank.of(fold.role());
         if (fold.role().isProof()) {
-            int laterAnchors = anchors.tailSet(first.position()).size();
-            return rank + Math.max(0, laterAnchors - MAX_PROOF_STEPS) * Rank.PER_ROLE;
+            int proofEventsFromHere = proofPositions.tailSet(first.position()).size();
+            return rank + Math.max(0, proofEventsFromHere - MAX_PROOF_STEPS) * Rank.PER_ROLE;
         }
-        if (fold.role() == Role.CAUSE && first.isMishap()) {
+
+        if (fold.role() == Role.CAUSE && first.isDisturbance()) {
             rank = Rank.ESSENTIAL;
         }
         if (!fold.effects().isEmpty()) {
-            rank--;
+            rank--; // a step that changes a node is slightly more important
         }
         return first.isSetup() ? rank + SETUP_PENALTY : rank;
     }
 
-    /** The steps that store, lose or carry a missed write move up. Those before its request fall back. */
-    private int byWrite(Fold fold, int rank) {
+    /**
+     * If the failure is a missed write, promotes the steps that store, lose or carry the write, and demotes those that
+     * do not lie between the write and the failure.
+     */
+    private int adjustForMissedWrite(Fold fold, int rank) {
         if (choice.route.isEmpty()) {
             return rank;
-        } else if (fold.hasAny(choice.trail.orElseThrow().entries())) {
+        }
+        if (fold.containsAny(choice.trail.orElseThrow().entries())) {
             return Math.min(rank, Rank.TRAIL);
-        } else if (fold.hasAny(choice.decisive)) {
+        }
+        if (fold.containsAny(choice.decisive)) {
             return Math.min(rank, Rank.of(Role.PROOF));
         }
-        boolean isUnrelated =
-                !fold.role().isProof() && !fold.first().isFault() && !choice.route.get().spans(fold.first());
-        return isUnrelated ? rank + Rank.PER_ROLE : rank;
+
+        boolean isRelated = fold.role().isProof() || fold.first().isFault() || choice.route.get().spans(fold.first());
+        return isRelated ? rank : rank + Rank.PER_ROLE;
     }
 
-    private Set<Fold> firstAtEachLine() {
-        Set<Fold> first = new HashSet<>();
-        Set<Frame> covered = new HashSet<>();
-        for (Fold fold : plainRanks.keySet().stream().sorted(Comparator.comparing(plainRanks::get)).toList()) {
+    /** Returns the steps that have executed a line which no step of a better rank has. The setup does not count. */
+    private Set<Fold> findCoveringSteps() {
+        List<Fold> bestFirst = baseRanks.keySet().stream().sorted(Comparator.comparing(baseRanks::get)).toList();
+        Set<Fold> steps = new HashSet<>();
+        Set<Frame> coveredLines = new HashSet<>();
+        for (Fold fold : bestFirst) {
             List<Frame> lines = fold.turns().stream().flatMap(turn -> turn.lines().stream()).toList();
-            if (!fold.first().isSetup() && covered.addAll(lines)) {
-                first.add(fold);
+            if (!fold.first().isSetup() && !coveredLines.containsAll(lines)) {
+                coveredLines.addAll(lines);
+                steps.add(fold);
             }
         }
-        return first;
+        return steps;
     }
 
-    /** In events. A fault has no distance if it lasts until an event of the proof. */
+    /** Returns how many events of the journal lie between a step and the proof; 0 for a fault that lasts into it. */
     private long distanceToProof(Fold fold) {
-        long position = fold.first().position();
-        if (fold.first() instanceof Entry.Fault fault
-                && fault.end().isPresent()
-                && !anchors.subSet(position, fault.end().get().position()).isEmpty()) {
+        if (fold.first() instanceof Entry.Fault fault && spansEventOfProof(fault)) {
             return 0;
         }
-        return Stream.of(anchors.floor(position), anchors.ceiling(position))
+        long position = fold.first().position();
+        return Stream.of(proofPositions.floor(position), proofPositions.ceiling(position))
                 .filter(Objects::nonNull)
-                .mapToLong(anchor -> Math.abs(anchor - position))
+                .mapToLong(nearest -> Math.abs(nearest - position))
                 .min()
                 .orElse(0);
+    }
+
+    /** Whether an event of the proof lies between the start and the end of a fault. False if the fault never ends. */
+    private boolean spansEventOfProof(Entry.Fault fault) {
+        return fault.end().isPresent()
+                && !proofPositions.subSet(fault.position(), fault.end().get().position()).isEmpty();
     }
 }

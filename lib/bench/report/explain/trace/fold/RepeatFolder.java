@@ -9,95 +9,117 @@ import bench.report.explain.trace.timeline.Shape;
 import bench.report.explain.trace.timeline.TurnEntries;
 
 /**
- * Replaces the steps of many operations in a row by one, if each of them only does what an earlier one has done: it has
- * messages of the same shapes, executes the same lines, and changes the same fields. The last of them keeps its steps,
- * which show how far they have come.
+ * Replaces the steps of a series of similar operations with one step, such as {@code 98× send, like those above}.
+ *
+ * <p>An operation joins a series if it only does what an earlier operation has done: it has messages of the same types
+ * and outcomes, executes the same source lines, and changes the same fields. Any other operation ends the series, and
+ * so does a fault. The last operation of a series keeps its steps, which show the state that the series has reached.
  */
 final class RepeatFolder {
-    /** Fewer operations are shown one by one, because their values or their order may decide. */
+    /** A shorter series is shown in full, because the values or the order of its operations may matter. */
     private static final int MIN_SERIES = 4;
 
-    /** What tells the entries of a map apart, and the nodes, in the path of a field. */
-    private static final Pattern KEYS = Pattern.compile("^[^.]*|\\[.*]");
+    /** Matches the node and the map keys in the path of a field: {@code n0} and {@code [7]} in {@code n0.logs[7]}. */
+    private static final Pattern NODE_AND_KEYS = Pattern.compile("^[^.]*|\\[.*]");
 
-    private final TurnEntries recorded;
-    private final Map<Op, List<Fold>> byOperation = new LinkedHashMap<>();
+    private final TurnEntries turnEntries;
+    private final Map<Op, List<Fold>> stepsByOperation = new LinkedHashMap<>();
+
+    /** At first all steps. Each series replaces some of them. */
     private final Set<Fold> result;
-    private final List<Op> series = new ArrayList<>();
 
-    private record Manner(Set<Shape> shapes, Set<Frame> lines, Set<String> fields) {}
+    private final Set<Behaviour> seenBehaviours = new HashSet<>();
+    private final List<Op> currentSeries = new ArrayList<>();
 
-    private RepeatFolder(List<Fold> folds, TurnEntries recorded) {
-        this.recorded = recorded;
-        this.result = new LinkedHashSet<>(folds);
-        folds.forEach(fold ->
-                fold.first()
-                        .owner
-                        .operation()
-                        .ifPresent(
-                                operation -> byOperation.computeIfAbsent(operation, _ -> new ArrayList<>()).add(fold)));
+    /** What the nodes did for an operation, without the values. Equal for operations that are similar. */
+    private record Behaviour(Set<Shape> shapes, Set<Frame> lines, Set<String> changedFields) {}
+
+    private RepeatFolder(List<Fold> steps, TurnEntries turnEntries) {
+        this.turnEntries = turnEntries;
+        this.result = new LinkedHashSet<>(steps);
+        for (Fold step : steps) {
+            Optional<Op> operation = step.first().owner.operation();
+            if (operation.isPresent()) {
+                stepsByOperation.computeIfAbsent(operation.get(), _ -> new ArrayList<>()).add(step);
+            }
+        }
     }
 
     /**
-     * @param folds   all of a run, in order
-     * @param singled the operations that keep their steps in any case
+     * Returns the steps that remain, followed by a step for each series.
+     *
+     * @param steps  all steps of a run, in order
+     * @param exempt the operations that keep their steps in any case
      */
-    static List<Fold> collapse(List<Fold> folds, Collection<Op> singled, TurnEntries recorded) {
-        RepeatFolder like = new RepeatFolder(folds, recorded);
-        Set<Manner> known = new HashSet<>();
-        for (Fold fold : folds) {
-            Optional<Op> operation = fold.first().owner.operation();
-            if (operation.isPresent() && like.byOperation.get(operation.get()).getFirst() == fold) {
-                if (known.add(like.mannerOf(operation.get()))
-                        || singled.contains(operation.get())
-                        || !fold.first().isClientRequest()) {
-                    like.endSeries();
-                } else {
-                    like.series.add(operation.get());
-                }
-            } else if (fold.first().isFault()) {
-                like.endSeries();
+    static List<Fold> collapse(List<Fold> steps, Collection<Op> exempt, TurnEntries turnEntries) {
+        RepeatFolder folder = new RepeatFolder(steps, turnEntries);
+        for (Fold step : steps) {
+            Optional<Op> operation = step.first().owner.operation();
+            if (operation.isPresent() && folder.firstStepOf(operation.get()) == step) {
+                folder.addOperation(operation.get(), exempt);
+            } else if (step.first().isFault()) {
+                folder.endSeries();
             }
         }
-        like.endSeries();
-        return new ArrayList<>(like.result);
+        folder.endSeries();
+        return new ArrayList<>(folder.result);
     }
 
-    /** The operations that get another reply than the same request has got from their node before. */
-    static List<Op> withNewAnswers(List<Entry> entries) {
-        Map<List<String>, String> answers = new HashMap<>();
-        List<Op> found = new ArrayList<>();
+    /** Returns the operations whose reply differs from the last reply of the same node to the same request. */
+    static List<Op> operationsWithNewReplies(List<Entry> entries) {
+        record RequestToNode(String node, String content) {}
+
+        Map<RequestToNode, String> lastReplies = new HashMap<>();
+        List<Op> operations = new ArrayList<>();
         for (Entry request : entries.stream().filter(Entry::isClientRequest).toList()) {
-            String answer = request.reply().map(Entry::content).orElse("");
-            if (answers.put(List.of(request.dest, request.content()), answer) instanceof String earlier
-                    && !earlier.equals(answer)) {
-                request.owner.operation().ifPresent(found::add);
+            String reply = request.reply().map(Entry::content).orElse("");
+            String previousReply = lastReplies.put(new RequestToNode(request.dest, request.content()), reply);
+            if (previousReply != null && !previousReply.equals(reply)) {
+                request.owner.operation().ifPresent(operations::add);
             }
         }
-        return found;
+        return operations;
     }
 
-    private Manner mannerOf(Op operation) {
-        Manner manner = new Manner(new HashSet<>(), new HashSet<>(), new HashSet<>());
-        for (Fold fold : byOperation.get(operation)) {
-            manner.shapes.add(fold.first().shape());
-            fold.reply().map(Entry::shape).ifPresent(manner.shapes::add);
-            fold.turns().forEach(turn -> manner.lines.addAll(turn.lines()));
-            fold.effects().forEach(effect -> manner.fields.add(KEYS.matcher(effect.subject()).replaceAll("")));
+    private Fold firstStepOf(Op operation) {
+        return stepsByOperation.get(operation).getFirst();
+    }
+
+    /** Adds an operation to the current series if it repeats an earlier operation. Otherwise ends the series. */
+    private void addOperation(Op operation, Collection<Op> exempt) {
+        boolean isFirstOfItsKind = seenBehaviours.add(behaviourOf(operation));
+        boolean beginsWithRequest = firstStepOf(operation).first().isClientRequest();
+        if (isFirstOfItsKind || exempt.contains(operation) || !beginsWithRequest) {
+            endSeries();
+        } else {
+            currentSeries.add(operation);
         }
-        return manner;
     }
 
+    private Behaviour behaviourOf(Op operation) {
+        Set<Shape> shapes = new HashSet<>();
+        Set<Frame> lines = new HashSet<>();
+        Set<String> changedFields = new HashSet<>();
+        for (Fold step : stepsByOperation.get(operation)) {
+            shapes.add(step.first().shape());
+            step.reply().map(Entry::shape).ifPresent(shapes::add);
+            step.turns().forEach(turn -> lines.addAll(turn.lines()));
+            step.effects().forEach(effect -> changedFields.add(NODE_AND_KEYS.matcher(effect.subject()).replaceAll("")));
+        }
+        return new Behaviour(shapes, lines, changedFields);
+    }
+
+    /** If the current series is long enough, replaces the steps of all its operations but the last with one step. */
     private void endSeries() {
-        if (series.size() >= MIN_SERIES) {
-            Fold all = new Fold(Fold.Form.SERIES, false, recorded);
-            all.role = Trace.Role.CAUSE;
-            for (Op operation : series.subList(0, series.size() - 1)) {
-                all.entries.add(byOperation.get(operation).getFirst().first());
-                byOperation.get(operation).forEach(result::remove);
+        if (currentSeries.size() >= MIN_SERIES) {
+            Fold summary = Fold.withoutReplies(Fold.Form.SERIES, turnEntries);
+            summary.role = Trace.Role.CAUSE;
+            for (Op operation : currentSeries.subList(0, currentSeries.size() - 1)) {
+                summary.entries.add(firstStepOf(operation).first());
+                stepsByOperation.get(operation).forEach(result::remove);
             }
-            result.add(all);
+            result.add(summary);
         }
-        series.clear();
+        currentSeries.clear();
     }
 }

@@ -1,6 +1,8 @@
 /**
- * Folds the chosen entries into steps. The rule: entries share a step only if a reader learns nothing from seeing them
- * apart, and no step stands above its cause. So a step counts its repetitions, and has its reply. {@code Folding}
- * applies the rule, and {@code Ranking} says which steps are left out first if there are still too many.
+ * The third phase of making a trace: groups the chosen events into folds, each of which becomes one step.
+ *
+ * <p>Events share a step only if a reader learns nothing from seeing them apart, and no step may appear above its
+ * cause. Typically, a step shows a message with its reply, and counts its repetitions. {@code Folding} applies this
+ * rule, and {@code Ranking} decides which steps are left out first if there are still too many.
  */
 package bench.report.explain.trace.fold;

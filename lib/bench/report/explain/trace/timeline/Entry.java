@@ -10,7 +10,12 @@ import bench.net.Message;
 import bench.node.stack.Stall;
 import bench.report.explain.trace.Trace;
 
-/** Something that a trace can show: an event of the journal, or what a replay has recorded between two of them. */
+/**
+ * One thing that happened in a run, and that a trace can show: a message, a log line, a fault, and so on.
+ *
+ * <p>Most entries are events of the run's journal. A {@link Replayed} entry is something that only a replay has
+ * recorded, such as a timer that fires. Entries are equal only to themselves.
+ */
 public abstract sealed class Entry
         permits MessageEntry,
                 Entry.Log,
@@ -20,20 +25,31 @@ public abstract sealed class Entry
                 Entry.Operation,
                 Entry.Replayed {
 
+    /** The order in which entries took effect. At the same position, replayed entries precede the journal's event. */
     public static final Comparator<Entry> IN_ORDER =
             Comparator.comparingLong(Entry::position)
-                    .thenComparing(entry -> !(entry instanceof Replayed))
+                    .thenComparing(Entry::isInJournal)
                     .thenComparingLong(Entry::nanos)
                     .thenComparingInt(entry -> entry instanceof Replayed replayed ? replayed.order : 0);
 
-    /** The sender and the receiver of a message. For other events, both are the node, or empty for the nemesis. */
+    /** The sender of a message, or the client of an operation. Otherwise the node, or empty for the nemesis. */
     public final String src;
 
+    /** The receiver of a message or of an operation. Otherwise the same as {@link #src}. */
     public final String dest;
+
+    /** When the event began. For a message, that is when it was sent. */
     public final Moment begin;
+
+    /** The client's request that the event serves. */
     public final Owner owner;
 
-    /** @param position the number of an event in the journal */
+    /**
+     * A point in a run.
+     *
+     * @param position the number of an event in the journal, from 0
+     * @param nanos    the time since the start of the run
+     */
     public record Moment(long position, long nanos) {}
 
     Entry(String src, String dest, Moment begin, Owner owner) {
@@ -43,15 +59,17 @@ public abstract sealed class Entry
         this.owner = owner;
     }
 
-    /** Where it took effect. */
+    /** Returns when the event took effect. A message takes effect when it arrives or is lost, other events at once. */
     Moment moment() {
         return begin;
     }
 
+    /** Returns the position in the journal at which the event took effect. */
     public final long position() {
         return moment().position;
     }
 
+    /** Returns the time at which the event took effect. */
     public final long nanos() {
         return moment().nanos;
     }
@@ -62,70 +80,64 @@ public abstract sealed class Entry
             case Log _ -> Trace.Kind.LOG;
             case Fault _, NodeChange _, PowerLoss _ -> Trace.Kind.FAULT;
             case Operation _ -> Trace.Kind.OPERATION;
-            case Replayed replayed ->
-                    replayed.activity instanceof Waits(var chain) && chain.isCycle()
-                            ? Trace.Kind.DEADLOCK
-                            : Trace.Kind.TASK;
+            case Replayed replayed -> replayed.isDeadlock() ? Trace.Kind.DEADLOCK : Trace.Kind.TASK;
         };
     }
 
-    /** Equal for an event and its repetitions. */
+    /** Returns a text that is equal for an event and its exact repetitions, such as a message and its retries. */
     public final String content() {
         return switch (this) {
-            case MessageEntry message -> Message.withoutIds(message.text);
+            case MessageEntry message -> Message.withoutIds(message.bodyText);
             case Log log -> String.join("\n", log.lines);
             case Fault fault -> fault.event.toString();
             case NodeChange change -> change.event.toString();
             case PowerLoss loss -> loss.events.toString();
             case Operation operation -> operation.op.toString();
-            case Replayed replayed ->
-                    switch (replayed.activity) {
-                        case Runs(Turn turn) -> List.of(turn.cause(), turn.lines(), turn.timeout()).toString();
-                        case Waits(WaitGraph.Chain chain) -> chain.first().waitsFor().toString();
-                        case Stalls(Stall stall) -> stall.toString();
-                    };
+            case Replayed replayed -> contentOf(replayed.activity);
         };
     }
 
+    private static String contentOf(Activity activity) {
+        return switch (activity) {
+            case Runs(Turn turn) -> List.of(turn.cause(), turn.lines(), turn.timeout()).toString();
+            case Waits(WaitGraph.Chain chain) -> chain.first().waitsFor().toString();
+            case Stalls(Stall stall) -> stall.toString();
+        };
+    }
+
+    /** Returns a key that is equal for events of the same type and outcome, whatever their nodes and values are. */
     public final Shape shape() {
         return switch (this) {
-            case MessageEntry message ->
-                    new Shape(
-                            getClass(),
-                            message.type(),
-                            message.hasArrived(),
-                            message.loss(),
-                            message.isDelayed(),
-                            message.isCopy,
-                            !message.surprise.isEmpty(),
-                            message.reply.map(MessageEntry::type));
-            case Log _, Operation _ -> new Shape(getClass(), isError() ? "error" : "");
-            case Fault fault -> new Shape(getClass(), fault.event.name());
-            case NodeChange change -> new Shape(getClass(), change.event.state().name());
-            case PowerLoss loss -> new Shape(getClass(), loss.events.getFirst().file());
-            case Replayed replayed -> new Shape(getClass(), replayed.activity.getClass().getName());
+            case MessageEntry message -> Shape.ofMessage(message);
+            case Log _, Operation _ -> Shape.ofOtherEvent(this, isError() ? "error" : "");
+            case Fault fault -> Shape.ofOtherEvent(this, fault.event.name());
+            case NodeChange change -> Shape.ofOtherEvent(this, change.event.state().name());
+            case PowerLoss loss -> Shape.ofOtherEvent(this, loss.events.getFirst().file());
+            case Replayed replayed -> Shape.ofOtherEvent(this, replayed.activity.getClass().getName());
         };
     }
 
-    /** The message that had woken its node. */
+    /** Returns the message whose arrival made the node send or log this. Empty if, for example, a timer did. */
     public Optional<MessageEntry> cause() {
         return Optional.empty();
     }
 
-    /** The message that may share its step. */
+    /** Returns the reply to a request, or the init that follows a restart. Either may share this event's step. */
     public Optional<MessageEntry> reply() {
         return Optional.empty();
     }
 
+    /** Whether this is an error reply, or a log line that sounds like an error. */
     public boolean isError() {
         return false;
     }
 
-    /** Whether it would not happen in an undisturbed run. */
-    public boolean isMishap() {
+    /** Whether this would not happen in an undisturbed run, such as a fault, a lost message or a stall. */
+    public boolean isDisturbance() {
         return isFault();
     }
 
+    /** Whether this is the {@code init} request to a node. */
     public boolean isInit() {
         return false;
     }
@@ -134,41 +146,52 @@ public abstract sealed class Entry
         return false;
     }
 
+    /** Whether this is a fault of the nemesis, or a node that restarts, goes deaf, crashes or loses power. */
     public final boolean isFault() {
         return kind() == Trace.Kind.FAULT;
     }
 
-    /** Whether a line of a scenario can make it happen: a fault, or a message that is lost, late or duplicated. */
-    public final boolean isInjected() {
-        return isFault()
-                || this instanceof MessageEntry message
-                        && (message.isLate || message.isCopy || message.loss().equals(Optional.of(Event.Loss.LOSS)));
-    }
-
-    /** Whether it wakes the node for this turn, is the turn, or is sent in it. */
-    public final boolean isOf(Violation.NodeTurn turn) {
-        boolean arrives = this instanceof MessageEntry message && message.hasArrived() && dest.equals(turn.node());
-        return arrives
-                ? nanos() == turn.nanos()
-                : !(this instanceof Log) && src.equals(turn.node()) && begin.nanos == turn.nanos();
-    }
-
+    /** Whether this is init, another message that the workload sends before its first operation, or a reply to one. */
     public final boolean isSetup() {
         return kind() == Trace.Kind.SETUP;
     }
 
-    public final boolean isOfClient() {
+    /** Whether the sender or the receiver is a client. */
+    public final boolean involvesClient() {
         return !Message.isBetweenServers(src, dest);
     }
 
-    /** What a node has printed on stderr in one step. */
+    /** Whether a line of a scenario can make this happen: a fault, or a message that is dropped, late or duplicated. */
+    public final boolean isInjected() {
+        if (this instanceof MessageEntry message) {
+            return message.isLate || message.isDuplicate || message.isLostTo(Event.Loss.LOSS);
+        }
+        return isFault();
+    }
+
+    /** Whether this is the message that woke a node for the given turn, the turn itself, or a message sent in it. */
+    public final boolean isPartOf(Violation.NodeTurn turn) {
+        boolean arrivesAtNode =
+                this instanceof MessageEntry message && message.hasArrived() && dest.equals(turn.node());
+        if (arrivesAtNode) {
+            return nanos() == turn.nanos();
+        }
+        return !(this instanceof Log) && src.equals(turn.node()) && begin.nanos == turn.nanos();
+    }
+
+    private boolean isInJournal() {
+        return !(this instanceof Replayed);
+    }
+
+    /** The lines that a node has printed on stderr in one step. */
     public static final class Log extends Entry {
+        /** Finds words such as "error", "failed" or "unable to", and the helper's tag for a faulty handler. */
         private static final Pattern ERROR =
                 Pattern.compile(
                         "(?i)error|exception|^\\[handler]"
                                 + "|\\b(?:err\\b|fail|fatal|panic|cannot|can't|could not|couldn't|unable to)");
 
-        /** Its most serious line. */
+        /** The most serious of the lines. */
         public final Event.Log event;
 
         public final List<String> lines;
@@ -191,8 +214,8 @@ public abstract sealed class Entry
             return ERROR.matcher(text).find();
         }
 
-        Log withLines(List<String> all) {
-            return all.equals(lines) ? this : new Log(event, all, begin, owner, cause);
+        Log withLines(List<String> newLines) {
+            return newLines.equals(lines) ? this : new Log(event, newLines, begin, owner, cause);
         }
 
         @Override
@@ -206,11 +229,10 @@ public abstract sealed class Entry
         }
     }
 
-    /** The start of a fault. */
+    /** The nemesis begins a fault. */
     public static final class Fault extends Entry {
         public final Event.Fault event;
 
-        /** Where it ends, or where the next one of its kind replaces it. */
         Optional<Moment> end = Optional.empty();
 
         Fault(Event.Fault event, Moment moment) {
@@ -218,16 +240,17 @@ public abstract sealed class Entry
             this.event = event;
         }
 
+        /** Returns when the fault ended, or was replaced by the next of its kind. Empty if it lasts to the end. */
         public Optional<Moment> end() {
             return end;
         }
     }
 
-    /** A node restarts, goes deaf, or crashes. */
+    /** A node restarts, crashes, or goes deaf, which means that the bench no longer reads its output. */
     public static final class NodeChange extends Entry {
         public final Event.NodeChange event;
 
-        /** What a node gets first after its start. */
+        /** For a restart, the init that the node gets next. */
         Optional<MessageEntry> init = Optional.empty();
 
         NodeChange(Event.NodeChange event, Moment moment) {
@@ -241,9 +264,9 @@ public abstract sealed class Entry
         }
     }
 
-    /** Files of a node have lost their ends in one restart. */
+    /** In one restart after a power failure, files of a node have lost the bytes that were not synced. */
     public static final class PowerLoss extends Entry {
-        /** One for each file. They follow each other in the journal. */
+        /** An event for each file. These follow each other directly in the journal. */
         public final List<Event.PowerLoss> events = new ArrayList<>();
 
         PowerLoss(Event.PowerLoss first, Moment moment) {
@@ -251,7 +274,7 @@ public abstract sealed class Entry
             events.add(first);
         }
 
-        /** Whether a loss at this moment belongs to the same restart. */
+        /** Whether a further loss at this moment belongs to the same restart. */
         boolean isContinuedBy(Event.PowerLoss loss, Moment moment) {
             return loss.node().equals(src) && moment.position == begin.position + events.size();
         }
@@ -271,11 +294,11 @@ public abstract sealed class Entry
         }
     }
 
-    /** What only a replay shows. It comes before the event of the journal whose position it has. */
+    /** Something inside a node that only a replay has recorded. It has the position of the journal's next event. */
     public static final class Replayed extends Entry {
         public final Activity activity;
 
-        /** Decides among those at one moment. */
+        /** Breaks the tie between replayed entries with the same position and time. */
         private final int order;
 
         Replayed(String node, Moment moment, int order, Owner owner, Activity activity) {
@@ -285,18 +308,24 @@ public abstract sealed class Entry
         }
 
         @Override
-        public boolean isMishap() {
+        public boolean isDisturbance() {
             return !(activity instanceof Runs);
+        }
+
+        private boolean isDeadlock() {
+            return activity instanceof Waits(WaitGraph.Chain chain) && chain.isCycle();
         }
     }
 
+    /** What a task (a handler, a timer or a thread) does in a {@link Replayed} entry. */
     public sealed interface Activity {}
 
-    /** A timer fires, a task goes on after a wait, or a node reads a message that has lain in its inbox. */
+    /** A timer fires, a task continues after a wait, or a node reads a message that has waited in its inbox. */
     public record Runs(Turn turn) implements Activity {}
 
-    /** A task waits for a lock, or blocks its node. */
+    /** A task waits for a lock, or blocks its whole node. */
     public record Waits(WaitGraph.Chain chain) implements Activity {}
 
+    /** The simulator holds up a thread or a goroutine. */
     public record Stalls(Stall stall) implements Activity {}
 }

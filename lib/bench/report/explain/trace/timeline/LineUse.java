@@ -6,50 +6,91 @@ import bench.finding.Frame;
 import bench.history.Cause;
 
 /**
- * What a replay has used each source line for.
+ * Statistics on when each source line was executed in a replay. They tell the lines that are specific to one type of
+ * message from those that run for every message.
  *
- * @param plumbing the lines with which a program takes any message, such as its main loop
- * @param ofStart  the lines that it executes before it gets init
- * @param types    by line, the types of message for which it was executed
- * @param counts   by line, how many turns have executed it
+ * <p>The statistics count turns. A turn is what a handler, a timer or a thread does from waking until it waits.
+ *
+ * @param dispatchLines the lines with which the program takes any message, such as its loop over stdin
+ * @param startupLines  the lines that the program executes before it gets init
+ * @param messageTypes  by line, the types of message for which the line was executed, apart from init
+ * @param turnCounts    by line, how many turns have executed it
  */
-public record LineUse(Set<Frame> plumbing, Set<Frame> ofStart, Map<Frame, Set<String>> types, Map<Frame, Long> counts) {
+public record LineUse(
+        Set<Frame> dispatchLines,
+        Set<Frame> startupLines,
+        Map<Frame, Set<String>> messageTypes,
+        Map<Frame, Long> turnCounts) {
 
+    /**
+     * Collects the statistics of these turns.
+     *
+     * @param deliveries by message, the turn in which its receiver handled it
+     * @param hasOwnLoop whether the program runs in-process, and reads its messages itself
+     */
     static LineUse of(List<Turn> turns, Map<MessageEntry, Turn> deliveries, boolean hasOwnLoop) {
-        Set<Frame> plumbing = new HashSet<>();
-        Map<Frame, Set<String>> types = new HashMap<>();
-        deliveries.forEach((message, turn) -> {
-            if (!message.isInit()) {
-                turn.lines().forEach(line -> types.computeIfAbsent(line, _ -> new HashSet<>()).add(message.type()));
-            } else if (turn.fields().isEmpty() || hasOwnLoop) { // a script leaves its loop to the helper
-                plumbing.addAll(turn.lines());
-            }
-        });
+        Map<Frame, Set<String>> messageTypes = findMessageTypes(deliveries);
+
+        Set<Frame> dispatchLines = findDispatchLines(deliveries, hasOwnLoop);
         // A line that sets a timer during init can also be the whole function of that timer.
         linesOf(turns, turn -> turn.cause() == Cause.TIMER && turn.lines().size() == 1)
-                .filter(line -> !types.containsKey(line))
-                .forEach(plumbing::remove);
-        Set<Frame> ofStart = new LinkedHashSet<>(linesOf(turns, turn -> turn.cause() == Cause.START).toList());
-        if (hasOwnLoop) { // a line that registers a lambda also runs it, and must not look like a part of the loop
-            linesOf(turns, turn -> turn.cause() != Cause.START).forEach(ofStart::remove);
+                .filter(line -> !messageTypes.containsKey(line))
+                .forEach(dispatchLines::remove);
+
+        Map<Frame, Long> turnCounts =
+                turns.stream()
+                        .flatMap(turn -> turn.lines().stream())
+                        .collect(Collectors.groupingBy(line -> line, Collectors.counting()));
+        return new LineUse(dispatchLines, findStartupLines(turns, hasOwnLoop), messageTypes, turnCounts);
+    }
+
+    private static Map<Frame, Set<String>> findMessageTypes(Map<MessageEntry, Turn> deliveries) {
+        Map<Frame, Set<String>> messageTypes = new HashMap<>();
+        deliveries.forEach((message, turn) -> {
+            if (!message.isInit()) {
+                for (Frame line : turn.lines()) {
+                    messageTypes.computeIfAbsent(line, _ -> new HashSet<>()).add(message.type());
+                }
+            }
+        });
+        return messageTypes;
+    }
+
+    /** Takes the lines that run for init to be the dispatch lines. A script has none, as the helper has its loop. */
+    private static Set<Frame> findDispatchLines(Map<MessageEntry, Turn> deliveries, boolean hasOwnLoop) {
+        Set<Frame> dispatchLines = new HashSet<>();
+        deliveries.forEach((message, turn) -> {
+            boolean isScript = turn.fields().isPresent() && !hasOwnLoop;
+            if (message.isInit() && !isScript) {
+                dispatchLines.addAll(turn.lines());
+            }
+        });
+        return dispatchLines;
+    }
+
+    private static Set<Frame> findStartupLines(List<Turn> turns, boolean hasOwnLoop) {
+        Set<Frame> startupLines = new LinkedHashSet<>(linesOf(turns, turn -> turn.cause() == Cause.START).toList());
+        if (hasOwnLoop) {
+            // A line that registers a lambda also runs the lambda later, and must not look like a part of the loop.
+            linesOf(turns, turn -> turn.cause() != Cause.START).forEach(startupLines::remove);
         }
-        return new LineUse(
-                plumbing,
-                ofStart,
-                types,
-                linesOf(turns, _ -> true).collect(Collectors.groupingBy(line -> line, Collectors.counting())));
+        return startupLines;
     }
 
-    private static Stream<Frame> linesOf(List<Turn> turns, Predicate<Turn> wanted) {
-        return turns.stream().filter(wanted).flatMap(turn -> turn.lines().stream());
+    private static Stream<Frame> linesOf(List<Turn> turns, Predicate<Turn> isWanted) {
+        return turns.stream().filter(isWanted).flatMap(turn -> turn.lines().stream());
     }
 
-    /** Of the lines that the fewest types of message share, and then the fewest turns, the last. */
-    public Optional<Frame> mostSpecific(Turn turn) {
-        return turn.lines().reversed().stream()
-                .filter(line -> !plumbing.contains(line))
-                .min(
-                        Comparator.<Frame>comparingInt(line -> types.getOrDefault(line, Set.of()).size())
-                                .thenComparing(counts::get));
+    /**
+     * Returns the line that is most specific to this turn: the one that ran for the fewest types of message, then the
+     * one that ran in the fewest turns, and then the last. Empty if the turn has executed only dispatch lines.
+     */
+    public Optional<Frame> mostSpecificLine(Turn turn) {
+        Comparator<Frame> rarestFirst = Comparator.comparingInt(this::countMessageTypes).thenComparing(turnCounts::get);
+        return turn.lines().reversed().stream().filter(line -> !dispatchLines.contains(line)).min(rarestFirst);
+    }
+
+    private int countMessageTypes(Frame line) {
+        return messageTypes.getOrDefault(line, Set.of()).size();
     }
 }

@@ -5,142 +5,223 @@ import bench.history.Event;
 import bench.run.log.HelperLine;
 import bench.run.log.LogReader;
 
-/** Makes one entry of what a node logs in one step, without the parts that only repeat its messages. */
+/**
+ * Collects the lines that nodes print on stderr, and turns them into entries of a timeline.
+ *
+ * <p>The lines that a node prints at one moment, for one request, form a group and become one entry. Lines that only
+ * echo a message, such as {@code out {"type":"read"}}, are dropped, because the trace shows the message itself.
+ */
 final class LogEntries {
 
-    /** Maelstrom's libraries log init and each message, which the journal has. Indented lines are stack traces. */
+    /** Matches the start of a line that is never worth showing. */
     private static final Pattern NOISE =
             Pattern.compile(
-                    "(?i)$|\\s|\\[blocked]|\\[error-reply (?!n\\d+ 1[02]])"
-                            + "|Exception in thread .*:$|[\\d/:. ]*Node \\S+ initialized$"
-                            + "|[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *\\{(?:$|.*(?:type|body|\\b[cn]\\d))");
+                    // An empty line, or an indented one, as in a stack trace.
+                    "(?i)$|\\s"
+                            // The simulator's note that a node is blocked.
+                            + "|\\[blocked]"
+                            // The helper's note on an error reply, unless error 10 or 12 goes to another node.
+                            + "|\\[error-reply (?!n\\d+ 1[02]])"
+                            // The heading of a stack trace.
+                            + "|Exception in thread .*:$"
+                            // Maelstrom's libraries log init, and each message as in "Received {...}".
+                            + "|[\\d/:. ]*Node \\S+ initialized$"
+                            + "|[^{]*\\b(?:received|sent|sending|recv|got)\\b:? *"
+                            + "\\{(?:$|.*(?:type|body|\\b[cn]\\d))");
 
+    /** Matches a line that ends with an opening bracket or a comma, as the first line of a pretty-printed object. */
     private static final Pattern OPENS_OBJECT = Pattern.compile("(?s).*[{\\[(,]");
+
+    /** Matches the start of such an object's further lines: indentation or a closing bracket. */
     private static final Pattern CONTINUES_OBJECT = Pattern.compile("[\\s}\\])]");
+
+    /** Matches a text that shows the value of a variable, such as {@code term=3} or {@code log = [1]}. */
+    private static final Pattern SHOWS_VARIABLE = Pattern.compile("(?s).*=\\s*[\\d\\[].*");
+
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\d]+");
 
-    /** The words that a printed message has besides those of its body. */
-    private static final String ENVELOPE = "id src dest body from to Object Array None nil null map ";
+    /** The words that various languages print with a message, besides the words of its body. */
+    private static final String ENVELOPE_WORDS = "id src dest body from to Object Array None nil null map ";
 
-    /** A line is compared with this many messages of its node before it, and as many after it. */
+    /** A line is compared with this many messages of its node before the line, and as many after it. */
     private static final int NEAR_MESSAGES = 8;
 
     private final Map<String, NodeLog> byNode = new HashMap<>();
-    private final List<List<Printed>> steps = new ArrayList<>();
+
+    /** The groups of lines of all nodes, in the order in which they began. */
+    private final List<List<Line>> groups = new ArrayList<>();
 
     /**
-     * A line, or an object in several lines.
+     * A logged line.
      *
-     * @param messagesBefore how many its node had sent and received by then
+     * @param entry          the entry that the line would have on its own
+     * @param text           grows if the line opens an object that continues in further lines
+     * @param messagesBefore how many messages the node had sent and received by then
      */
-    private record Printed(Entry.Log first, StringBuilder text, int messagesBefore) {}
+    private record Line(Entry.Log entry, StringBuilder text, int messagesBefore) {}
 
-    /** @param label the words before the message, such as {@code out} */
-    private record Copy(String label, String type) {}
+    /**
+     * What is known of a line that prints a message.
+     *
+     * @param label the words before the message, such as {@code out}
+     */
+    private record Echo(String label, String messageType) {}
 
     private static final class NodeLog {
+        /** The messages that the node has sent and received, in order. */
         final List<MessageEntry> messages = new ArrayList<>();
-        List<Printed> step = new ArrayList<>();
+
+        /** The group that the node's next line may join. */
+        List<Line> currentGroup = new ArrayList<>();
+
+        /** The text of the node's last line, if that has opened an object. */
         Optional<StringBuilder> openObject = Optional.empty();
     }
 
-    private NodeLog of(String node) {
+    private NodeLog logOf(String node) {
         return byNode.computeIfAbsent(node, _ -> new NodeLog());
     }
 
-    void sent(MessageEntry message) {
-        of(message.src).messages.add(message);
+    void noteSent(MessageEntry message) {
+        logOf(message.src).messages.add(message);
     }
 
-    void received(MessageEntry message) {
-        of(message.dest).messages.add(message);
-        of(message.dest).step = new ArrayList<>();
+    /** Notes the arrival of a message, which also ends the receiver's current group of lines. */
+    void noteReceived(MessageEntry message) {
+        NodeLog receiver = logOf(message.dest);
+        receiver.messages.add(message);
+        receiver.currentGroup = new ArrayList<>();
     }
 
-    /** Returns whether the line is kept. */
-    boolean add(Event.Log log, Supplier<Entry.Log> asEntry) {
-        NodeLog node = of(log.node());
+    /**
+     * Adds a logged line, and returns false if it was dropped as noise.
+     *
+     * @param newEntry creates the line's entry. Noise and the further lines of an object need none
+     */
+    boolean add(Event.Log log, Supplier<Entry.Log> newEntry) {
+        NodeLog node = logOf(log.node());
         String line = log.line();
         if (node.openObject.isPresent() && CONTINUES_OBJECT.matcher(line).lookingAt()) {
             node.openObject.get().append(' ').append(line.strip());
             return true;
         }
+
         StringBuilder text = new StringBuilder(line);
         node.openObject = OPENS_OBJECT.matcher(line).matches() ? Optional.of(text) : Optional.empty();
         if (NOISE.matcher(line).lookingAt()) {
             return false;
         }
-        Entry.Log entry = asEntry.get();
-        if (node.step.isEmpty()
-                || node.step.getFirst().first.nanos() != entry.nanos()
-                || !node.step.getFirst().first.owner.equals(entry.owner)) {
-            node.step = new ArrayList<>();
-            steps.add(node.step);
+
+        Entry.Log entry = newEntry.get();
+        if (!belongsTo(node.currentGroup, entry)) {
+            node.currentGroup = new ArrayList<>();
+            groups.add(node.currentGroup);
         }
-        node.step.add(new Printed(entry, text, node.messages.size()));
+        node.currentGroup.add(new Line(entry, text, node.messages.size()));
         return true;
     }
 
-    /** A label that only one type of message gets, such as "ignored", says more than the message does. */
-    List<Entry.Log> entries() {
-        Map<Printed, Copy> copies = new IdentityHashMap<>();
-        steps.forEach(step -> step.forEach(printed -> asCopy(printed).ifPresent(copy -> copies.put(printed, copy))));
-        Map<String, Long> typesByLabel =
-                copies.values().stream().distinct().collect(Collectors.groupingBy(Copy::label, Collectors.counting()));
-        steps.forEach(step ->
-                step.removeIf(printed ->
-                        copies.get(printed) instanceof Copy(String label, _)
-                                && (label.isBlank() || typesByLabel.get(label) > 1)));
-        return steps.stream().filter(step -> !step.isEmpty()).map(LogEntries::join).toList();
+    private static boolean belongsTo(List<Line> group, Entry.Log entry) {
+        if (group.isEmpty()) {
+            return false;
+        }
+        Entry.Log first = group.getFirst().entry;
+        return first.nanos() == entry.nanos() && first.owner.equals(entry.owner);
     }
 
-    /** The entry stands at its most serious line. What follows an exception is mostly its details. */
-    private static Entry.Log join(List<Printed> step) {
-        for (Printed printed : step) {
-            Event.Log log = printed.first.event;
-            if (LogReader.exceptionIn(log).isPresent() || HelperLine.parse(log.line()).isPresent()) {
-                return printed.first.withLines(texts(step.subList(0, step.indexOf(printed) + 1)));
+    /** Returns an entry for each group of lines. Call this once, after the whole journal has been read. */
+    List<Entry.Log> entries() {
+        removeEchoes();
+        return groups.stream().filter(group -> !group.isEmpty()).map(LogEntries::join).toList();
+    }
+
+    /**
+     * Removes the lines that only print a message. A line stays if its label is used for just one type of message,
+     * because such a label, for example "ignored", says more than the message does.
+     */
+    private void removeEchoes() {
+        Map<Line, Echo> echoes = new IdentityHashMap<>();
+        for (List<Line> group : groups) {
+            for (Line line : group) {
+                asEcho(line).ifPresent(echo -> echoes.put(line, echo));
             }
         }
-        return step.stream()
-                .map(Printed::first)
-                .filter(Entry::isError)
-                .findFirst()
-                .orElse(step.getFirst().first)
-                .withLines(texts(step));
+
+        Map<String, Long> typesPerLabel =
+                echoes.values().stream().distinct().collect(Collectors.groupingBy(Echo::label, Collectors.counting()));
+        Predicate<Echo> addsNothing = echo -> echo.label.isBlank() || typesPerLabel.get(echo.label) > 1;
+        for (List<Line> group : groups) {
+            group.removeIf(line -> echoes.containsKey(line) && addsNothing.test(echoes.get(line)));
+        }
     }
 
-    private static List<String> texts(List<Printed> step) {
-        return step.stream().map(printed -> printed.text.toString()).toList();
+    /**
+     * Joins a group into one entry, which is placed at the most serious line. An exception or a line of the helper ends
+     * the entry, because what follows is mostly its details.
+     */
+    private static Entry.Log join(List<Line> group) {
+        for (int i = 0; i < group.size(); i++) {
+            Entry.Log entry = group.get(i).entry;
+            if (LogReader.exceptionIn(entry.event).isPresent() || HelperLine.parse(entry.event.line()).isPresent()) {
+                return entry.withLines(textsOf(group.subList(0, i + 1)));
+            }
+        }
+
+        Optional<Entry.Log> firstError = group.stream().map(Line::entry).filter(Entry::isError).findFirst();
+        return firstError.orElse(group.getFirst().entry).withLines(textsOf(group));
     }
 
-    private Optional<Copy> asCopy(Printed printed) {
-        String text = printed.text.toString();
-        List<MessageEntry> all = of(printed.first.src).messages;
-        for (MessageEntry message :
-                all.subList(
-                        Math.max(0, printed.messagesBefore - NEAR_MESSAGES),
-                        Math.min(all.size(), printed.messagesBefore + NEAR_MESSAGES))) {
-            int type = message.type().isEmpty() ? -1 : text.indexOf(message.type());
-            int begin = Math.min(type, (text + "{").indexOf('{'));
-            if (begin >= 0 && hasOnlyWordsOf(message, text.substring(begin))) {
-                String label = text.substring(0, begin);
-                return Entry.Log.soundsLikeError(label) || label.matches("(?s).*=\\s*[\\d\\[].*")
-                        ? Optional.empty()
-                        : Optional.of(new Copy(label.replaceAll("\\P{L}+", " "), message.type()));
+    private static List<String> textsOf(List<Line> lines) {
+        return lines.stream().map(line -> line.text.toString()).toList();
+    }
+
+    /**
+     * Recognizes a line that consists of a label and a message. Empty for any other line, and also if the label reports
+     * an error or the value of a variable.
+     */
+    private Optional<Echo> asEcho(Line line) {
+        String text = line.text.toString();
+        for (MessageEntry message : messagesNear(line)) {
+            int start = indexOfMessage(text, message);
+            if (start >= 0 && hasOnlyWordsOf(message, text.substring(start))) {
+                String label = text.substring(0, start);
+                if (Entry.Log.soundsLikeError(label) || SHOWS_VARIABLE.matcher(label).matches()) {
+                    return Optional.empty();
+                }
+                String wordsOfLabel = label.replaceAll("\\P{L}+", " ");
+                return Optional.of(new Echo(wordsOfLabel, message.type()));
             }
         }
         return Optional.empty();
     }
 
-    /** Nearly all other texts fail the first test, which is much cheaper. */
-    private static boolean hasOnlyWordsOf(MessageEntry message, String text) {
-        String envelope = ENVELOPE + message.id() + " " + message.src + " " + message.dest + " ";
-        return words(text).allMatch(word -> envelope.contains(word) || message.text.contains(word))
-                && words(text).allMatch(words(envelope + message.text).collect(Collectors.toSet())::contains);
+    private List<MessageEntry> messagesNear(Line line) {
+        List<MessageEntry> messages = logOf(line.entry.src).messages;
+        int from = Math.max(0, line.messagesBefore - NEAR_MESSAGES);
+        int to = Math.min(messages.size(), line.messagesBefore + NEAR_MESSAGES);
+        return messages.subList(from, to);
     }
 
-    private static Stream<String> words(String text) {
+    /** Returns the index of the message's type in a text, or of an earlier opening brace; -1 if the type is missing. */
+    private static int indexOfMessage(String text, MessageEntry message) {
+        int typeIndex = message.type().isEmpty() ? -1 : text.indexOf(message.type());
+        int braceIndex = text.indexOf('{');
+        return braceIndex < 0 ? typeIndex : Math.min(typeIndex, braceIndex);
+    }
+
+    /** Whether each word of a text is also a word of the message's body or envelope. */
+    private static boolean hasOnlyWordsOf(MessageEntry message, String text) {
+        String envelope = ENVELOPE_WORDS + message.id() + " " + message.src + " " + message.dest + " ";
+
+        // A search for substrings is much cheaper than splitting the body, and rejects nearly all other texts.
+        if (!wordsOf(text).allMatch(word -> envelope.contains(word) || message.bodyText.contains(word))) {
+            return false;
+        }
+        Set<String> wordsOfMessage = wordsOf(envelope + message.bodyText).collect(Collectors.toSet());
+        return wordsOf(text).allMatch(wordsOfMessage::contains);
+    }
+
+    private static Stream<String> wordsOf(String text) {
         return WORD.matcher(text).results().map(MatchResult::group);
     }
 }

@@ -10,56 +10,66 @@ import bench.net.Service;
 import bench.report.graph.LinkedMessage;
 import tools.jackson.databind.JsonNode;
 
-/** A message on a {@link Timeline}, which fills in what becomes of it. It stands where it arrived or was lost. */
+/**
+ * A message on a {@link Timeline}, together with what became of it.
+ *
+ * <p>The entry is created when the message is sent. Its mutable fields are filled in as the rest of the journal is
+ * read, and do not change once the timeline is complete. The entry's position is where the message arrived or was
+ * lost. A message that the network has duplicated has a second entry for its second arrival.
+ */
 public final class MessageEntry extends Entry {
-    private static final Set<String> SETUP = Set.of("init", "topology");
+    private static final Set<String> SETUP_TYPES = Set.of("init", "topology");
+
+    /** The most characters of a value that is quoted in a remark. */
     private static final int MAX_BRIEF_LENGTH = 30;
 
+    /** The header of the message, and its links to other messages. */
     public final LinkedMessage linked;
-    public final String text;
 
-    /** The message that it answers. */
+    /** The body, as JSON text. */
+    public final String bodyText;
+
+    /** The request that this message answers; empty if this is no reply. */
     public final Optional<MessageEntry> request;
 
-    /** Whether it is init, the workload's setup, or a reply to one of these. */
+    /** Whether this is init, the workload's setup, or a reply to one of these. */
     public final boolean isSetup;
 
     /** Whether this is the second arrival of a message that the network has duplicated. */
-    public final boolean isCopy;
+    public final boolean isDuplicate;
 
+    /** Whether this is a request with a {@code msg_id}, and not one that a node forwards in a client's name. */
     public final boolean wantsReply;
-
-    Fate fate = new UnderWay();
-    boolean isLate;
-
-    /**
-     * Whether it may serve another request than its cause does. If a node does not report its tasks, the reply for one
-     * request may let another one go on, which has waited for a lock or in a queue.
-     */
-    boolean hasDoubtfulOwner;
-
-    Optional<MessageEntry> reply = Optional.empty();
-    Optional<MessageEntry> duplicate = Optional.empty();
-
-    /** For a request to a store, the last one before it that changed its key. */
-    Optional<MessageEntry> lastWrite = Optional.empty();
-
-    /** What its sender did not know of the store: see {@link StoreModel}. */
-    String surprise = "";
-
-    /** Whether it has replaced a value that its sender had not seen with a different one. */
-    boolean destroys;
 
     private final Optional<MessageEntry> cause;
 
-    /** A single value in a body. Its name has the message's type and the path, without indexes. */
+    // Timeline fills in these four fields.
+    Fate fate = new InFlight();
+    boolean isLate;
+    Optional<MessageEntry> reply = Optional.empty();
+    Optional<MessageEntry> duplicate = Optional.empty();
+
+    // OpenCalls fills in this field.
+    boolean hasDoubtfulOwner;
+
+    // StoreModel fills in these three fields, for requests to a key-value store.
+    Optional<MessageEntry> lastWrite = Optional.empty();
+    String storeRemark = "";
+    boolean destroysUnseenValue;
+
+    /**
+     * A single value in the body of a message.
+     *
+     * @param name the type of the message and the path to the value, without array indexes, such as {@code push.values}
+     */
     public record Field(String name, String value) {}
 
-    public sealed interface Fate {}
+    /** What became of a message. */
+    sealed interface Fate {}
 
-    record UnderWay() implements Fate {}
+    record InFlight() implements Fate {}
 
-    /** @param isOvertaken whether a later message between the same two has arrived before it */
+    /** @param isOvertaken whether a later message from the same sender to the same receiver arrived first */
     record Arrived(Moment moment, boolean isOvertaken) implements Fate {}
 
     /** @param why empty if the bench has stopped the receiver at the end of the run, which is no fault */
@@ -73,32 +83,43 @@ public final class MessageEntry extends Entry {
             Optional<MessageEntry> request) {
         super(send.src(), send.dest(), sent, Owner.of(linked));
         this.linked = linked;
-        this.text = send.body();
+        this.bodyText = send.body();
         this.cause = cause;
         this.request = request;
-        this.isSetup =
-                request.isPresent()
-                        ? request.get().isSetup
-                        : linked.isClientRequest() && linked.operation().isEmpty() && SETUP.contains(linked.type());
-        this.isCopy = false;
-        this.wantsReply =
-                !linked.header().msgId().isEmpty()
-                        && !linked.header().isReply()
-                        && (linked.isClientRequest() || !Message.isClient(send.claimedSrc()));
+        this.isSetup = request.isPresent() ? request.get().isSetup : isSetupRequest(linked);
+        this.isDuplicate = false;
+        this.wantsReply = wantsReply(send, linked);
     }
 
-    /** Makes the duplicate of a message. */
-    MessageEntry(MessageEntry original) {
+    private MessageEntry(MessageEntry original) {
         super(original.src, original.dest, original.begin, original.owner);
         this.linked = original.linked;
-        this.text = original.text;
+        this.bodyText = original.bodyText;
         this.cause = Optional.empty();
         this.request = original.request;
         this.isSetup = false;
-        this.isCopy = true;
+        this.isDuplicate = true;
         this.wantsReply = false;
     }
 
+    /** Creates the entry for the second arrival of a message. */
+    static MessageEntry duplicateOf(MessageEntry original) {
+        return new MessageEntry(original);
+    }
+
+    private static boolean isSetupRequest(LinkedMessage message) {
+        boolean isFromBench = message.isClientRequest() && message.operation().isEmpty();
+        return isFromBench && SETUP_TYPES.contains(message.type());
+    }
+
+    private static boolean wantsReply(Event.Send send, LinkedMessage message) {
+        if (message.header().msgId().isEmpty() || message.header().isReply()) {
+            return false;
+        }
+        return message.isClientRequest() || !Message.isClient(send.claimedSrc());
+    }
+
+    /** Returns the messages among these entries. */
     public static Stream<MessageEntry> among(List<Entry> entries) {
         return entries.stream().filter(MessageEntry.class::isInstance).map(MessageEntry.class::cast);
     }
@@ -106,7 +127,7 @@ public final class MessageEntry extends Entry {
     @Override
     Moment moment() {
         return switch (fate) {
-            case UnderWay _ -> begin;
+            case InFlight _ -> begin;
             case Arrived arrived -> arrived.moment;
             case Lost lost -> lost.moment;
         };
@@ -128,8 +149,8 @@ public final class MessageEntry extends Entry {
     }
 
     @Override
-    public boolean isMishap() {
-        return loss().isPresent() || isCopy || !surprise.isEmpty();
+    public boolean isDisturbance() {
+        return loss().isPresent() || isDuplicate || !storeRemark.isEmpty();
     }
 
     @Override
@@ -142,6 +163,7 @@ public final class MessageEntry extends Entry {
         return linked.isClientRequest();
     }
 
+    /** Returns the number of the message in the journal. This is not its {@code msg_id}. */
     public long id() {
         return linked.id();
     }
@@ -150,57 +172,73 @@ public final class MessageEntry extends Entry {
         return linked.type();
     }
 
+    /** Parses the body. */
     public JsonNode body() {
-        return Json.tree(text);
+        return Json.tree(bodyText);
     }
 
-    /** All values but those of the protocol. */
+    /** Returns each single value of the payload, which is the body without its type and its ids. */
     public List<Field> fields() {
         return body().propertyStream()
                 .filter(field -> !Header.NAMES.contains(field.getKey()))
-                .flatMap(field -> fieldsOf(type() + "." + field.getKey(), field.getValue()))
+                .flatMap(field -> flatten(type() + "." + field.getKey(), field.getValue()))
                 .toList();
     }
 
-    private static Stream<Field> fieldsOf(String name, JsonNode value) {
-        return value.isArray()
-                ? value.valueStream().flatMap(item -> fieldsOf(name, item))
-                : !value.isObject()
-                        ? Stream.of(new Field(name, value.toString()))
-                        : value.propertyStream()
-                                .flatMap(field -> fieldsOf(name + "." + field.getKey(), field.getValue()));
+    private static Stream<Field> flatten(String name, JsonNode value) {
+        if (value.isArray()) {
+            return value.valueStream().flatMap(element -> flatten(name, element));
+        }
+        if (value.isObject()) {
+            return value.propertyStream().flatMap(field -> flatten(name + "." + field.getKey(), field.getValue()));
+        }
+        return Stream.of(new Field(name, value.toString()));
     }
 
-    /** A value of a message, shortened for a remark. */
+    /** Returns a value of a message as JSON text, shortened for a remark. */
     public static String brief(JsonNode value) {
         return Printable.shortened(value.toString(), MAX_BRIEF_LENGTH);
     }
 
-    /** Whether it has only the fields of the protocol. */
-    public boolean isBare() {
+    /** Whether the body has nothing but a type and ids, as a plain acknowledgement does. */
+    public boolean hasNoPayload() {
         return Header.NAMES.containsAll(body().propertyNames());
     }
 
+    /** Whether the network was told to hold this message back. */
     public boolean isLate() {
         return isLate;
     }
 
+    /**
+     * Whether this message may serve another request than its {@link #owner} says.
+     *
+     * <p>If a node does not report its tasks, a message gets the owner of whatever woke the node. But the reply for one
+     * request may also resume another request, which has waited for a lock or in a queue.
+     */
     public boolean hasDoubtfulOwner() {
         return hasDoubtfulOwner;
     }
 
+    /** For a request to a store, returns the last earlier request that wrote the same key. */
     public Optional<MessageEntry> lastWrite() {
         return lastWrite;
     }
 
-    public String surprise() {
-        return surprise;
+    /**
+     * Returns a note on what the sender of this request did not know about the store, such as {@code stale: the newest
+     * is 7} or {@code overwrites 5}. Empty if there is nothing to note.
+     */
+    public String storeRemark() {
+        return storeRemark;
     }
 
-    public boolean destroys() {
-        return destroys;
+    /** Whether this write has replaced a value that its sender had not seen with a different value. */
+    public boolean destroysUnseenValue() {
+        return destroysUnseenValue;
     }
 
+    /** Whether the receiver is one of Maelstrom's services, such as {@code lin-kv}. */
     public boolean isToService() {
         return Service.NAMES.contains(dest);
     }
@@ -209,15 +247,21 @@ public final class MessageEntry extends Entry {
         return fate instanceof Arrived;
     }
 
-    /** Whether it is late, or was overtaken. */
+    /** Whether this message was held back, or was overtaken by a later one. */
     public boolean isDelayed() {
-        return isLate || fate instanceof Arrived arrived && arrived.isOvertaken;
+        return isLate || (fate instanceof Arrived arrived && arrived.isOvertaken);
     }
 
+    /** Returns the kind of fault that lost this message; empty if none did. */
     public Optional<Event.Loss> loss() {
         return fate instanceof Lost lost ? lost.why : Optional.empty();
     }
 
+    public boolean isLostTo(Event.Loss reason) {
+        return loss().equals(Optional.of(reason));
+    }
+
+    /** Returns a key that is equal for messages with the same sender, receiver and {@link Shape}. */
     public Shape.Link link() {
         return new Shape.Link(src, dest, shape());
     }

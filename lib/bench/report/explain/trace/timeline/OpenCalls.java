@@ -3,81 +3,131 @@ package bench.report.explain.trace.timeline;
 import module java.base;
 import bench.history.Cause;
 
-/** Follows which requests wait for their replies while a {@link Timeline} is read, and notes where they overlap. */
+/**
+ * Tracks which requests wait for their replies while a {@link Timeline} is read, and notes where they overlap.
+ *
+ * <p>A call is a request that a node sends to another node or to a service. The call is open until its reply arrives.
+ * Overlaps are a common cause of bugs, and three kinds are noted: a client's request that is sent while its node has an
+ * open call, two open calls with the same {@code msg_id}, and a message that could serve more than one client.
+ */
 public final class OpenCalls {
-    /** By a client's request, the call for whose reply its node was waiting when it came. */
-    public final Map<Entry, MessageEntry> interrupted = new HashMap<>();
+    /** By a client's request, the call that the receiving node had open when the request was sent. */
+    private final Map<Entry, MessageEntry> interruptedCalls = new HashMap<>();
 
-    /** Different requests of one node that had the same msg_id at the same time. */
-    public final Set<Entry> withEqualIds = new HashSet<>();
+    private final Set<Entry> callsWithSharedId = new HashSet<>();
+    private final Map<String, MessageEntry> lastCallByNode = new HashMap<>();
+    private final Map<CallId, MessageEntry> lastCallById = new HashMap<>();
 
-    private final Map<String, MessageEntry> lastOfNode = new HashMap<>();
-    private final Map<CallId, MessageEntry> lastWithId = new HashMap<>();
+    /** By client, its request until that is answered or the client gives up. */
+    private final Map<String, MessageEntry> pendingRequests = new HashMap<>();
 
-    /** By client, its request until that is answered, or the client gives up. */
-    private final Map<String, MessageEntry> ofClients = new HashMap<>();
-
-    /** By client, the last message that its node has sent for that request. */
-    private final Map<String, MessageEntry> lastForClient = new HashMap<>();
+    /** By client, the last message that the client's node has sent for the pending request. */
+    private final Map<String, MessageEntry> lastSentForClient = new HashMap<>();
 
     private record CallId(String node, String msgId) {}
 
-    /** @param origin the client's request that the message serves */
-    void note(MessageEntry message, Optional<MessageEntry> origin) {
+    /** Returns the call that a node was waiting for when a client sent it this request. Empty for all other entries. */
+    public Optional<MessageEntry> callInterruptedBy(Entry request) {
+        return Optional.ofNullable(interruptedCalls.get(request));
+    }
+
+    /** Whether the sender of this call had a different call with the same {@code msg_id} open at the same time. */
+    public boolean hasSharedId(MessageEntry call) {
+        return callsWithSharedId.contains(call);
+    }
+
+    /**
+     * Notes that a message is sent.
+     *
+     * @param origin the client's request that the message serves, if any
+     */
+    void noteSent(MessageEntry message, Optional<MessageEntry> origin) {
         if (message.isClientRequest()) {
-            ofClients.put(message.src, message);
-            lastForClient.remove(message.src);
-            if (lastOfNode.get(message.dest) instanceof MessageEntry call && isOpen(call) && call.loss().isEmpty()) {
-                interrupted.put(message, call);
-            }
-        } else if (message.isOfClient()) {
-            end(message.dest);
+            noteClientRequest(message);
+        } else if (message.involvesClient()) {
+            endRequestOf(message.dest);
         } else {
-            if (origin.isPresent() && isInDoubt(message, origin.get())) {
-                message.hasDoubtfulOwner = true;
-            } else if (origin.isPresent() && origin.get().dest.equals(message.src)) {
-                lastForClient.put(origin.get().src, message);
-            }
+            origin.ifPresent(request -> noteWorkFor(request, message));
             if (message.wantsReply) {
                 noteCall(message);
             }
         }
     }
 
-    /** This client waits no longer. */
-    void end(String client) {
-        ofClients.remove(client);
+    /** Notes that a client no longer waits for a reply. */
+    void endRequestOf(String client) {
+        pendingRequests.remove(client);
+    }
+
+    private void noteClientRequest(MessageEntry request) {
+        pendingRequests.put(request.src, request);
+        lastSentForClient.remove(request.src);
+
+        MessageEntry call = lastCallByNode.get(request.dest);
+        if (call != null && isOpen(call) && call.loss().isEmpty()) {
+            interruptedCalls.put(request, call);
+        }
+    }
+
+    /** Notes a message between servers that, according to the journal, serves a client's request. */
+    private void noteWorkFor(MessageEntry request, MessageEntry message) {
+        if (mayServeAnotherRequest(message, request)) {
+            message.hasDoubtfulOwner = true;
+        } else if (request.dest.equals(message.src)) {
+            lastSentForClient.put(request.src, message);
+        }
     }
 
     private void noteCall(MessageEntry call) {
-        lastOfNode.put(call.src, call);
-        if (lastWithId.put(new CallId(call.src, call.linked.header().msgId()), call) instanceof MessageEntry earlier
-                && isOpen(earlier)
-                && (!earlier.content().equals(call.content()) || isForOtherClient(earlier, call))) {
-            withEqualIds.addAll(List.of(earlier, call));
+        lastCallByNode.put(call.src, call);
+        MessageEntry earlier = lastCallById.put(new CallId(call.src, call.linked.header().msgId()), call);
+        if (earlier == null || !isOpen(earlier)) {
+            return;
+        }
+
+        boolean isRetry = earlier.content().equals(call.content()) && !serveDifferentRequests(earlier, call);
+        if (!isRetry) {
+            callsWithSharedId.add(earlier);
+            callsWithSharedId.add(call);
         }
     }
 
-    private static boolean isForOtherClient(MessageEntry one, MessageEntry other) {
-        return one.owner.request().isPresent() && other.owner.request().isPresent() && !one.owner.equals(other.owner);
+    private static boolean serveDifferentRequests(MessageEntry first, MessageEntry second) {
+        boolean areOwnersKnown = first.owner.request().isPresent() && second.owner.request().isPresent();
+        return areOwnersKnown && !first.owner.equals(second.owner);
     }
 
-    private boolean isInDoubt(MessageEntry message, MessageEntry origin) {
+    /**
+     * Whether a message may serve another client's request than the origin that the journal gives it. That happens if
+     * the node does not report its tasks, is woken by a server's message, and holds another request that this message
+     * may have resumed. The doubt passes on to replies, and to whatever a doubtful message causes.
+     */
+    private boolean mayServeAnotherRequest(MessageEntry message, MessageEntry origin) {
         if (message.request.isPresent()) {
             return message.request.get().hasDoubtfulOwner;
-        } else if (message.linked.attribution().task() != Cause.UNKNOWN || message.cause().isEmpty()) {
+        }
+        boolean isTaskKnown = message.linked.attribution().task() != Cause.UNKNOWN;
+        if (isTaskKnown || message.cause().isEmpty()) {
             return false;
         }
+
         MessageEntry cause = message.cause().get();
-        return cause.hasDoubtfulOwner
-                || !cause.isClientRequest()
-                        && ofClients.values().stream()
-                                .anyMatch(other ->
-                                        other != origin && other.dest.equals(message.src) && waitsWithinNode(other));
+        if (cause.hasDoubtfulOwner) {
+            return true;
+        }
+        return !cause.isClientRequest() && holdsAnotherRequest(message.src, origin);
     }
 
-    private boolean waitsWithinNode(MessageEntry request) {
-        return request.hasArrived() && !(lastForClient.get(request.src) instanceof MessageEntry last && isOpen(last));
+    private boolean holdsAnotherRequest(String node, MessageEntry origin) {
+        return pendingRequests.values().stream()
+                .anyMatch(other -> other != origin && other.dest.equals(node) && waitsInsideNode(other));
+    }
+
+    /** Whether a client's request has arrived, and waits for something other than a reply, such as a lock. */
+    private boolean waitsInsideNode(MessageEntry request) {
+        MessageEntry lastSent = lastSentForClient.get(request.src);
+        boolean waitsForReply = lastSent != null && isOpen(lastSent);
+        return request.hasArrived() && !waitsForReply;
     }
 
     private static boolean isOpen(MessageEntry call) {

@@ -5,10 +5,12 @@ import bench.history.Op;
 import bench.report.graph.LinkedMessage;
 
 /**
- * The client's request that an event serves.
+ * The client's request on whose behalf an event happens. For example, if a node asks {@code lin-kv} in order to answer
+ * a client's read, that read is the owner of the node's call and of the service's reply.
  *
- * @param request   its number; empty for the work of a timer, and where the journal does not say
- * @param operation the invocation of the client's operation; empty for the requests of the bench, too
+ * @param request   the number of the request in the journal. Empty for the work of a timer, and where the journal does
+ *                  not say
+ * @param operation the invocation of the client's operation. Also empty for the bench's own requests, such as init
  */
 public record Owner(OptionalLong request, Optional<Op> operation) {
     static final Owner NONE = new Owner(OptionalLong.empty(), Optional.empty());
@@ -17,7 +19,8 @@ public record Owner(OptionalLong request, Optional<Op> operation) {
         return new Owner(message.origin(), message.operation());
     }
 
-    public boolean isOneOf(Collection<Op> operations) {
-        return operation.isPresent() && operations.contains(operation.get());
+    /** Whether the request belongs to an operation with one of these invocations. */
+    public boolean isOneOf(Collection<Op> invocations) {
+        return operation.isPresent() && invocations.contains(operation.get());
     }
 }

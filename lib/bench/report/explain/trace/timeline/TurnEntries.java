@@ -8,108 +8,158 @@ import bench.node.stack.Task;
 import bench.node.stack.Wait;
 import bench.report.explain.trace.Replay;
 
-/** Links the turns of a replay to the entries of a timeline, and makes entries of what the journal does not have. */
+/**
+ * Connects the turns of a replay with the entries of a {@link Timeline}. A turn is what a task (a handler, a timer or a
+ * thread) does from waking until it waits or ends.
+ *
+ * <p>A turn that handles an arriving message is attached to the entry of that message. Other turns, such as those of
+ * timers, have no event in the journal. They get entries of their own, and so do waits and stalls.
+ */
 public final class TurnEntries {
-    public final LineUse lines;
+    public final LineUse lineUse;
 
-    /** The turns that have changed something or timed out, the waits, and the stalls in which their node went on. */
+    /** The entries for turns that have changed something or timed out, and for the waits and stalls worth a step. */
     public final List<Entry.Replayed> active = new ArrayList<>();
 
-    /** The timers that have executed lines, but have neither changed nor sent anything. */
-    public final List<Entry.Replayed> idle = new ArrayList<>();
+    /** The entries for timers that have executed lines, but have neither changed nor sent anything. */
+    public final List<Entry.Replayed> idleTimers = new ArrayList<>();
 
     private final Timeline timeline;
     private final TurnPlaces places;
 
-    /** By message, what its receiver did for it when it arrived. */
+    /** By message, the turn in which its receiver handled it on arrival. */
     private final Map<MessageEntry, Turn> deliveries = new HashMap<>();
 
-    private final Map<Entry, Turn> senders = new HashMap<>();
+    /** By message or log entry, the turn that sent or logged it. */
+    private final Map<Entry, Turn> producers = new HashMap<>();
+
     private final Map<Entry, Set<Frame>> furtherLines = new HashMap<>();
 
     public TurnEntries(Timeline timeline, Replay replay) {
         this.timeline = timeline;
-        List<Turn> parts = replay.turns().stream().filter(turn -> !timeline.isCutOff(turn.nanos())).toList();
-        this.places = new TurnPlaces(timeline, parts);
-        List<Turn> turns = Turn.joined(Turn.withoutQueueing(parts), Turn::attribution);
-        List<Turn> withoutDelivery = linkToMessages(turns);
-        this.lines = LineUse.of(turns, deliveries, replay.hasOwnLoop());
-        withoutDelivery.forEach(this::addOwnEntry);
-        new Pauses(replay, places, lines.plumbing())
+        List<Turn> recordedTurns = replay.turns().stream().filter(turn -> !timeline.isCutOff(turn.nanos())).toList();
+        this.places = new TurnPlaces(timeline, recordedTurns);
+
+        // What a node does in a row, at one moment and for one reason, counts as a single turn.
+        List<Turn> turns = Turn.joined(Turn.withoutQueueing(recordedTurns), Turn::attribution);
+        List<Turn> unattachedTurns = attachToMessages(turns);
+        this.lineUse = LineUse.of(turns, deliveries, replay.hasOwnLoop());
+        unattachedTurns.forEach(this::addUnattachedTurn);
+
+        WaitsAndStalls waitsAndStalls = new WaitsAndStalls(replay, places, lineUse.dispatchLines());
+        waitsAndStalls
                 .entries()
-                .forEach((pause, leading) -> {
-                    active.add(pause);
-                    addLines(pause, leading);
+                .forEach((entry, linesBefore) -> {
+                    active.add(entry);
+                    addFurtherLines(entry, linesBefore);
                 });
     }
 
     /** Whether the replay has recorded which lines were executed. */
     public boolean hasLines() {
-        return !lines.counts().isEmpty();
+        return !lineUse.turnCounts().isEmpty();
     }
 
-    /** What a node did at this entry. */
+    /** Returns the turn that an entry stands for, or the turn that has handled the entry's message. */
     public Optional<Turn> turnAt(Entry entry) {
-        return entry instanceof Entry.Replayed replayed && replayed.activity instanceof Entry.Runs(Turn turn)
-                ? Optional.of(turn)
-                : Optional.ofNullable(deliveries.get(entry));
+        if (entry instanceof Entry.Replayed replayed && replayed.activity instanceof Entry.Runs(Turn turn)) {
+            return Optional.of(turn);
+        }
+        return Optional.ofNullable(deliveries.get(entry));
+    }
+
+    /** Returns what the {@linkplain #turnAt turn at an entry} has changed. Empty if there is no such turn. */
+    public List<Turn.Effect> effectsAt(Entry entry) {
+        return turnAt(entry).map(Turn::effects).orElse(List.of());
     }
 
     /** Whether an event is known to have left its node as it was. */
-    public boolean isInert(Entry entry) {
+    public boolean changesNothing(Entry entry) {
         return turnAt(entry).filter(turn -> turn.change() == Turn.Change.NONE).isPresent();
     }
 
-    /** The turn in which a message was sent, or a line was logged. */
-    public Optional<Turn> senderOf(Entry entry) {
-        return Optional.ofNullable(senders.get(entry));
+    /** Returns the turn in which a message was sent, or a line was logged. */
+    public Optional<Turn> turnThatProduced(Entry entry) {
+        return Optional.ofNullable(producers.get(entry));
     }
 
-    /** The lines that led to a wait or to a timer's message, and those that a handler has executed after a wait. */
+    /**
+     * Returns the source lines that belong to an entry besides those of {@linkplain #turnAt its turn}. These are the
+     * lines that led to a wait or to a timer's message, and those that a handler has executed after a wait.
+     */
     public Set<Frame> furtherLinesOf(Entry entry) {
         return furtherLines.getOrDefault(entry, Set.of());
     }
 
-    /** Returns the turns that neither start their node nor handle a message that has just arrived. */
-    private List<Turn> linkToMessages(List<Turn> turns) {
-        List<Turn> others = new ArrayList<>();
+    /**
+     * Attaches each turn to its output, and to the message that it handles. Returns the turns that neither handle a
+     * message which has just arrived nor start their node.
+     */
+    private List<Turn> attachToMessages(List<Turn> turns) {
+        List<Turn> unattached = new ArrayList<>();
         for (Turn turn : turns) {
-            places.outputOf(turn).forEach(entry -> senders.put(entry, turn));
-            if (places.deliveredIn(turn).orElse(null) instanceof MessageEntry message && isForMessage(turn, message)) {
-                deliveries.merge(message, turn, Turn::followedBy);
+            places.outputOf(turn).forEach(entry -> producers.put(entry, turn));
+
+            Optional<MessageEntry> delivered = places.messageDeliveredIn(turn);
+            if (delivered.isPresent() && handles(turn, delivered.get())) {
+                deliveries.merge(delivered.get(), turn, Turn::followedBy);
             } else if (turn.cause() != Cause.START) {
-                others.add(turn);
+                unattached.add(turn);
             }
         }
-        return others;
+        return unattached;
     }
 
-    /** False if the handler of the message has only woken the task of this turn, as by releasing a lock. */
-    private boolean isForMessage(Turn turn, MessageEntry message) {
-        return deliveries.getOrDefault(message, turn).attribution().equals(turn.attribution())
-                || message.request.isPresent() && places.ownerOf(turn).equals(message.owner);
+    /**
+     * Whether a turn handles the message that woke its node. That is not so if the message's real handler has only
+     * woken the task of this turn, for example by releasing a lock.
+     */
+    private boolean handles(Turn turn, MessageEntry message) {
+        Turn firstHandler = deliveries.get(message);
+        if (firstHandler == null || firstHandler.attribution().equals(turn.attribution())) {
+            return true;
+        }
+        boolean isReply = message.request.isPresent();
+        return isReply && places.ownerOf(turn).equals(message.owner);
     }
 
-    /** A turn without an effect leaves its lines to what it has sent, or to the message that it works for. */
-    private void addOwnEntry(Turn turn) {
+    /**
+     * Gives a turn an active entry if it has changed something or timed out. Any other turn passes its lines on to what
+     * it has sent, or else to the message that it works for.
+     */
+    private void addUnattachedTurn(Turn turn) {
         if (!turn.effects().isEmpty() || turn.timeout().isPresent()) {
             active.add(places.entryOf(turn));
             return;
         }
-        List<Frame> executed = Stream.concat(turn.task().setAt().stream().limit(1), turn.lines().stream()).toList();
+
+        Stream<Frame> lineThatSetTimer = turn.task().setAt().stream().limit(1);
+        List<Frame> lines = Stream.concat(lineThatSetTimer, turn.lines().stream()).toList();
         if (!turn.sent().isEmpty()) {
-            places.outputOf(turn).forEach(output -> addLines(output, executed));
+            places.outputOf(turn).forEach(output -> addFurtherLines(output, lines));
             return;
         }
-        timeline.message(turn.attribution().owner()).ifPresent(message -> addLines(message, executed));
-        boolean isPart = turn.followsStall() || turn.waitsFor().filter(Wait::isStall).isPresent();
-        boolean mayMatter = !isPart && (timeline.nodeCount() > 1 || turn.task().equals(Task.UNKNOWN));
-        if (turn.message().isEmpty() && mayMatter && !lines.plumbing().containsAll(turn.lines())) {
-            idle.add(places.entryOf(turn));
+
+        timeline.message(turn.attribution().owner()).ifPresent(message -> addFurtherLines(message, lines));
+        if (isIdleTimerWorthShowing(turn)) {
+            idleTimers.add(places.entryOf(turn));
         }
     }
 
-    private void addLines(Entry entry, List<Frame> more) {
-        furtherLines.computeIfAbsent(entry, _ -> new LinkedHashSet<>()).addAll(more);
+    /** Whether a turn that has neither changed nor sent anything may help to explain why nothing happened. */
+    private boolean isIdleTimerWorthShowing(Turn turn) {
+        boolean isWokenByMessage = turn.message().isPresent();
+        boolean isSplitByStall = turn.followsStall() || turn.waitsFor().filter(Wait::isStall).isPresent();
+        if (isWokenByMessage || isSplitByStall) {
+            return false;
+        }
+
+        boolean hasPeers = timeline.nodeCount() > 1;
+        boolean isTaskUnknown = turn.task().equals(Task.UNKNOWN);
+        return (hasPeers || isTaskUnknown) && !lineUse.dispatchLines().containsAll(turn.lines());
+    }
+
+    private void addFurtherLines(Entry entry, List<Frame> lines) {
+        furtherLines.computeIfAbsent(entry, _ -> new LinkedHashSet<>()).addAll(lines);
     }
 }

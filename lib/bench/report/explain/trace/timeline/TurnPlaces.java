@@ -4,19 +4,29 @@ import module java.base;
 import bench.engine.replay.Turn;
 import bench.node.stack.Stall;
 
-/** Finds where each turn of a replay stands among the entries of a timeline. */
+/**
+ * Finds the place of each turn of a replay among the entries of a {@link Timeline}, and makes entries at those places.
+ * A turn is what a handler, a timer or a thread does from waking until it waits.
+ *
+ * <p>A turn has a time, but no position in the journal, and many events can have the same time. So a turn is placed
+ * just before its output, which is what it sends and logs. A turn without output is placed after the message that
+ * caused it, and after its node's previous turn.
+ */
 final class TurnPlaces {
+
+    /** Each turn takes two order numbers: one for itself, and one for the wait or the stall with which it may end. */
+    private static final int ORDERS_PER_TURN = 2;
 
     private final Timeline timeline;
     private final Map<Long, List<Entry.Log>> logsByTime;
 
-    /** A joined turn has the trigger of its first part. */
+    /** The key is a turn's trigger. Turns that are later joined keep the first one's trigger, and so its place. */
     private final Map<Turn.Trigger, Place> places = new IdentityHashMap<>();
 
-    /** @param order rises from turn to turn, and leaves one number free for the end of each */
+    /** @param order rises from turn to turn, and breaks the tie between entries at the same moment */
     private record Place(Entry.Moment begin, Entry.Moment end, int order) {}
 
-    /** A turn stands before its output, or else behind its cause and what its node did last. */
+    /** @param turns in the order of time */
     TurnPlaces(Timeline timeline, List<Turn> turns) {
         this.timeline = timeline;
         this.logsByTime =
@@ -24,20 +34,33 @@ final class TurnPlaces {
                         .filter(Entry.Log.class::isInstance)
                         .map(Entry.Log.class::cast)
                         .collect(Collectors.groupingBy(Entry::nanos));
-        Map<String, Long> nextPositions = new HashMap<>();
+
+        Map<String, Long> lastEndByNode = new HashMap<>();
         for (Turn turn : turns) {
-            List<Entry> output = outputOf(turn);
-            long earliest =
-                    Math.max(
-                            nextPositions.getOrDefault(turn.node(), 0L),
-                            deliveredIn(turn)
-                                    .map(it -> it.position() + 1)
-                                    .orElseGet(() -> timeline.positionAt(turn.nanos())));
-            Entry.Moment begin = output.isEmpty() ? new Entry.Moment(earliest, turn.nanos()) : output.getFirst().begin;
-            long next = output.isEmpty() ? earliest : output.getLast().begin.position() + 1;
-            nextPositions.put(turn.node(), next);
-            places.put(turn.trigger(), new Place(begin, new Entry.Moment(next, begin.nanos()), 2 * places.size()));
+            Place place = findPlace(turn, lastEndByNode.getOrDefault(turn.node(), 0L));
+            lastEndByNode.put(turn.node(), place.end.position());
+            places.put(turn.trigger(), place);
         }
+    }
+
+    /** @param previousEnd the position at which the previous turn of the same node has ended */
+    private Place findPlace(Turn turn, long previousEnd) {
+        List<Entry> output = outputOf(turn);
+        if (!output.isEmpty()) {
+            Entry.Moment begin = output.getFirst().begin;
+            Entry.Moment end = new Entry.Moment(output.getLast().begin.position() + 1, begin.nanos());
+            return new Place(begin, end, nextOrder());
+        }
+
+        Optional<MessageEntry> cause = messageDeliveredIn(turn);
+        long earliest = cause.isPresent() ? cause.get().position() + 1 : timeline.positionAt(turn.nanos());
+        Entry.Moment moment = new Entry.Moment(Math.max(previousEnd, earliest), turn.nanos());
+        return new Place(moment, moment, nextOrder());
+    }
+
+    /** Returns the first order number that no turn has taken. */
+    private int nextOrder() {
+        return ORDERS_PER_TURN * places.size();
     }
 
     Entry.Replayed entryOf(Turn turn) {
@@ -45,42 +68,54 @@ final class TurnPlaces {
         return new Entry.Replayed(turn.node(), place.begin, place.order, ownerOf(turn), new Entry.Runs(turn));
     }
 
-    /** An entry for the wait or the stall with which a turn ends. */
-    Entry.Replayed entryAfter(Turn turn, Entry.Activity pause) {
+    /** Returns an entry for the wait or the stall with which a turn ends. */
+    Entry.Replayed entryAfter(Turn turn, Entry.Activity waitOrStall) {
         Place place = places.get(turn.trigger());
-        return new Entry.Replayed(turn.node(), place.end, place.order + 1, ownerOf(turn), pause);
+        return new Entry.Replayed(turn.node(), place.end, place.order + 1, ownerOf(turn), waitOrStall);
     }
 
-    /** The stall of a goroutine belongs to no turn, and follows all those of its moment. */
-    Entry.Replayed entryOf(Stall stall, int number) {
+    /**
+     * Returns an entry for the stall of a goroutine. The stall belongs to no turn, and follows all turns of its time.
+     *
+     * @param sequenceNumber orders the stalls that begin at the same time
+     */
+    Entry.Replayed entryOf(Stall stall, int sequenceNumber) {
         Entry.Moment begin = new Entry.Moment(timeline.positionAt(stall.beginNanos() + 1), stall.beginNanos());
-        return new Entry.Replayed(
-                stall.node(),
-                begin,
-                2 * places.size() + number,
-                timeline.ownerOf(stall.origin()),
-                new Entry.Stalls(stall));
+        Owner owner = timeline.ownerOf(stall.origin());
+        return new Entry.Replayed(stall.node(), begin, nextOrder() + sequenceNumber, owner, new Entry.Stalls(stall));
     }
 
+    /** Returns the client's request that a turn serves. */
     Owner ownerOf(Turn turn) {
         return timeline.ownerOf(turn.attribution().owner());
     }
 
+    /** Returns the entries of what a turn has logged and sent, in the order in which it did so. */
     List<Entry> outputOf(Turn turn) {
-        Stream<Entry.Log> logs =
+        Stream<Entry.Log> logged =
                 logsByTime.getOrDefault(turn.nanos(), List.of()).stream()
                         .filter(log -> log.src.equals(turn.node()) && turn.logged().containsKey(log.event.line()));
-        return Stream.<Entry>concat(logs, turn.sent().stream().flatMap(id -> timeline.message(id).stream()))
+        Stream<MessageEntry> sent = turn.sent().stream().flatMap(id -> timeline.message(id).stream());
+        return Stream.<Entry>concat(logged, sent)
                 .sorted(Comparator.comparingLong(entry -> entry.begin.position()))
                 .toList();
     }
 
-    /** The message, or its duplicate, whose arrival has led to a turn at once. */
-    Optional<MessageEntry> deliveredIn(Turn turn) {
-        return !turn.trigger().isDelivery()
-                ? Optional.empty()
-                : timeline.message(turn.cause())
-                        .filter(first -> !timeline.endsWith(first))
-                        .map(first -> first.duplicate.filter(copy -> copy.nanos() <= turn.nanos()).orElse(first));
+    /**
+     * Returns the message, or its duplicate, whose arrival has started a turn at once. Empty if the turn has another
+     * cause, or if the message had to wait in the node's inbox.
+     */
+    Optional<MessageEntry> messageDeliveredIn(Turn turn) {
+        if (!turn.trigger().isDelivery()) {
+            return Optional.empty();
+        }
+        Optional<MessageEntry> original = timeline.message(turn.cause());
+        if (original.isEmpty() || timeline.endsWith(original.get())) {
+            return Optional.empty();
+        }
+
+        Optional<MessageEntry> duplicate = original.get().duplicate;
+        boolean hasDuplicateArrived = duplicate.isPresent() && duplicate.get().nanos() <= turn.nanos();
+        return hasDuplicateArrived ? duplicate : original;
     }
 }

@@ -7,15 +7,21 @@ import bench.history.Cause;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
 
-/** Follows which task waits for which, over all nodes, through the turns of a replay. */
+/**
+ * The wait-for graph of a replay: which task waits for which other task, across all nodes. A cycle in it is a deadlock.
+ *
+ * <p>A task is a handler, a timer or a thread. It can wait for the holder of a lock, for the handler of a request that
+ * it has sent, or for the tasks that it has forked. The graph is fed the turns of the replay in order. A turn is what a
+ * task does until it waits or ends, so a waiting task is represented by its last turn.
+ */
 public final class WaitGraph {
-    /** Enough for a cycle through five nodes, with a lock, a fork and a call on each. */
+    /** The limit of a chain. Enough for a cycle through five nodes, with a lock, a fork and a call on each. */
     private static final int MAX_LINKS = 15;
 
-    /** The last turn of each task that waits. */
+    /** The last turn of each task that is waiting now. */
     private final Map<TaskId, Turn> waiting = new LinkedHashMap<>();
 
-    /** By message, the task that handles it. */
+    /** By the number of a message, the task that handles it. */
     private final Map<Long, TaskId> handlers = new HashMap<>();
 
     private record TaskId(String node, long number) {
@@ -25,12 +31,13 @@ public final class WaitGraph {
         }
     }
 
+    /** One waiting task in a {@link Chain}. */
     public record Link(String node, Task task, Wait waitsFor) {}
 
     /**
-     * Tasks of which each waits for the next.
+     * A list of tasks, each of which waits for the next.
      *
-     * @param isCycle whether the last one waits for the first
+     * @param isCycle whether the last task waits for the first
      */
     public record Chain(List<Link> links, boolean isCycle) {
 
@@ -38,79 +45,95 @@ public final class WaitGraph {
             return links.getFirst();
         }
 
-        /** Whether they wait only because the simulator holds the last one up for a moment. */
+        /** Whether the tasks wait only because the simulator holds up the last one for a moment. */
         boolean endsWithStall() {
             return links.getLast().waitsFor.isStall();
         }
 
+        /** Whether every task waits for a lock. */
         public boolean hasOnlyLocks() {
             return links.stream().allMatch(link -> link.waitsFor.target() instanceof Wait.Lock);
         }
 
-        /** The line at which each task waits. */
+        /** Returns the source line at which each task waits, where that is known. */
         public List<Frame> lines() {
             return links.stream().flatMap(link -> link.waitsFor.stack().stream().limit(1)).toList();
         }
     }
 
-    /** Takes the next turn. */
+    /** Updates the graph with the next turn of the replay. */
     void add(Turn turn) {
-        if (turn.cause() == Cause.START) {
+        if (turn.cause() == Cause.START) { // a restart ends all earlier tasks of the node
             waiting.keySet().removeIf(task -> task.node.equals(turn.node()));
             handlers.values().removeIf(task -> task.node.equals(turn.node()));
         }
+
+        TaskId task = TaskId.of(turn);
         if (turn.task().origin() instanceof Cause.Arrival(long message)) {
-            handlers.putIfAbsent(message, TaskId.of(turn));
+            handlers.putIfAbsent(message, task);
         }
-        waiting.compute(TaskId.of(turn), (_, _) -> turn.waitsFor().isPresent() ? turn : null);
+        if (turn.waitsFor().isPresent()) {
+            waiting.put(task, turn);
+        } else {
+            waiting.remove(task);
+        }
     }
 
-    /** The chain that begins with the wait of the last turn. Of several, it is one that is a cycle, if any is. */
-    Chain from(Turn last) {
-        return extend(List.of(last), new HashSet<>());
+    /** Returns a chain that begins with the wait of the turn that was added last. A cycle is preferred. */
+    Chain chainFrom(Turn lastTurn) {
+        return extend(List.of(lastTurn), new HashSet<>());
     }
 
+    /** Extends a path by depth-first search. Returns a cycle back to its start, or else the first branch to its end. */
     private Chain extend(List<Turn> path, Set<TaskId> visited) {
-        Optional<Chain> firstBranch = Optional.empty();
+        List<Chain> branches = new ArrayList<>();
         for (Turn next : awaitedBy(path.getLast())) {
             if (next == path.getFirst()) {
-                return chain(path, true);
-            } else if (visited.add(TaskId.of(next)) && path.size() < MAX_LINKS) {
-                Chain longer = extend(Stream.concat(path.stream(), Stream.of(next)).toList(), visited);
-                if (longer.isCycle) {
-                    return longer;
+                return new Chain(linksOf(path), /* isCycle= */ true);
+            }
+
+            boolean isUnvisited = visited.add(TaskId.of(next));
+            if (isUnvisited && path.size() < MAX_LINKS) {
+                List<Turn> longerPath = Stream.concat(path.stream(), Stream.of(next)).toList();
+                Chain branch = extend(longerPath, visited);
+                if (branch.isCycle) {
+                    return branch;
                 }
-                firstBranch = Optional.of(firstBranch.orElse(longer));
+                branches.add(branch);
             }
         }
-        return firstBranch.orElseGet(() -> chain(path, false));
+        return branches.isEmpty() ? new Chain(linksOf(path), /* isCycle= */ false) : branches.getFirst();
     }
 
-    private static Chain chain(List<Turn> path, boolean isCycle) {
-        return new Chain(
-                path.stream().map(turn -> new Link(turn.node(), turn.task(), turn.waitsFor().orElseThrow())).toList(),
-                isCycle);
+    private static List<Link> linksOf(List<Turn> path) {
+        return path.stream().map(turn -> new Link(turn.node(), turn.task(), turn.waitsFor().orElseThrow())).toList();
     }
 
-    /** The tasks that must go on before this one can, and that wait themselves. */
+    /** Returns the tasks that must continue before the task of this turn can, and that are waiting themselves. */
     private List<Turn> awaitedBy(Turn turn) {
-        Stream<Turn> awaited =
-                switch (turn.waitsFor().orElseThrow().target()) {
-                    case Wait.Lock lock -> Stream.ofNullable(waiting.get(new TaskId(turn.node(), lock.holder())));
-                    case Wait.Reply _ ->
-                            turn.sent().reversed().stream()
-                                    .limit(1)
-                                    .map(handlers::get)
-                                    .map(waiting::get)
-                                    .filter(Objects::nonNull);
-                    case Wait.Children _ ->
-                            waiting.values().stream()
-                                    .filter(other ->
-                                            other.node().equals(turn.node())
-                                                    && other.task().parent() == turn.task().number()
-                                                    && other.task().setAt().isEmpty());
-                    case Wait.BlockingSleep _, Wait.Stalled _, Wait.Other _ -> Stream.empty();
-                };
-        return awaited.toList();
+        return switch (turn.waitsFor().orElseThrow().target()) {
+            case Wait.Lock lock -> ifWaiting(new TaskId(turn.node(), lock.holder()));
+            case Wait.Reply _ -> waitingHandlerOfLastRequest(turn);
+            case Wait.Children _ -> waiting.values().stream().filter(other -> isForkedBy(turn, other)).toList();
+            case Wait.BlockingSleep _, Wait.Stalled _, Wait.Other _ -> List.of();
+        };
+    }
+
+    private List<Turn> waitingHandlerOfLastRequest(Turn caller) {
+        if (caller.sent().isEmpty()) {
+            return List.of();
+        }
+        TaskId handler = handlers.get(caller.sent().getLast());
+        return handler == null ? List.of() : ifWaiting(handler);
+    }
+
+    private List<Turn> ifWaiting(TaskId task) {
+        return waiting.containsKey(task) ? List.of(waiting.get(task)) : List.of();
+    }
+
+    /** Whether the parent's task has started the other task to run at once. A timer that it has set does not count. */
+    private static boolean isForkedBy(Turn parent, Turn other) {
+        boolean isChild = other.node().equals(parent.node()) && other.task().parent() == parent.task().number();
+        return isChild && other.task().setAt().isEmpty();
     }
 }

@@ -1,6 +1,8 @@
 /**
- * What has happened in a run, as one list of entries. An entry stands where it took effect: a message where it arrived
- * or was lost. {@code Timeline} reads the journal, and {@code TurnEntries} adds what only a replay shows, such as
- * timers and waits. Nothing here depends on whether an entry matters for a finding.
+ * The first phase of making a trace: what has happened in a run, as one list of entries.
+ *
+ * <p>An entry is placed where it took effect, so a message is placed where it arrived or was lost. {@code Timeline}
+ * reads the journal, and {@code TurnEntries} adds what only a replay shows, such as timers and waits. Whether an entry
+ * matters for a finding is decided later, in the package {@code choose}.
  */
 package bench.report.explain.trace.timeline;

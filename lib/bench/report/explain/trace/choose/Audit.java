@@ -1,0 +1,131 @@
+package bench.report.explain.trace.choose;
+
+import module java.base;
+import bench.check.Phrases;
+import bench.history.format.Json;
+import bench.report.explain.trace.timeline.Entry;
+import bench.report.explain.trace.timeline.MessageEntry;
+import bench.report.explain.trace.timeline.Timeline;
+
+/**
+ * The part of a run's audit that a trace shows. The audit is the bench's own requests after the last operation.
+ *
+ * <p>Some failures show only there: replicas that disagree about a key, or a cluster that never recovers. An audit can
+ * have many requests, and the trace keeps only the few that prove the finding.
+ */
+final class Audit {
+
+    /** A few usual timeouts. For this long, a trace shows what the nodes do once the faults have ended. */
+    private static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** The chosen requests and their replies, in order. */
+    final List<MessageEntry> messages = new ArrayList<>();
+
+    /** If one request stands for many that the bench has repeated, its label, such as {@code try 2 of 60}. */
+    final Map<Entry, String> tryLabels = new HashMap<>();
+
+    private final Timeline timeline;
+
+    /** Creates an empty selection, which leaves nothing out of a trace. */
+    Audit(Timeline timeline) {
+        this.timeline = timeline;
+    }
+
+    /**
+     * Chooses the last successful read of each of these keys on each node. A finding without keys is about a cluster
+     * that is stuck, and gets one typical try of the request that the bench has repeated.
+     */
+    void chooseRequestsFor(List<Object> keys) {
+        List<MessageEntry> requests =
+                MessageEntry.among(timeline.entries)
+                        .filter(message -> isSentDuringAudit(message) && message.isClientRequest())
+                        .toList();
+
+        Set<MessageEntry> chosen = new HashSet<>(lastReadsOf(keys, requests));
+        if (keys.isEmpty() && !requests.isEmpty()) {
+            chosen.add(chooseTypicalTry(requests));
+        }
+
+        chosen.stream()
+                .flatMap(request -> Stream.concat(Stream.of(request), request.reply().stream()))
+                .sorted(Entry.IN_ORDER)
+                .forEach(messages::add);
+    }
+
+    private static Collection<MessageEntry> lastReadsOf(List<Object> keys, List<MessageEntry> requests) {
+        record KeyOnNode(Object key, String node) {}
+
+        Map<KeyOnNode, MessageEntry> lastReads = new HashMap<>();
+        for (MessageEntry request : requests) {
+            boolean hasSucceeded = request.reply().isPresent() && !request.reply().get().isError();
+            if (hasSucceeded) {
+                keysOf(request)
+                        .filter(keys::contains)
+                        .forEach(key -> lastReads.put(new KeyOnNode(key, request.dest), request));
+            }
+        }
+        return lastReads.values();
+    }
+
+    /** Returns the keys of a transaction, each step of which has the form {@code ["r", key, value]}. */
+    private static Stream<Object> keysOf(MessageEntry request) {
+        return request.body().path("txn").valueStream().map(step -> Json.read(step.path(1)));
+    }
+
+    /**
+     * Returns and labels an early try that has got the same answer as the last one. The minutes after that try would
+     * only add steps to the trace, because each further try may leave something behind.
+     */
+    private MessageEntry chooseTypicalTry(List<MessageEntry> requests) {
+        MessageEntry last = requests.getLast();
+        List<MessageEntry> tries = requests.stream().filter(request -> request.src.equals(last.src)).toList();
+        long settledNanos = tries.getFirst().nanos() + SETTLING_NANOS;
+        MessageEntry typical =
+                tries.stream()
+                        .filter(request -> request.nanos() >= settledNanos && request.dest.equals(last.dest))
+                        .filter(request -> answerTo(request).equals(answerTo(last)))
+                        .findFirst()
+                        .orElse(last);
+
+        tryLabels.put(typical, "try %d of %d".formatted(tries.indexOf(typical) + 1, tries.size()));
+        return typical;
+    }
+
+    /** Returns the error code and the text of the reply, without the values that differ from try to try. */
+    private static Optional<String> answerTo(MessageEntry request) {
+        return request.reply().map(reply -> reply.linked.header().code() + Phrases.withoutValues(reply.bodyText));
+    }
+
+    /** Whether an event serves a request of the audit that was passed over in favour of the chosen ones. */
+    boolean leavesOut(Entry entry) {
+        if (messages.isEmpty()) {
+            return false;
+        }
+        Optional<MessageEntry> request = timeline.originOf(entry);
+        return request.isPresent() && isSentDuringAudit(request.get()) && !messages.contains(request.get());
+    }
+
+    private boolean isSentDuringAudit(MessageEntry message) {
+        return message.begin.position() > timeline.auditPosition();
+    }
+
+    /**
+     * Returns the position in the journal at which the trace ends. That is the last chosen reply. If the last request
+     * got no reply, the trace goes on until its client sends the next one.
+     */
+    long endPosition() {
+        if (messages.isEmpty()) {
+            return timeline.auditPosition();
+        }
+        MessageEntry last = messages.getLast();
+        if (!last.isClientRequest()) {
+            return last.position();
+        }
+
+        Optional<MessageEntry> nextRequest =
+                MessageEntry.among(timeline.entries)
+                        .filter(message -> message.src.equals(last.src) && message.position() > last.position())
+                        .findFirst();
+        return nextRequest.isPresent() ? nextRequest.get().begin.position() - 1 : last.position();
+    }
+}

@@ -1,0 +1,104 @@
+package bench.report.explain.trace.describe;
+
+import module java.base;
+import bench.base.text.Printable;
+import bench.net.Header;
+import bench.report.explain.trace.timeline.MessageEntry;
+import bench.report.explain.trace.timeline.Timeline;
+import tools.jackson.databind.JsonNode;
+
+/** Words the body of a message for a trace, as its type followed by its fields: {@code cas key=1 from=2 to=3}. */
+final class MessageText {
+
+    /** About the most characters of a type, a field's name, or a field's value. */
+    private static final int MAX_VALUE_LENGTH = 90;
+
+    /** A list or a map of records gets more characters, so that a few of the records are shown whole. */
+    private static final int MAX_NESTED_LENGTH = 300;
+
+    /** Further fields are replaced with an ellipsis. */
+    private static final int MAX_FIELDS = 10;
+
+    private final ValueText values;
+    private final Timeline timeline;
+
+    /** @param valuesOfFinding the values that a shortened field must still show, such as a lost element */
+    MessageText(List<Object> valuesOfFinding, Timeline timeline) {
+        this.values = new ValueText(valuesOfFinding);
+        this.timeline = timeline;
+    }
+
+    String describe(MessageEntry message) {
+        return describe(message, message.type());
+    }
+
+    /** Words a reply that is shown behind its request. Its type is shortened from {@code read_ok} to {@code ok}. */
+    String describeReply(MessageEntry request, MessageEntry reply) {
+        return describe(reply, reply.type().replace(request.type() + "_ok", "ok"));
+    }
+
+    private String describe(MessageEntry message, String shownType) {
+        String body = message.isError() ? describeError(message.body()) : describeFields(message, shownType);
+        return body + describeSharedId(message);
+    }
+
+    private static String describeError(JsonNode body) {
+        String code = MessageEntry.brief(body.path("code"));
+        String text = Printable.brief(body.path("text").asString(""));
+        return ("error " + code + " " + text).strip();
+    }
+
+    private String describeFields(MessageEntry message, String shownType) {
+        JsonNode body = message.body();
+        List<String> names = payloadNames(body).toList();
+
+        StringBuilder text = new StringBuilder(Printable.shortened(shownType, MAX_VALUE_LENGTH));
+        for (String name : names.subList(0, Math.min(names.size(), MAX_FIELDS))) {
+            // A field that is named like the type needs no label: echo "hi", and not echo echo="hi".
+            boolean repeatsType = message.type().replace("_ok", "").equals(name);
+            String label = repeatsType ? "" : Printable.shortened(name, MAX_VALUE_LENGTH) + "=";
+            text.append(' ').append(label).append(describeValue(body.get(name)));
+        }
+        if (names.size() > MAX_FIELDS) {
+            text.append(" …");
+        }
+        return text.toString();
+    }
+
+    private String describeValue(JsonNode value) {
+        boolean hasRecords = value.valueStream().anyMatch(JsonNode::isObject);
+        return values.shorten(value, hasRecords ? MAX_NESTED_LENGTH : MAX_VALUE_LENGTH);
+    }
+
+    /** Shows the id of a request or a reply only if two open requests share it, which can mix up their replies. */
+    private String describeSharedId(MessageEntry message) {
+        MessageEntry request = message.request.orElse(message);
+        if (!timeline.calls().hasSharedId(request) || !timeline.answeredTypes.contains(request.type())) {
+            return "";
+        }
+        String id = Printable.brief(request.linked.header().msgId());
+        return request == message ? " msg_id=" + id + " (not unique)" : " in_reply_to=" + id;
+    }
+
+    /** Words the numbers in which two messages differ as ranges, such as {@code seq=11…49}, each after a blank. */
+    static String describeRanges(MessageEntry first, MessageEntry last) {
+        JsonNode firstBody = first.body();
+        JsonNode lastBody = last.body();
+
+        StringBuilder text = new StringBuilder();
+        for (String name : payloadNames(firstBody).toList()) {
+            JsonNode from = firstBody.get(name);
+            JsonNode to = lastBody.get(name);
+            if (from.isNumber() && to != null && !from.equals(to)) {
+                String range = MessageEntry.brief(from) + "…" + MessageEntry.brief(to);
+                text.append(' ').append(Printable.brief(name)).append('=').append(range);
+            }
+        }
+        return text.toString();
+    }
+
+    /** Returns the names of a body's fields, without the type and the ids. */
+    private static Stream<String> payloadNames(JsonNode body) {
+        return body.propertyNames().stream().filter(name -> !Header.NAMES.contains(name));
+    }
+}
