@@ -23,7 +23,7 @@ public record CallStack(ThreadedProgram program) {
             if (frame.getClassName().startsWith("java.util.stream.")) {
                 count += isInStream ? 0 : 1;
                 isInStream = true;
-            } else if (!JdkCopy.originalName(frame.getClassName()).startsWith("java.")) {
+            } else if (!JdkCopyNames.originalName(frame.getClassName()).startsWith("java.")) {
                 isInStream = false;
             }
         }

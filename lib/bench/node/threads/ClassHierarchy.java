@@ -13,7 +13,7 @@ final class ClassHierarchy {
         static Outline of(byte[] classFile) {
             ClassModel type = ClassFile.of().parse(classFile);
             return new Outline(
-                    type.superclass().map(parent -> JdkCopy.originalName(parent.asSymbol())),
+                    type.superclass().map(parent -> JdkCopyNames.originalName(parent.asSymbol())),
                     type.methods().stream()
                             .map(method -> method.methodName().stringValue() + method.methodType())
                             .collect(Collectors.toSet()),
@@ -33,24 +33,18 @@ final class ClassHierarchy {
         if (file == null) {
             return Optional.empty();
         }
-        try (InputStream in = connect(file).getInputStream()) {
+        try (InputStream in = UncachedUrls.connect(file).getInputStream()) {
             return Optional.of(in.readAllBytes());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Goes past the JDK's cache of jars, which would keep each version open, and show the old one after a build. */
-    static URLConnection connect(URL file) throws IOException {
-        URLConnection connection = file.openConnection();
-        connection.setUseCaches(false);
-        return connection;
-    }
-
     /** The nearest class that declares a method, from this one upwards; empty if only an interface does. */
     Optional<String> declarer(String type, String method, MethodTypeDesc signature) {
         Optional<Outline> outline = outline(type);
-        if (outline.isPresent() && outline.get().methods.contains(method + JdkCopy.originalDescriptor(signature))) {
+        if (outline.isPresent()
+                && outline.get().methods.contains(method + JdkCopyNames.originalDescriptor(signature))) {
             return Optional.of(type);
         }
         return outline.flatMap(Outline::superclass).flatMap(parent -> declarer(parent, method, signature));

@@ -58,7 +58,7 @@ public final class Fiber {
     Fiber(int number, NodeThread thread) {
         this.number = number;
         this.thread = thread;
-        this.probe = (int) Scheduler.mix(number) | 1;
+        this.probe = (int) SplitMix.mix(number) | 1;
         this.task = new Task(number, Task.UNKNOWN.number(), Cause.START, List.of());
     }
 
@@ -68,6 +68,14 @@ public final class Fiber {
 
     boolean waitsFor(Reason wanted) {
         return reason.isPresent() && reason.get() == wanted;
+    }
+
+    /** Whether this thread, which must be the running one, is evaluating a parallel stream. */
+    boolean isInParallelStream() {
+        if (streamsAroundParallel.isPresent() && CallStack.streams() <= streamsAroundParallel.getAsInt()) {
+            streamsAroundParallel = OptionalInt.empty();
+        }
+        return streamsAroundParallel.isPresent();
     }
 
     boolean isInterruptible() {

@@ -1,11 +1,9 @@
 package bench.node.threads;
 
 import module java.base;
-import bench.base.text.Printable;
 import bench.finding.Frame;
 import bench.history.Thrown;
 import bench.history.Thrown.Fate;
-import bench.rules.Rule;
 
 /** Records the exceptions that a node does not print itself. Those that no JVM would show get a line in its log. */
 final class HiddenExceptions {
@@ -17,13 +15,6 @@ final class HiddenExceptions {
                     IllegalStateException.class,
                     IllegalArgumentException.class,
                     IOException.class);
-
-    /** In the message of an error: a class of the real JDK, where the program may have expected its copy. */
-    private static final Pattern COPIED_ORIGINAL =
-            Pattern.compile("[ '(]java\\.util\\.(concurrent\\.|Vector|Stack|Hashtable|Properties)");
-
-    /** How the JVM's message names a class that it refuses to load. */
-    private static final Pattern MALFORMED_CLASS = Pattern.compile("in class (?:file )?(\\S+)$");
 
     /** A chain of causes may be a cycle. */
     private static final int MAX_CAUSES = 20;
@@ -96,36 +87,8 @@ final class HiddenExceptions {
     }
 
     /** Stops the node if the exception may come from the rewriting, and not from the program. */
-    void checkLinkage(Throwable exception) {
-        Throwable cause = rootOf(exception);
-        String text = String.valueOf(cause.getMessage());
-        boolean mixesCopyAndOriginal =
-                cause instanceof ClassCastException
-                        && text.contains(JdkCopy.PREFIX + "java.")
-                        && COPIED_ORIGINAL.matcher(text).find();
-        boolean isOwnMismatch =
-                node.follows(Rule.EXACT_FALLBACK)
-                        && !(cause instanceof IllegalAccessError)
-                        && !COPIED_ORIGINAL.matcher(text).find()
-                        && !text.contains("bench.node."); // as between two jars
-        if (cause instanceof VerifyError
-                || cause instanceof IncompatibleClassChangeError && !isOwnMismatch
-                || cause instanceof ClassFormatError
-                || mixesCopyAndOriginal
-                || JdkCopy.hasFailedToLink(exception)
-                || JdkCopy.hasFailedToLink(cause)) {
-            node.scheduler.refuseAndUnwind(describeLinkage(cause, text));
-        }
-    }
-
-    /** Continues a sentence that begins with the node's name. */
-    private static String describeLinkage(Throwable error, String message) {
-        Matcher malformed = MALFORMED_CLASS.matcher(message);
-        if (error.getClass() == ClassFormatError.class && malformed.find()) {
-            return "needs the class %s, which the simulator cannot rewrite"
-                    .formatted(malformed.group(1).replace('/', '.'));
-        }
-        return "gets " + error.getClass().getSimpleName() + " (" + Printable.brief(message.split("\n", 2)[0]) + ")";
+    private void checkLinkage(Throwable exception) {
+        LinkageErrors.refuseIfCausedByRewriting(node, exception, rootOf(exception));
     }
 
     /** Whether the exception ends the task itself, and not a future that the task has completed. */
@@ -164,7 +127,7 @@ final class HiddenExceptions {
     /** Does what a JVM does if a thread has no handler for its exception. */
     void print(Thread thread, Throwable exception) {
         String prefix = "Exception in thread \"" + thread.getName() + "\" ";
-        StreamMonitors.awaitStderr();
+        NodeStreams.awaitStderr();
         node.announce(
                 new Thrown(
                         Fate.ENDED_THREAD,

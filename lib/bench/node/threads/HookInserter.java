@@ -6,9 +6,14 @@ import java.lang.classfile.Attributes;
 
 /** Makes one method call the {@link Hooks}. A hook leaves the operand stack as it was, so the stack maps stay valid. */
 final class HookInserter implements CodeTransform {
-    private static final ClassDesc HOOKS = ThreadRedirector.describe(Hooks.class);
+    private static final ClassDesc HOOKS = Descriptors.describe(Hooks.class);
     private static final String OF_OBJECT = "(Ljava/lang/Object;)V";
     private static final String OF_EXECUTABLE = "(Ljava/lang/reflect/Executable;)V";
+
+    private static final Set<ClassDesc> CALLBACK_TYPES =
+            Stream.of(Consumer.class, BiConsumer.class, Function.class, Predicate.class)
+                    .map(Descriptors::describe)
+                    .collect(Collectors.toSet());
 
     private final CodeAttribute original;
     private final ThreadRewriter.Part part;
@@ -35,7 +40,7 @@ final class HookInserter implements CodeTransform {
         this.redirector = redirector;
         this.method = original.parent().orElseThrow();
         this.self = method.parent().orElseThrow().thisClass().asSymbol();
-        this.name = JdkCopy.originalName(self) + "#" + method.methodName();
+        this.name = JdkCopyNames.originalName(self) + "#" + method.methodName();
         this.isInitializer = method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME);
         this.isConstructor = method.methodName().equalsString(ConstantDescs.INIT_NAME);
         this.hasStalls = redirector.sites().areIn(method);
@@ -44,7 +49,7 @@ final class HookInserter implements CodeTransform {
                         .filter(handler -> handler.catchType().isPresent())
                         .map(ExceptionCatch::handler)
                         .collect(Collectors.toSet());
-        this.site = (int) Scheduler.mix((name + method.methodType()).hashCode());
+        this.site = (int) SplitMix.mix((name + method.methodType()).hashCode());
     }
 
     static CodeBuilder call(CodeBuilder code, String hook, String descriptor) {
@@ -131,7 +136,7 @@ final class HookInserter implements CodeTransform {
     }
 
     private void access(CodeBuilder code, FieldInstruction access) {
-        String owner = JdkCopy.originalName(access.owner().asSymbol());
+        String owner = JdkCopyNames.originalName(access.owner().asSymbol());
         String field = access.name().stringValue();
         if (access.opcode() != Opcode.GETSTATIC) {
             code.with(access);
@@ -151,7 +156,7 @@ final class HookInserter implements CodeTransform {
     }
 
     private void invoke(CodeBuilder code, InvokeInstruction call) {
-        String callee = JdkCopy.originalName(call.owner().asSymbol()) + "#" + call.name();
+        String callee = JdkCopyNames.originalName(call.owner().asSymbol()) + "#" + call.name();
         if (hasStalls && RedirectTable.STALLS_IN_CALLBACK.has(callee)) {
             wrapCallback(code, call.typeSymbol().parameterList());
         }
@@ -187,11 +192,11 @@ final class HookInserter implements CodeTransform {
     }
 
     private void wrapCallback(CodeBuilder code, List<ClassDesc> parameters) {
-        if (parameters.size() == 1 && StallingCallbacks.TYPES.contains(parameters.getFirst())) {
+        if (parameters.size() == 1 && CALLBACK_TYPES.contains(parameters.getFirst())) {
             ClassDesc type = parameters.getFirst();
             code.loadConstant(++site)
                     .invokestatic(
-                            ThreadRedirector.describe(StallingCallbacks.class),
+                            Descriptors.describe(StallingCallbacks.class),
                             "of" + type.displayName(),
                             MethodTypeDesc.of(type, type, ConstantDescs.CD_int));
         }

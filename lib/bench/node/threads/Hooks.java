@@ -3,7 +3,7 @@ package bench.node.threads;
 import module java.base;
 
 /**
- * What {@link HookInserter} makes rewritten code call. Most of these do nothing outside the simulation, as while the
+ * What {@code HookInserter} makes rewritten code call. Most of these do nothing outside the simulation, as while the
  * bench reads a node's collections, or a class that all nodes share is initialized.
  */
 public final class Hooks {

@@ -22,7 +22,7 @@ public final class InheritedMethods {
     }
 
     private static String descriptorOf(Method method) {
-        return ThreadRedirector.typeOf(method).descriptorString();
+        return MethodType.methodType(method.getReturnType(), method.getParameterTypes()).descriptorString();
     }
 
     /** The inherited method that a reflective call reaches through an interface, or else the called one. */
@@ -36,13 +36,8 @@ public final class InheritedMethods {
                 .orElse(called);
     }
 
-    /** Emits the instructions that replace a receiver on the stack by whether it inherits this method. */
-    static CodeBuilder test(CodeBuilder code, Method method) {
-        return code.loadConstant(METHODS.indexOf(method))
-                .invokestatic(
-                        ThreadRedirector.describe(InheritedMethods.class),
-                        "inherits",
-                        MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Object, ConstantDescs.CD_int));
+    static int indexOf(Method method) {
+        return METHODS.indexOf(method);
     }
 
     public static boolean inherits(Object receiver, int methodIndex) {

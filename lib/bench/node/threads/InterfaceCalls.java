@@ -34,7 +34,7 @@ final class InterfaceCalls implements ClassTransform {
 
     /** The redirected or unsupported method of the JDK that a call of this method of an interface may reach. */
     private Optional<Method> reached(MemberRefEntry call) {
-        if (JdkCopy.originalName(call.owner().asSymbol()).startsWith("java.")) {
+        if (JdkCopyNames.originalName(call.owner().asSymbol()).startsWith("java.")) {
             return Optional.empty();
         }
         return InheritedMethods.matching(call.name().stringValue(), call.type().stringValue()).stream()
@@ -43,11 +43,11 @@ final class InterfaceCalls implements ClassTransform {
     }
 
     private Optional<Consumer<CodeBuilder>> refusal(Method method) {
-        return redirector.refusal(ownerOf(method), method.getName(), ThreadRedirector.typeOf(method));
+        return redirector.refusal(ownerOf(method), method.getName(), Descriptors.typeOf(method));
     }
 
     private Optional<Consumer<CodeBuilder>> substitute(Method method) {
-        return redirector.find(ownerOf(method), method.getName(), ThreadRedirector.typeOf(method));
+        return redirector.find(ownerOf(method), method.getName(), Descriptors.typeOf(method));
     }
 
     @Override
@@ -84,7 +84,7 @@ final class InterfaceCalls implements ClassTransform {
 
     /** A serializable lambda is found again by the method that it refers to, so that must stay. */
     private static boolean isPlainLambda(InvokeDynamicInstruction site) {
-        return site.bootstrapMethod().owner().equals(ThreadRedirector.describe(LambdaMetafactory.class))
+        return site.bootstrapMethod().owner().equals(Descriptors.describe(LambdaMetafactory.class))
                 && (site.bootstrapMethod().methodName().equals("metafactory")
                         || ((Integer) site.bootstrapArgs().get(3) & LambdaMetafactory.FLAG_SERIALIZABLE) == 0);
     }
@@ -127,7 +127,13 @@ final class InterfaceCalls implements ClassTransform {
         Method method = reached(call).orElseThrow();
         TypeKind result = TypeKind.from(operands.returnType());
         Label unchanged = code.newLabel();
-        InheritedMethods.test(code.aload(0), method).ifeq(unchanged);
+        code.aload(0)
+                .loadConstant(InheritedMethods.indexOf(method))
+                .invokestatic(
+                        Descriptors.describe(InheritedMethods.class),
+                        "inherits",
+                        MethodTypeDesc.of(ConstantDescs.CD_boolean, ConstantDescs.CD_Object, ConstantDescs.CD_int))
+                .ifeq(unchanged);
         refusal(method).ifPresent(refusal -> refusal.accept(code));
         substitute(method)
                 .ifPresent(substitute -> {
@@ -164,7 +170,7 @@ final class InterfaceCalls implements ClassTransform {
     }
 
     private static ClassDesc ownerOf(Method method) {
-        return ThreadRedirector.describe(method.getDeclaringClass());
+        return Descriptors.describe(method.getDeclaringClass());
     }
 
     private boolean isInterface() {

@@ -1,7 +1,6 @@
 package bench.node.threads;
 
 import module java.base;
-import bench.node.jvm.rewrite.NodeLocalRandom;
 import bench.node.jvm.rewrite.TypeRenamer;
 import bench.rules.Rule;
 
@@ -10,9 +9,6 @@ import bench.rules.Rule;
  * As the parent of a program's loaders, it also hides all of the bench that rewritten code does not call.
  */
 final class JdkCopy extends ClassLoader {
-    static final String PREFIX = "sim.";
-
-    private static final String IN_DESCRIPTOR = "L" + PREFIX.replace('.', '/') + "java/";
     private static final Pattern TYPE = Pattern.compile("(?<=^|L)(?:java/util|jdk/internal)/[\\w/$]+");
 
     /** Only its synchronized views are needed, so other classes keep the original. */
@@ -37,45 +33,6 @@ final class JdkCopy extends ClassLoader {
         super(getPlatformClassLoader());
     }
 
-    /** The name that a class has in the JDK, or in the program. */
-    static String originalName(String name) {
-        return name.startsWith(PREFIX + "java.") ? name.substring(PREFIX.length()) : name;
-    }
-
-    static String originalName(ClassDesc type) {
-        String descriptor = type.descriptorString();
-        return !type.isClassOrInterface()
-                ? descriptor
-                : originalName(descriptor.substring(1, descriptor.length() - 1).replace('/', '.'));
-    }
-
-    static String originalDescriptor(MethodTypeDesc signature) {
-        return signature
-                .descriptorString()
-                .replace(IN_DESCRIPTOR, "Ljava/")
-                .replace(NodeLocalRandom.class.descriptorString(), ThreadLocalRandom.class.descriptorString());
-    }
-
-    static boolean isIn(MethodTypeDesc signature) {
-        return signature.descriptorString().contains(IN_DESCRIPTOR);
-    }
-
-    /**
-     * Whether a copied class has missed a class or a member, or could not be initialized, perhaps in an earlier run.
-     * Deserialization misses the program's classes inside a copied collection, because it asks this loader.
-     */
-    static boolean hasFailedToLink(Throwable thrown) {
-        if (!(thrown instanceof LinkageError || thrown instanceof ReflectiveOperationException)) {
-            return false;
-        }
-        return String.valueOf(thrown.getMessage()).replace('/', '.').contains(PREFIX + "java.")
-                || Stream.of(thrown.getStackTrace())
-                        .map(StackTraceElement::getClassName)
-                        .dropWhile(name -> Stream.of("java.", "jdk.", "bench.").anyMatch(name::startsWith))
-                        .limit(1)
-                        .anyMatch(name -> name.startsWith(PREFIX + "java."));
-    }
-
     /** Makes a class refer to the copies. */
     static byte[] rename(String name, byte[] classFile, Set<Rule> rules) {
         return new TypeRenamer(text ->
@@ -91,7 +48,7 @@ final class JdkCopy extends ClassLoader {
 
     private static String newName(String type, String user, Set<Rule> rules) {
         if (isCopiedFor(user, type, rules)) {
-            return PREFIX + type;
+            return JdkCopyNames.copyName(type);
         }
         return STAND_INS.containsKey(type) ? STAND_INS.get(type).getName() : type;
     }
@@ -112,7 +69,7 @@ final class JdkCopy extends ClassLoader {
         if (name.startsWith("bench.node.")) {
             return JdkCopy.class.getClassLoader().loadClass(name);
         }
-        String original = originalName(name);
+        String original = JdkCopyNames.originalName(name);
         if (original.equals(name)) {
             throw new ClassNotFoundException(name);
         }

@@ -4,7 +4,7 @@ import module java.base;
 import bench.node.jvm.rewrite.TimeSubstitutes;
 
 /**
- * What the {@link JdkCopy} calls in place of the JDK's internals, which are closed to it. The receiver of such a call
+ * What the {@code JdkCopy} calls in place of the JDK's internals, which are closed to it. The receiver of such a call
  * is the first parameter, and always null.
  */
 public final class JdkSubstitutes {
@@ -71,7 +71,7 @@ public final class JdkSubstitutes {
     }
 
     public static int advanceProbe(int probe) {
-        ThreadedNode.current().scheduler.running().probe = (int) Scheduler.mix(probe) | 1;
+        ThreadedNode.current().scheduler.running().probe = (int) SplitMix.mix(probe) | 1;
         return getProbe();
     }
 

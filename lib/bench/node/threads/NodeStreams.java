@@ -10,6 +10,7 @@ import bench.node.LineReader;
 import bench.node.NodeContext;
 import bench.node.SimulationAbortedException;
 import bench.node.jvm.LineSplitter;
+import bench.rules.Rule;
 
 /** The stdin, stdout and stderr of one node. */
 public final class NodeStreams {
@@ -42,6 +43,13 @@ public final class NodeStreams {
         this.around = around;
         this.out = new PrintStream(stdout, false, StandardCharsets.UTF_8);
         this.err = new PrintStream(stderr, false, StandardCharsets.UTF_8);
+    }
+
+    /** Returns when no other thread holds the simulated monitor of the active node's stderr. */
+    static void awaitStderr() {
+        if (ThreadedNode.active() instanceof ThreadedNode node && node.follows(Rule.SIMULATE_JDK_MONITORS)) {
+            node.monitors.awaitFree(node.streams.err);
+        }
     }
 
     /** This message is the next one on stdin. */

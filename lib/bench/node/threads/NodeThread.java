@@ -4,7 +4,7 @@ import module java.base;
 
 /**
  * Created and extended in place of {@link Thread}, so it has the same constructors. The JVM never starts it: a
- * {@link Fiber} runs it. {@link ThreadSubstitutes} has the methods that cannot be overridden.
+ * {@link Fiber} runs it. {@code ThreadSubstitutes} has the methods that cannot be overridden.
  */
 public class NodeThread extends Thread {
     final Fiber fiber;

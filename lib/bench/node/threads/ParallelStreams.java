@@ -1,7 +1,6 @@
 package bench.node.threads;
 
 import module java.base;
-import bench.node.jvm.rewrite.Operands;
 import bench.rules.Rule;
 
 /**
@@ -9,55 +8,17 @@ import bench.rules.Rule;
  * another thread would then take the next. A receiver is the first parameter.
  */
 public final class ParallelStreams {
-    private static final Set<ClassDesc> TYPES =
-            Stream.of(BaseStream.class, Stream.class, IntStream.class, LongStream.class, DoubleStream.class)
-                    .map(ThreadRedirector::describe)
-                    .collect(Collectors.toSet());
-
-    /** These return no stream, and still evaluate none. */
-    private static final Set<String> NOT_TERMINAL = Set.of("isParallel", "close", "builder");
 
     private ParallelStreams() {}
-
-    /** The instructions that come before a terminal operation. Until then, a stream knows that it is parallel. */
-    static Optional<Consumer<CodeBuilder>> guard(ClassDesc owner, String name, MethodTypeDesc type) {
-        boolean isConcat = name.equals("concat"); // it evaluates its arguments, as their own flags say
-        if (!TYPES.contains(owner) || NOT_TERMINAL.contains(name) || TYPES.contains(type.returnType()) && !isConcat) {
-            return Optional.empty();
-        }
-        List<ClassDesc> types = (isConcat ? type : type.insertParameterTypes(0, owner)).parameterList();
-        return Optional.of(code -> {
-            Operands operands = Operands.take(code, types);
-            IntStream.range(0, types.size())
-                    .filter(index -> TYPES.contains(types.get(index)))
-                    .forEach(index ->
-                            operands.load(index)
-                                    .invokestatic(
-                                            ThreadRedirector.describe(ParallelStreams.class),
-                                            "evaluates",
-                                            MethodTypeDesc.of(
-                                                    ConstantDescs.CD_void,
-                                                    ThreadRedirector.describe(BaseStream.class))));
-            operands.loadAll();
-        });
-    }
 
     public static void evaluates(BaseStream<?, ?> stream) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
             Fiber fiber = node.scheduler.running();
-            if (!isInOne(fiber) && stream.isParallel()) {
+            if (!fiber.isInParallelStream() && stream.isParallel()) {
                 fiber.streamsAroundParallel = OptionalInt.of(CallStack.streams());
             }
         }
         stream.sequential();
-    }
-
-    /** Whether the running thread is evaluating a parallel stream. */
-    static boolean isInOne(Fiber fiber) {
-        if (fiber.streamsAroundParallel.isPresent() && CallStack.streams() <= fiber.streamsAroundParallel.getAsInt()) {
-            fiber.streamsAroundParallel = OptionalInt.empty();
-        }
-        return fiber.streamsAroundParallel.isPresent();
     }
 
     public static BaseStream<?, ?> parallel(BaseStream<?, ?> stream) {

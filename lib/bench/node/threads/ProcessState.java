@@ -20,7 +20,7 @@ final class ProcessState {
     /** A builder cannot be asked whether it was told to make daemons. */
     final Map<Thread.Builder, Boolean> daemonBuilders = new IdentityHashMap<>();
 
-    final Map<PrintWriter, StreamMonitors.PrintWriterLock> writerLocks = new IdentityHashMap<>();
+    final Map<PrintWriter, PrintWriterLock> writerLocks = new IdentityHashMap<>();
 
     /** For the levels of skip lists, apart from the program's own random numbers. */
     final RandomGenerator secondarySeeds = new SplittableRandom(0);
@@ -31,10 +31,13 @@ final class ProcessState {
     private final Map<String, String> givenEnvironment;
     private int namedThreads;
 
+    /** Stands for the lock of a PrintWriter, which is not the writer itself. */
+    static final class PrintWriterLock {}
+
     ProcessState(ThreadedProgram program, NodeContext around) {
         this.loader = program.loaderForNode();
         this.folder = program.command().folder();
-        this.pid = Scheduler.mix(~around.random().seed()) % MAX_PID;
+        this.pid = SplitMix.mix(~around.random().seed()) % MAX_PID;
         this.libraries = program.libraries();
         this.givenEnvironment = program.command().environment();
         this.environment =
@@ -48,6 +51,10 @@ final class ProcessState {
     /** Null if it is not set. Only a node that asks for its disk gets one. */
     String variable(String name) {
         return (name.equals(LaunchSpec.DISK) ? environment.get() : givenEnvironment).get(name);
+    }
+
+    Object lockOf(PrintWriter writer) {
+        return writerLocks.computeIfAbsent(writer, _ -> new PrintWriterLock());
     }
 
     String nextThreadName() {

@@ -17,7 +17,7 @@ public final class Scheduler {
     private static final int MAX_SWITCHES_AT_ONCE = 10_000;
 
     private static final long REST_NANOS = 10_000_000;
-    private static final String REENTRANT_LOCKS = JdkCopy.PREFIX + "java.util.concurrent.locks.Reentrant";
+    private static final String REENTRANT_LOCKS = JdkCopyNames.copyName("java.util.concurrent.locks.Reentrant");
 
     private final ThreadedNode node;
 
@@ -48,14 +48,6 @@ public final class Scheduler {
 
     Scheduler(ThreadedNode node) {
         this.node = node;
-    }
-
-    /** A number that is not negative, and unlike those for similar arguments. This is SplitMix64. */
-    public static long mix(long value) {
-        long bits = value + 0x9e3779b97f4a7c15L;
-        bits = (bits ^ bits >>> 30) * 0xbf58476d1ce4e5b9L;
-        bits = (bits ^ bits >>> 27) * 0x94d049bb133111ebL;
-        return (bits ^ bits >>> 31) >>> 1;
     }
 
     // ---- the simulator's side ----
@@ -201,7 +193,7 @@ public final class Scheduler {
                 throw refuse("waits while it has the monitor of a " + locked.getClass().getSimpleName());
             }
         }
-        if (reason != Fiber.Reason.PREEMPTION && !isForLock(fiber, reason) && ParallelStreams.isInOne(fiber)) {
+        if (reason != Fiber.Reason.PREEMPTION && !isForLock(fiber, reason) && fiber.isInParallelStream()) {
             throw refuse("waits in a parallel stream");
         }
     }
@@ -244,7 +236,7 @@ public final class Scheduler {
             simulatorsTurn.release();
             return;
         }
-        Fiber next = ready.remove((int) (Scheduler.mix(node.seed() + node.now() + switches) % ready.size()));
+        Fiber next = ready.remove((int) (SplitMix.mix(node.seed() + node.now() + switches) % ready.size()));
         running = next;
         next.turn.release();
     }

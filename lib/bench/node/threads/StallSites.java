@@ -20,7 +20,7 @@ record StallSites(ThreadRewriter rewriter, ThreadRewriter.Part part) {
             case FieldInstruction access when access.opcode() == Opcode.PUTFIELD && isAnywhere() -> true;
             case FieldInstruction access ->
                     !rewriter.hierarchy()
-                            .isFinal(JdkCopy.originalName(access.owner().asSymbol()), access.name().stringValue());
+                            .isFinal(JdkCopyNames.originalName(access.owner().asSymbol()), access.name().stringValue());
             case ArrayStoreInstruction store -> isAnywhere() || store.typeKind() != TypeKind.REFERENCE;
             case ArrayLoadInstruction _ -> isAnywhere();
             case InvokeInstruction call when isAnywhere() ->
@@ -30,9 +30,7 @@ record StallSites(ThreadRewriter rewriter, ThreadRewriter.Part part) {
             case InvokeDynamicInstruction call ->
                     isAnywhere()
                             && hasMutableParameter(call.typeSymbol())
-                            && !call.bootstrapMethod()
-                                    .owner()
-                                    .equals(ThreadRedirector.describe(LambdaMetafactory.class));
+                            && !call.bootstrapMethod().owner().equals(Descriptors.describe(LambdaMetafactory.class));
             default -> false;
         };
     }
@@ -42,7 +40,7 @@ record StallSites(ThreadRewriter rewriter, ThreadRewriter.Part part) {
         if (!part.isOwn() || !isAnywhere()) {
             return false;
         }
-        String owner = JdkCopy.originalName(named);
+        String owner = JdkCopyNames.originalName(named);
         if (rewriter.isOwn().test(owner)) { // it may inherit the method from the JDK
             return rewriter.hierarchy().declarer(owner, name, type).filter(rewriter.isOwn()).isEmpty();
         }
@@ -52,12 +50,13 @@ record StallSites(ThreadRewriter rewriter, ThreadRewriter.Part part) {
 
     private static boolean hasMutableParameter(MethodTypeDesc type) {
         return type.parameterList().stream()
-                .anyMatch(each -> !each.isPrimitive() && !RedirectTable.IMMUTABLE.has(JdkCopy.originalName(each)));
+                .anyMatch(each -> !each.isPrimitive() && !RedirectTable.IMMUTABLE.has(JdkCopyNames.originalName(each)));
     }
 
     private static boolean isListed(InvokeInstruction call) {
         return (call.opcode() == Opcode.INVOKEVIRTUAL || call.opcode() == Opcode.INVOKEINTERFACE)
-                && RedirectTable.STALLS_BEFORE.has(JdkCopy.originalName(call.owner().asSymbol()) + "#" + call.name());
+                && RedirectTable.STALLS_BEFORE.has(
+                        JdkCopyNames.originalName(call.owner().asSymbol()) + "#" + call.name());
     }
 
     private boolean isAnywhere() {

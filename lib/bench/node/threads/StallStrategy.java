@@ -11,7 +11,7 @@ public interface StallStrategy {
     /**
      * Is told of each step that a thread makes. Returns for how long it should stall before this one, or 0.
      *
-     * @param site the number of a place in the program; see {@link StallSites}
+     * @param site the number of a place in the program; see {@code StallSites}
      */
     long nanosBefore(Fiber fiber, int site);
 

@@ -4,10 +4,6 @@ import module java.base;
 
 /** Wraps the function that a program gives to a collection or a stream, so that its thread may stall at an element. */
 public final class StallingCallbacks {
-    static final Set<ClassDesc> TYPES =
-            Stream.of(Consumer.class, BiConsumer.class, Function.class, Predicate.class)
-                    .map(ThreadRedirector::describe)
-                    .collect(Collectors.toSet());
 
     private StallingCallbacks() {}
 

@@ -2,35 +2,10 @@ package bench.node.threads;
 
 import module java.base;
 
-/** Turns {@code new FileOutputStream(FileDescriptor.out)} into the node's own stream, and likewise in and err. */
-public final class StandardFiles implements CodeTransform {
-    private static final ClassDesc DESCRIPTOR = ThreadRedirector.describe(FileDescriptor.class);
+/** The node's own stream in place of {@code new FileOutputStream(FileDescriptor.out)}, and likewise in and err. */
+public final class StandardFiles {
 
-    /** The last instruction, if it loads a descriptor. The next one decides what becomes of it. */
-    private Optional<FieldInstruction> heldBack = Optional.empty();
-
-    StandardFiles() {}
-
-    @Override
-    public void accept(CodeBuilder code, CodeElement element) {
-        if (heldBack.orElse(null) instanceof FieldInstruction load) {
-            heldBack = Optional.empty();
-            String name = load.name().stringValue();
-            ClassDesc stream =
-                    ThreadRedirector.describe(name.equals("in") ? FileInputStream.class : FileOutputStream.class);
-            if (element instanceof InvokeInstruction constructor && constructor.owner().matches(stream)) {
-                code.pop2() // the new object and its duplicate
-                        .invokestatic(ThreadRedirector.describe(StandardFiles.class), name, MethodTypeDesc.of(stream));
-                return;
-            }
-            code.with(load);
-        }
-        if (element instanceof FieldInstruction load && load.owner().matches(DESCRIPTOR)) {
-            heldBack = Optional.of(load);
-        } else {
-            code.with(element);
-        }
-    }
+    private StandardFiles() {}
 
     public static FileInputStream in() {
         return new Input(ThreadedNode.current().streams.stdin);

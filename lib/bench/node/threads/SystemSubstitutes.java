@@ -138,7 +138,7 @@ public final class SystemSubstitutes {
         } else if (RELATIVE_URL.matcher(url.toString()).lookingAt()) {
             RelativeFiles.use(url.getPath());
         }
-        return ClassHierarchy.connect(url);
+        return UncachedUrls.connect(url);
     }
 
     public static InputStream openStream(URL url) throws IOException {

@@ -12,7 +12,7 @@ import bench.rules.Rule;
  */
 record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.Part part, StallSites sites)
         implements Redirector {
-    private static final ClassDesc THREAD = describe(Thread.class);
+    private static final ClassDesc THREAD = Descriptors.describe(Thread.class);
     private static final MethodTypeDesc INIT_CAUSE =
             MethodTypeDesc.of(ConstantDescs.CD_Throwable, ConstantDescs.CD_Throwable);
     private static final Map<String, List<Method>> SUBSTITUTES =
@@ -51,19 +51,9 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
     /** One thread runs at a time, so Unsafe's orderings of memory are all the same. */
     private static final Pattern MEMORY_ORDER = Pattern.compile("Acquire$|Release$|Opaque$|Volatile$|Plain$");
 
-    static ClassDesc describe(Class<?> type) {
-        return type.describeConstable().orElseThrow();
-    }
-
-    static MethodTypeDesc typeOf(Method method) {
-        return MethodType.methodType(method.getReturnType(), method.getParameterTypes())
-                .describeConstable()
-                .orElseThrow();
-    }
-
     @Override
     public ClassDesc instantiated(ClassDesc type) {
-        return type.equals(THREAD) ? describe(NodeThread.class) : Redirector.super.instantiated(type);
+        return type.equals(THREAD) ? Descriptors.describe(NodeThread.class) : Redirector.super.instantiated(type);
     }
 
     @Override
@@ -82,23 +72,23 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
                             .invokevirtual(named, "initCause", INIT_CAUSE)
                             .checkcast(named));
         } else if (RedirectTable.CALLED_IN_COPY.has(call)) {
-            return Optional.of(code -> code.invokestatic(ClassDesc.of(JdkCopy.PREFIX + owner), name, type));
+            return Optional.of(code -> code.invokestatic(ClassDesc.of(JdkCopyNames.copyName(owner)), name, type));
         } else if (RedirectTable.IGNORED.has(call)) {
-            return Optional.of(code -> ignore(code, operandsOf(owner, name, type)));
+            return Optional.of(code -> ignore(code, Descriptors.operandsOf(owner, name, type)));
         } else if (RedirectTable.SUBSTITUTED.has(call)) {
-            return substitute(name, operandsOf(owner, name, type));
+            return substitute(name, Descriptors.operandsOf(owner, name, type));
         }
         return Redirector.super.find(ClassDesc.of(owner), name, type);
     }
 
     @Override
     public Optional<Consumer<CodeBuilder>> guard(ClassDesc owner, String name, MethodTypeDesc type) {
-        Optional<Consumer<CodeBuilder>> guard = RelativeFiles.guard(owner, name, type);
+        Optional<Consumer<CodeBuilder>> guard = RelativeFileGuard.before(owner, name, type);
         if (guard.isEmpty() && part != ThreadRewriter.Part.JDK && rewriter.follows(Rule.SIMULATE_JDK_MONITORS)) {
-            guard = StreamMonitors.guard(owner, name, type);
+            guard = StreamMonitorGuard.before(owner, name, type);
         }
         if (guard.isEmpty() && rewriter.follows(Rule.EXACT_FALLBACK)) {
-            guard = ParallelStreams.guard(owner, name, type);
+            guard = ParallelStreamGuard.before(owner, name, type);
         }
         return guard;
     }
@@ -120,7 +110,7 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
                 .declarer(
                         caller,
                         "$deserializeLambda$",
-                        MethodTypeDesc.of(ConstantDescs.CD_Object, describe(SerializedLambda.class)))
+                        MethodTypeDesc.of(ConstantDescs.CD_Object, Descriptors.describe(SerializedLambda.class)))
                 .isPresent();
     }
 
@@ -131,7 +121,7 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
 
     /** The instructions that stop a node before this call, if it needs a process for it. */
     Optional<Consumer<CodeBuilder>> refusal(ClassDesc named, String name, MethodTypeDesc type) {
-        String owner = JdkCopy.originalName(named);
+        String owner = JdkCopyNames.originalName(named);
         boolean isForLogging = RedirectTable.SUPPORTED_FOR_LOGGING.has(owner + "#" + name);
         if (owner.equals(caller)
                 || isForLogging && rewriter.follows(Rule.LOGGING_IN_JVM)
@@ -147,37 +137,24 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
     }
 
     private boolean isUnsupported(ClassDesc named, String name, MethodTypeDesc type) {
-        String owner = JdkCopy.originalName(named);
+        String owner = JdkCopyNames.originalName(named);
         String call = owner + "#" + name;
         // A VarHandle or a MethodHandle takes any signature.
         boolean isOfRealJdk = named.descriptorString().startsWith("Ljava/") && !owner.startsWith("java.lang.invoke.");
         return RedirectTable.UNSUPPORTED.has(call)
-                || isOfRealJdk && JdkCopy.isIn(type)
+                || isOfRealJdk && JdkCopyNames.mentionsCopy(type)
                 || RedirectTable.SUBSTITUTED.has(call) && find(named, name, type).isEmpty();
     }
 
     private String ownerOf(ClassDesc named, String name, MethodTypeDesc type) {
         ClassHierarchy hierarchy = rewriter.hierarchy();
-        String owner = JdkCopy.originalName(named);
+        String owner = JdkCopyNames.originalName(named);
         if (owner.equals(NodeLocalRandom.class.getName())) { // ClassRewriter has renamed it
             return ThreadLocalRandom.class.getName();
         } else if (name.equals("parallelStream")) {
             return hierarchy.declarer(owner, name, type).orElse(Collection.class.getName());
         }
         return INHERITED.contains(name) ? hierarchy.declarer(owner, name, type).orElse(owner) : owner;
-    }
-
-    /** The signature of a method of the JDK, with the receiver as its first parameter if it has one. */
-    static MethodTypeDesc operandsOf(String owner, String name, MethodTypeDesc type) {
-        try {
-            boolean isStatic =
-                    Stream.of(Class.forName(owner, false, null).getDeclaredMethods())
-                            .anyMatch(method ->
-                                    method.getName().equals(name) && Modifier.isStatic(method.getModifiers()));
-            return isStatic ? type : type.insertParameterTypes(0, ClassDesc.of(owner));
-        } catch (ClassNotFoundException e) {
-            return type; // a library may have code for other JDKs
-        }
     }
 
     private static void ignore(CodeBuilder code, MethodTypeDesc operands) {
@@ -202,8 +179,11 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
                 .findFirst()
                 .map(method ->
                         code -> {
-                            code.invokestatic(describe(method.getDeclaringClass()), plain, typeOf(method));
-                            if (!describe(method.getReturnType()).equals(operands.returnType())) {
+                            code.invokestatic(
+                                    Descriptors.describe(method.getDeclaringClass()),
+                                    plain,
+                                    Descriptors.typeOf(method));
+                            if (!Descriptors.describe(method.getReturnType()).equals(operands.returnType())) {
                                 code.checkcast(operands.returnType());
                             }
                         });
@@ -218,7 +198,7 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
     }
 
     private static boolean fits(Class<?> declared, ClassDesc actual) {
-        return describe(declared).equals(actual)
+        return Descriptors.describe(declared).equals(actual)
                 || !actual.isPrimitive() && (declared == Object.class || declared.isInterface());
     }
 }

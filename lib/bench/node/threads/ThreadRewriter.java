@@ -37,7 +37,7 @@ record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicate<Strin
                     transformCode(
                             JdkCopy.rename(name, classFile, rules),
                             ClassFile.ACC_SYNCHRONIZED,
-                            code -> new StandardFiles().andThen(new HookInserter(code, redirector)));
+                            code -> new StandardFileRewriter().andThen(new HookInserter(code, redirector)));
             byte[] redirected = ClassRewriter.with(redirector, hooked, part == Part.PROBED_PROGRAM);
             return part == Part.JDK ? redirected : redirectInterfaceCalls(redirected, redirector);
         } catch (IllegalArgumentException e) { // such as a method that has grown too long

@@ -203,7 +203,7 @@ final class ThreadedMachine extends SimulatedMachine {
 
     @Override
     protected void awaitStderr() {
-        StreamMonitors.awaitStderr();
+        NodeStreams.awaitStderr();
     }
 
     @Override

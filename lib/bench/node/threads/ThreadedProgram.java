@@ -190,7 +190,7 @@ public final class ThreadedProgram implements NodeFactory {
         @Override
         public InputStream getResourceAsStream(String name) {
             try {
-                return getResource(name) instanceof URL file ? ClassHierarchy.connect(file).getInputStream() : null;
+                return getResource(name) instanceof URL file ? UncachedUrls.connect(file).getInputStream() : null;
             } catch (IOException e) {
                 return null; // as the JDK specifies
             }

@@ -2,7 +2,7 @@ package bench.node.threads.stall;
 
 import module java.base;
 import bench.node.threads.Fiber;
-import bench.node.threads.Scheduler;
+import bench.node.threads.SplitMix;
 import bench.node.threads.StallStrategy;
 import bench.node.threads.ThreadedNode;
 
@@ -37,7 +37,7 @@ final class FixedSitesStrategy implements StallStrategy {
     /** @param lines if there are any, threads stall only there */
     FixedSitesStrategy(ThreadedNode node, List<String> lines) {
         int scale = lines.isEmpty() ? 1 : LISTED_SCALE;
-        RandomGenerator random = new SplittableRandom(Scheduler.mix(node.seed()));
+        RandomGenerator random = new SplittableRandom(SplitMix.mix(node.seed()));
         this.node = node;
         this.lines = lines;
         this.share = new TimeShare(scale * BURST_NANOS);
@@ -56,14 +56,14 @@ final class FixedSitesStrategy implements StallStrategy {
                         && (stallsReader || !node.streams.isReader(fiber))
                         && fiber.progress.countPass(site) == 1
                         && (lines.isEmpty() || node.stack.line().filter(lines::contains).isPresent());
-        return stalls ? 1 + Scheduler.mix(seed + site + node.now()) % maxNanos : 0;
+        return stalls ? 1 + SplitMix.mix(seed + site + node.now()) % maxNanos : 0;
     }
 
     /** A listed line has several sites, and a race may need one thread to stall at the last and another at none. */
     private boolean isChosen(int site) {
         return lines.isEmpty()
-                ? Scheduler.mix(seed + site) % sparseness == 0
-                : Scheduler.mix(seed + site - node.now()) % 2 == 0;
+                ? SplitMix.mix(seed + site) % sparseness == 0
+                : SplitMix.mix(seed + site - node.now()) % 2 == 0;
     }
 
     @Override

@@ -3,7 +3,7 @@ package bench.node.threads.stall;
 import module java.base;
 import bench.history.Cause;
 import bench.node.threads.Fiber;
-import bench.node.threads.Scheduler;
+import bench.node.threads.SplitMix;
 import bench.node.threads.StallStrategy;
 import bench.node.threads.ThreadProgress;
 import bench.node.threads.ThreadedNode;
@@ -14,9 +14,9 @@ import bench.node.threads.ThreadedNode;
  * evenly over the k steps of an execution. At each, the running thread falls behind the others. So the number of stalls
  * does not grow with the program, and each step has its chance.
  *
- * <p>Here, an execution is a thread's {@link ThreadProgress} between two waits, and k is the length of the longest so far. The
- * other thread of a race may still wait for its request, so a thread falls behind by stalling for some virtual time.
- * Each choice is a hash of the site and the time, and so mostly stays when shrinking removes other requests.
+ * <p>Here, an execution is a thread's {@link ThreadProgress} between two waits, and k is the length of the longest so
+ * far. The other thread of a race may still wait for its request, so a thread falls behind by stalling for some virtual
+ * time. Each choice is a hash of the site and the time, and so mostly stays when shrinking removes other requests.
  */
 final class PctStrategy implements StallStrategy {
     /** The mean number of change points in the work for a message. A run draws one. */
@@ -72,7 +72,7 @@ final class PctStrategy implements StallStrategy {
     }
 
     PctStrategy(ThreadedNode node) {
-        RandomGenerator random = new SplittableRandom(Scheduler.mix(node.seed()));
+        RandomGenerator random = new SplittableRandom(SplitMix.mix(node.seed()));
         this.node = node;
         this.seed = random.nextLong();
         this.ofMessages = new Executions(draw(CHANGE_POINTS, random), MIN_STEPS);
@@ -112,12 +112,12 @@ final class PctStrategy implements StallStrategy {
         }
         double probability = kind.changePoints * weight / kind.maxSteps;
         return pass == 1 && stallsAtFirstUse(site)
-                || Scheduler.mix(hash(site, progress.beginNanos / epochNanos) - pass) < probability * Long.MAX_VALUE;
+                || SplitMix.mix(hash(site, progress.beginNanos / epochNanos) - pass) < probability * Long.MAX_VALUE;
     }
 
     /** As when a JVM loads a class, this also holds up the threads that come just after the first. */
     private boolean stallsAtFirstUse(int site) {
-        return Scheduler.mix(seed + site) % firstUseSparseness == 0
+        return SplitMix.mix(seed + site) % firstUseSparseness == 0
                 && node.now() - firstUseNanos.computeIfAbsent(site, _ -> node.now()) <= shortNanos;
     }
 
@@ -133,7 +133,7 @@ final class PctStrategy implements StallStrategy {
     }
 
     private long hash(int site, long time) {
-        return Scheduler.mix(Scheduler.mix(seed + site) + time);
+        return SplitMix.mix(SplitMix.mix(seed + site) + time);
     }
 
     private Executions kindOf(Fiber fiber) {
