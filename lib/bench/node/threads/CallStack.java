@@ -16,7 +16,7 @@ public record CallStack(ThreadedProgram program) {
     }
 
     /** How many streams the current thread is evaluating, one inside the other. */
-    static int streams() {
+    public static int streams() {
         int count = 0;
         boolean isInStream = false;
         for (StackWalker.StackFrame frame : CLASSES.walk(Stream::toList)) {
@@ -59,7 +59,7 @@ public record CallStack(ThreadedProgram program) {
     }
 
     /** The configuration file of a logging library, if the current thread runs in such a library. */
-    Optional<String> logConfiguration() {
+    public Optional<String> logConfiguration() {
         return program.logConfiguration()
                 .filter(_ ->
                         Stream.of(new Throwable().getStackTrace())

@@ -7,25 +7,25 @@ import bench.node.stack.Task;
 /** What the {@link Scheduler} knows of one thread of the program. */
 public final class Fiber {
     public final int number;
-    final NodeThread thread;
+    public final NodeThread thread;
     final Semaphore turn = new Semaphore(0);
 
     /** The virtual thread that runs it, from its start to its end. */
     volatile Optional<Thread> carrier = Optional.empty();
 
     /** As the program sees it. */
-    Thread.State state = Thread.State.NEW;
+    public Thread.State state = Thread.State.NEW;
 
     /** Present while it waits. */
     Optional<Reason> reason = Optional.empty();
 
     long deadlineNanos = Scheduler.NEVER;
-    final List<Fiber> joiners = new ArrayList<>(0);
-    boolean isInterrupted;
-    boolean hasPermit;
+    public final List<Fiber> joiners = new ArrayList<>(0);
+    public boolean isInterrupted;
+    public boolean hasPermit;
 
     /** For hash tables and work queues, in place of that of ThreadLocalRandom. */
-    int probe;
+    public int probe;
 
     /** What has last woken it, and what it works for. */
     public Cause cause = Cause.START;
@@ -33,18 +33,18 @@ public final class Fiber {
     Task task;
 
     /** How many static initializers it is in. There, the JVM keeps a virtual thread on its carrier. */
-    int initializers;
+    public int initializers;
 
     /** The objects whose monitors it has, and which also take those themselves, unseen by the simulation. */
     final List<Object> selfLocking = new ArrayList<>(0);
 
     /** How many streams it was evaluating when it began a parallel one; empty once that is known to have ended. */
-    OptionalInt streamsAroundParallel = OptionalInt.empty();
+    public OptionalInt streamsAroundParallel = OptionalInt.empty();
 
     public ThreadProgress progress = new ThreadProgress(0);
 
     /** Why a thread does not run. */
-    enum Reason {
+    public enum Reason {
         MONITOR,
         NOTIFICATION,
         PARK,
@@ -62,16 +62,16 @@ public final class Fiber {
         this.task = new Task(number, Task.UNKNOWN.number(), Cause.START, List.of());
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return state != Thread.State.NEW && state != Thread.State.TERMINATED;
     }
 
-    boolean waitsFor(Reason wanted) {
+    public boolean waitsFor(Reason wanted) {
         return reason.isPresent() && reason.get() == wanted;
     }
 
     /** Whether this thread, which must be the running one, is evaluating a parallel stream. */
-    boolean isInParallelStream() {
+    public boolean isInParallelStream() {
         if (streamsAroundParallel.isPresent() && CallStack.streams() <= streamsAroundParallel.getAsInt()) {
             streamsAroundParallel = OptionalInt.empty();
         }
@@ -83,13 +83,13 @@ public final class Fiber {
     }
 
     /** Returns whether it was interrupted, and clears that. */
-    boolean takeInterrupt() {
+    public boolean takeInterrupt() {
         boolean was = isInterrupted;
         isInterrupted = false;
         return was;
     }
 
-    void checkInterrupt() throws InterruptedException {
+    public void checkInterrupt() throws InterruptedException {
         if (takeInterrupt()) {
             throw new InterruptedException();
         }

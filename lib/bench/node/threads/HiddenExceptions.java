@@ -6,7 +6,7 @@ import bench.history.Thrown;
 import bench.history.Thrown.Fate;
 
 /** Records the exceptions that a node does not print itself. Those that no JVM would show get a line in its log. */
-final class HiddenExceptions {
+public final class HiddenExceptions {
     /** What programs throw themselves to report a timeout or an error reply. */
     private static final Set<Class<?>> DELIBERATE =
             Set.of(
@@ -31,7 +31,7 @@ final class HiddenExceptions {
     }
 
     /** An executor or a future has taken the exception of a task. */
-    void keptInFuture(Throwable exception) {
+    public void keptInFuture(Throwable exception) {
         checkLinkage(exception);
         Throwable cause = rootOf(exception);
         if (cause instanceof InterruptedException || cause instanceof CancellationException) {
@@ -48,7 +48,7 @@ final class HiddenExceptions {
     }
 
     /** The program has caught it. A race shows in no other way if the program then only drops the request. */
-    void caught(Throwable exception) {
+    public void caught(Throwable exception) {
         checkLinkage(exception);
         logIfRace(exception, Fate.CAUGHT);
     }

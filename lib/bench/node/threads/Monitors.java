@@ -3,7 +3,7 @@ package bench.node.threads;
 import module java.base;
 
 /** The monitors of one node: {@code synchronized}, {@code wait} and {@code notify}. */
-final class Monitors {
+public final class Monitors {
     private static final ClassValue<Boolean> IS_SELF_LOCKING =
             new ClassValue<>() {
                 @Override
@@ -34,7 +34,7 @@ final class Monitors {
         this.observer = observer;
     }
 
-    void enter(Object object) {
+    public void enter(Object object) {
         Fiber fiber = scheduler.running();
         Monitor monitor = monitors.computeIfAbsent(object, _ -> new Monitor());
         if (monitor.depth > 0 && monitor.owner != fiber) {
@@ -56,7 +56,7 @@ final class Monitors {
     }
 
     /** It must not throw, because the compiler's handler of a synchronized block would call it again for ever. */
-    void leave(Object object) {
+    public void leave(Object object) {
         if (!isHeld(object)) {
             return; // the node has stopped during a wait
         }
@@ -74,18 +74,18 @@ final class Monitors {
     }
 
     /** Has the effect of an empty synchronized block. */
-    void awaitFree(Object object) {
+    public void awaitFree(Object object) {
         if (monitors.containsKey(object)) {
             enter(object);
             leave(object);
         }
     }
 
-    boolean isHeld(Object object) {
+    public boolean isHeld(Object object) {
         return monitors.get(object) instanceof Monitor it && it.depth > 0 && it.owner == scheduler.running();
     }
 
-    void await(Object object, long deadlineNanos) throws InterruptedException {
+    public void await(Object object, long deadlineNanos) throws InterruptedException {
         Monitor monitor = held(object);
         Fiber fiber = monitor.owner;
         fiber.checkInterrupt();
@@ -103,7 +103,7 @@ final class Monitors {
     }
 
     /** Wakes up to this many of the threads that wait, the earliest first. */
-    void signal(Object object, int count) {
+    public void signal(Object object, int count) {
         wake(held(object).waiting, count);
     }
 

@@ -18,17 +18,17 @@ public final class NodeStreams {
 
     private final LineSplitter messages = new Output();
 
-    final InputStream stdin = new Input();
-    final OutputStream stdout = new Closable(messages);
-    final OutputStream stderr = new Closable(new LineSplitter(this::log, LineReader.LONGEST_LOG_LINE));
+    public final InputStream stdin = new Input();
+    public final OutputStream stdout = new Closable(messages);
+    public final OutputStream stderr = new Closable(new LineSplitter(this::log, LineReader.LONGEST_LOG_LINE));
 
     // The program can replace these.
-    InputStream in = stdin;
-    PrintStream out;
-    PrintStream err;
+    public InputStream in = stdin;
+    public PrintStream out;
+    public PrintStream err;
 
     /** For {@code IO.readln}. */
-    final Supplier<BufferedReader> lines =
+    public final Supplier<BufferedReader> lines =
             new Lazy<>(() -> new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8)));
 
     private final ThreadedNode node;
@@ -46,7 +46,7 @@ public final class NodeStreams {
     }
 
     /** Returns when no other thread holds the simulated monitor of the active node's stderr. */
-    static void awaitStderr() {
+    public static void awaitStderr() {
         if (ThreadedNode.active() instanceof ThreadedNode node && node.follows(Rule.SIMULATE_JDK_MONITORS)) {
             node.monitors.awaitFree(node.streams.err);
         }

@@ -7,8 +7,8 @@ import module java.base;
  * {@link Fiber} runs it. {@code ThreadSubstitutes} has the methods that cannot be overridden.
  */
 public class NodeThread extends Thread {
-    final Fiber fiber;
-    boolean actsAsVirtual;
+    public final Fiber fiber;
+    public boolean actsAsVirtual;
 
     // The JDK's copy sets these fields of a thread through UnsafeSubstitutes.
     Object parkBlocker;

@@ -7,25 +7,24 @@ import bench.node.NodeContext;
 import bench.node.jvm.SharedJvmDisk;
 
 /** What the JDK keeps once in a process, and so must be kept once for each node here. */
-final class ProcessState {
+public final class ProcessState {
     /** Linux gives out ids below this. */
     private static final int MAX_PID = 1 << 22;
 
-    final ClassLoader loader;
-    final SharedLibraries libraries;
-    final Path folder;
-    final long pid;
-    final Supplier<Map<String, String>> environment;
+    public final ClassLoader loader;
+    public final Path folder;
+    public final long pid;
+    public final Supplier<Map<String, String>> environment;
 
     /** A builder cannot be asked whether it was told to make daemons. */
-    final Map<Thread.Builder, Boolean> daemonBuilders = new IdentityHashMap<>();
+    public final Map<Thread.Builder, Boolean> daemonBuilders = new IdentityHashMap<>();
 
-    final Map<PrintWriter, PrintWriterLock> writerLocks = new IdentityHashMap<>();
+    public final Map<PrintWriter, PrintWriterLock> writerLocks = new IdentityHashMap<>();
 
     /** For the levels of skip lists, apart from the program's own random numbers. */
-    final RandomGenerator secondarySeeds = new SplittableRandom(0);
+    public final RandomGenerator secondarySeeds = new SplittableRandom(0);
 
-    Optional<Thread.UncaughtExceptionHandler> uncaughtHandler = Optional.empty();
+    public Optional<Thread.UncaughtExceptionHandler> uncaughtHandler = Optional.empty();
 
     private final Map<Object, Object> ownCopies = new IdentityHashMap<>();
     private final Map<String, String> givenEnvironment;
@@ -38,7 +37,6 @@ final class ProcessState {
         this.loader = program.loaderForNode();
         this.folder = program.command().folder();
         this.pid = SplitMix.mix(~around.random().seed()) % MAX_PID;
-        this.libraries = program.libraries();
         this.givenEnvironment = program.command().environment();
         this.environment =
                 new Lazy<>(() -> {
@@ -49,11 +47,11 @@ final class ProcessState {
     }
 
     /** Null if it is not set. Only a node that asks for its disk gets one. */
-    String variable(String name) {
+    public String variable(String name) {
         return (name.equals(LaunchSpec.DISK) ? environment.get() : givenEnvironment).get(name);
     }
 
-    Object lockOf(PrintWriter writer) {
+    public Object lockOf(PrintWriter writer) {
         return writerLocks.computeIfAbsent(writer, _ -> new PrintWriterLock());
     }
 
@@ -62,7 +60,7 @@ final class ProcessState {
     }
 
     /** An object like one that a shared class has in a static field. No node uses the original. */
-    Object ownCopyOf(Object shared) {
+    public Object ownCopyOf(Object shared) {
         if (!ownCopies.containsKey(shared)) {
             ownCopies.put(shared, copy(shared));
         }

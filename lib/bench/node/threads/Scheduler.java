@@ -11,7 +11,7 @@ import bench.rules.Rule;
  * is awake at any time, and the seed chooses among those that are ready.
  */
 public final class Scheduler {
-    static final long NEVER = Long.MAX_VALUE;
+    public static final long NEVER = Long.MAX_VALUE;
 
     /** Threads that keep waking each other must not stop the clock. A real switch takes about a microsecond. */
     private static final int MAX_SWITCHES_AT_ONCE = 10_000;
@@ -88,7 +88,7 @@ public final class Scheduler {
         return hasStopped;
     }
 
-    Fiber running() {
+    public Fiber running() {
         return running;
     }
 
@@ -134,7 +134,7 @@ public final class Scheduler {
     }
 
     /** Lets the running thread wait until another one wakes it, or until its node's clock shows the deadline. */
-    void await(Fiber.Reason reason, long deadlineNanos) {
+    public void await(Fiber.Reason reason, long deadlineNanos) {
         Fiber fiber = running;
         checkMayWait(fiber, reason);
         fiber.beginWait(reason, deadlineNanos);
@@ -214,7 +214,7 @@ public final class Scheduler {
         return locked instanceof Closeable && (!(locked instanceof Flushable) || node.unfinishedLine().isEmpty());
     }
 
-    void wake(Fiber fiber) {
+    public void wake(Fiber fiber) {
         wake(fiber, running.cause);
     }
 
@@ -247,19 +247,19 @@ public final class Scheduler {
      * @param what continues a sentence that begins with the node's name
      * @return only if the thread cannot wait here: what it must throw
      */
-    Stopped refuse(String what) {
+    public Stopped refuse(String what) {
         refuseAndUnwind(what);
         return halt();
     }
 
     /** Like {@link #refuse}, for a thread that must not wait here, as in a class loader. */
-    Stopped refuseAndUnwind(String what) {
+    public Stopped refuseAndUnwind(String what) {
         stop(new SimulationAbortedException(node.id(), what + node.stack.at(new Throwable()), null).failure());
         return new Stopped();
     }
 
     /** Stops the node, and parks the running thread for good, because the program could catch an exception. */
-    Stopped halt() {
+    public Stopped halt() {
         stop();
         Fiber fiber = running;
         if (fiber.initializers == 0) {

@@ -15,7 +15,7 @@ import bench.node.stack.Wait;
  * Follows which request each thread of a node works for: a thread passes that on when it starts another one, or puts
  * work into a queue. In a replay, it also reports lines, waits and stalls, and who holds each lock.
  */
-final class ThreadObserver implements LineListener {
+public final class ThreadObserver implements LineListener {
     /** Further objects of the start are mostly messages and the parts of those before. */
     private static final int MAX_ROOTS = 50;
 
@@ -73,13 +73,13 @@ final class ThreadObserver implements LineListener {
     }
 
     /** A periodic task keeps the line that first scheduled it. */
-    void handOver(Object work, boolean isScheduled) {
+    public void handOver(Object work, boolean isScheduled) {
         if (!isScheduled || !handovers.containsKey(work)) {
             handovers.put(work, new Handover(node.scheduler.running().task, node.now(), isScheduled, here()));
         }
     }
 
-    void takeOver(Object work) {
+    public void takeOver(Object work) {
         if (!(handovers.get(work) instanceof Handover handover)) {
             return;
         }
@@ -119,13 +119,13 @@ final class ThreadObserver implements LineListener {
         return roots;
     }
 
-    void constructed(Object object) {
+    public void constructed(Object object) {
         if (!hasRead && roots.size() < MAX_ROOTS && !(object instanceof Enum<?>)) {
             roots.addFirst(object);
         }
     }
 
-    void setHeld(Object lock, boolean isHeld) {
+    public void setHeld(Object lock, boolean isHeld) {
         Fiber fiber = node.scheduler.running();
         fiber.progress.hasJustUnlocked = !isHeld;
         if (replay.isPresent()) {

@@ -9,7 +9,7 @@ import bench.node.stack.LineListener;
 import bench.rules.Rule;
 
 /** The clock of a node with threads. It also takes a thread off its processor if that stalls, or runs for long. */
-final class ThreadedMachine extends SimulatedMachine {
+public final class ThreadedMachine extends SimulatedMachine {
     /** A thread gives way after this many iterations, for a nanosecond each. No real processor is much faster. */
     static final int ITERATIONS_PER_SLICE = 1 << 17;
 
@@ -77,7 +77,7 @@ final class ThreadedMachine extends SimulatedMachine {
     }
 
     /** The deadline of a wait, after which the program must see that this much time has passed. */
-    long after(long nanos) {
+    public long after(long nanos) {
         return Math.max(node.now(), lastReadingNanos) + Math.clamp(nanos, MIN_WAIT_NANOS, Scheduler.NEVER / 2);
     }
 
@@ -94,20 +94,20 @@ final class ThreadedMachine extends SimulatedMachine {
     }
 
     /** The running thread has looked at something that only time or another thread can change. */
-    void poll() {
+    public void poll() {
         Fiber fiber = node.scheduler.running();
         if (++fiber.progress.polls % POLLS_PER_SLICE == 0) {
             preempt(fiber, Math.min(MIN_PAUSE_NANOS * (fiber.progress.polls / POLLS_PER_SLICE), MAX_PAUSE_NANOS));
         }
     }
 
-    void giveWay() {
+    public void giveWay() {
         node.scheduler.running().progress.polls |= POLLS_PER_SLICE - 1;
         poll();
     }
 
     /** The running thread has caught an exception. If it does so again and again, it may wait for another thread. */
-    void retry() {
+    public void retry() {
         Fiber fiber = node.scheduler.running();
         if (++fiber.progress.caughtExceptions % EXCEPTIONS_PER_SLICE != 0
                 || !node.follows(Rule.YIELD_IN_RETRY_LOOPS)
@@ -165,7 +165,7 @@ final class ThreadedMachine extends SimulatedMachine {
     }
 
     /** The running thread is at this site. A stall takes virtual time, so the next request can arrive meanwhile. */
-    void mayStall(int site) {
+    public void mayStall(int site) {
         Fiber fiber = node.scheduler.running();
         fiber.progress.accesses++;
         long nanos = node.scheduler.alive().size() > 1 ? stalls.nanosBefore(fiber, site) : 0;

@@ -24,17 +24,17 @@ public final class ThreadedNode extends SimulatedNode {
 
     public final CallStack stack;
     public final Scheduler scheduler = new Scheduler(this);
-    final ThreadedMachine machine;
-    final ProcessState process;
+    public final ThreadedMachine machine;
+    public final ProcessState process;
     public final NodeStreams streams;
-    final ThreadObserver observer;
-    final Monitors monitors;
-    final HiddenExceptions exceptions = new HiddenExceptions(this);
+    public final ThreadObserver observer;
+    public final Monitors monitors;
+    public final HiddenExceptions exceptions = new HiddenExceptions(this);
 
     /** Above 0 while the running thread executes rewritten code that is no part of the node's work. */
-    int suspensions;
+    public int suspensions;
 
-    boolean hasUsedParallelStream;
+    public boolean hasUsedParallelStream;
 
     private final ThreadedProgram.Command command;
     private final NodeContext around;
@@ -87,7 +87,7 @@ public final class ThreadedNode extends SimulatedNode {
         super.kill();
         cancel();
         Arrays.fill(RECENT, null);
-        process.libraries.clearCaches();
+        stack.program().clearLibraryCaches();
         if (scheduler.running() == null) {
             observer.end();
         }
@@ -171,7 +171,7 @@ public final class ThreadedNode extends SimulatedNode {
     // ---- the program's side ----
 
     /** The node whose thread this is; null on a thread of the bench. Every hook asks, so this allocates nothing. */
-    static ThreadedNode current() {
+    public static ThreadedNode current() {
         int slot = (int) Thread.currentThread().threadId() & RECENT.length - 1;
         if (RECENT[slot] instanceof ThreadedNode recent && recent.hasCurrentThread()) {
             return recent;
@@ -185,7 +185,7 @@ public final class ThreadedNode extends SimulatedNode {
     }
 
     /** Like {@link #current}, but also null while what the thread does is no part of the node's work. */
-    static ThreadedNode active() {
+    public static ThreadedNode active() {
         ThreadedNode node = current();
         return node == null || node.suspensions > 0 ? null : node;
     }
@@ -284,7 +284,7 @@ public final class ThreadedNode extends SimulatedNode {
         end(failureOfMain.isPresent() ? 1 : 0, failureOfMain);
     }
 
-    void end(int status, Optional<String> cause) {
+    public void end(int status, Optional<String> cause) {
         if (!scheduler.hasStopped()) {
             crash(status, streams.hasSpoken(), cause);
             scheduler.stop();

@@ -10,6 +10,9 @@ import bench.node.jvm.JavaOptions;
 import bench.node.jvm.RewrittenClasses;
 import bench.node.jvm.Script;
 import bench.node.jvm.StaticStateLoader;
+import bench.node.threads.rewrite.ClassHierarchy;
+import bench.node.threads.rewrite.SharedLibraries;
+import bench.node.threads.rewrite.ThreadRewriter;
 import bench.program.java.HelperClasses;
 import bench.rules.Rule;
 
@@ -141,8 +144,8 @@ public final class ThreadedProgram implements NodeFactory {
         return rules;
     }
 
-    SharedLibraries libraries() {
-        return libraries;
+    void clearLibraryCaches() {
+        libraries.clearCaches();
     }
 
     /** The file that configures a logging library, as far as a property or a resource that a node has read shows. */

@@ -3,7 +3,7 @@
  *
  * <p><b>Loading.</b> {@link ThreadedProgram} loads the program once for each node. {@code JdkCopy} loads the running
  * JDK's {@code java.util.concurrent} once more, under another name, so executors, futures and locks are the JDK's own
- * code. {@code ThreadRewriter} changes both as {@code redirects.txt} says: they call {@link Hooks} and the substitutes
+ * code. {@code ThreadRewriter} changes both as {@code redirects.txt} says: they call the classes in {@code substitute/}
  * wherever they would start a thread, wait, take a monitor, or reach the process around them.
  *
  * <p><b>Running.</b> A thread of the program is a {@link NodeThread}, which the JVM never starts. A {@code Fiber} runs
@@ -19,8 +19,8 @@
  * <p><b>Explaining.</b> {@code ThreadObserver} follows which request a thread works for, and reports lines and waits in
  * a replay. {@code HiddenExceptions} logs what a future has swallowed.
  *
- * <p>A stack trace in a node's log names the classes that run the node, load its classes and stand in for the JDK. They
- * therefore stay together in this package: moving one would change stored runs.
+ * <p>This package has what runs a node. {@code rewrite/} changes classes as they are loaded, {@code substitute/} has
+ * what the changed code calls, and {@code stall/} chooses where threads stall.
  *
  * <p><b>Differences from a process.</b> Besides those in lib/docs/languages.md:
  * <ul>

@@ -1,12 +1,13 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
 import bench.node.jvm.RewrittenClasses;
 import bench.node.jvm.Script;
 import bench.node.jvm.StaticStateLoader;
+import bench.node.threads.RedirectTable;
 
 /** Loads a program's JSON library once for all nodes. With one for each, a start would take fifty times as long. */
-final class SharedLibraries extends StaticStateLoader {
+public final class SharedLibraries extends StaticStateLoader {
     /** A new version of a program mostly has the same libraries, which are warm by then. */
     private static Optional<SharedLibraries> last = Optional.empty();
 
@@ -25,7 +26,7 @@ final class SharedLibraries extends StaticStateLoader {
                         (name, bytes, _) -> ThreadRewriter.rewriteShared(name, bytes));
     }
 
-    static synchronized SharedLibraries of(List<Path> classpath) {
+    public static synchronized SharedLibraries of(List<Path> classpath) {
         List<Jar> jars =
                 classpath.stream()
                         .filter(SharedLibraries::hasSharedClasses)
@@ -49,7 +50,7 @@ final class SharedLibraries extends StaticStateLoader {
     }
 
     /** Remembers a new cache if a static initializer of these libraries creates it. Others go with their node. */
-    void noteIfStatic(Object cache) {
+    public void noteIfStatic(Object cache) {
         if (StackWalker.getInstance().walk(frames -> frames.noneMatch(SharedLibraries::isInitializer))) {
             return;
         }
@@ -74,7 +75,7 @@ final class SharedLibraries extends StaticStateLoader {
     }
 
     /** Nobody waits for it: it takes locks, which a node that overflowed its stack may have left held. */
-    void clearCaches() {
+    public void clearCaches() {
         if (!cacheClearers.isEmpty()) {
             Thread.startVirtualThread(() -> cacheClearers.forEach(Runnable::run));
         }

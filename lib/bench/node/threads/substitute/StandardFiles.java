@@ -1,6 +1,7 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
+import bench.node.threads.ThreadedNode;
 
 /** The node's own stream in place of {@code new FileOutputStream(FileDescriptor.out)}, and likewise in and err. */
 public final class StandardFiles {

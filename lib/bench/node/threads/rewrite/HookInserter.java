@@ -1,6 +1,11 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.threads.JdkCopyNames;
+import bench.node.threads.RedirectTable;
+import bench.node.threads.SplitMix;
+import bench.node.threads.substitute.Hooks;
+import bench.node.threads.substitute.StallingCallbacks;
 import bench.rules.Rule;
 import java.lang.classfile.Attributes;
 

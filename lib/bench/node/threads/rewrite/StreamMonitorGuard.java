@@ -1,7 +1,9 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
 import bench.node.jvm.rewrite.Operands;
+import bench.node.threads.RedirectTable;
+import bench.node.threads.substitute.StreamMonitors;
 
 /**
  * Inserts calls of {@link StreamMonitors} before the methods of output streams and {@code StringBuffer} that take their

@@ -1,7 +1,11 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
 import bench.node.jvm.rewrite.LoggingSubstitutes;
+import bench.node.threads.NodeStreams;
+import bench.node.threads.ThreadedNode;
+import bench.node.threads.UncachedUrls;
+import bench.node.threads.rewrite.JdkCopy;
 import java.lang.management.RuntimeMXBean;
 import java.util.logging.Logger;
 

@@ -1,6 +1,8 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.threads.JdkCopyNames;
+import bench.node.threads.RedirectTable;
 import bench.rules.Rule;
 
 /** Decides before which instructions of a class a thread may stall. Each such site that it passes is a step. */

@@ -1,6 +1,7 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.threads.substitute.StandardFiles;
 
 /**
  * Rewrites {@code new FileOutputStream(FileDescriptor.out)} to {@link StandardFiles#out()}, and likewise for stdin and

@@ -1,8 +1,16 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
 import bench.node.jvm.rewrite.NodeLocalRandom;
 import bench.node.jvm.rewrite.Redirector;
+import bench.node.threads.JdkCopyNames;
+import bench.node.threads.NodeThread;
+import bench.node.threads.RedirectTable;
+import bench.node.threads.substitute.JdkSubstitutes;
+import bench.node.threads.substitute.ParallelStreams;
+import bench.node.threads.substitute.SystemSubstitutes;
+import bench.node.threads.substitute.ThreadSubstitutes;
+import bench.node.threads.substitute.UnsafeSubstitutes;
 import bench.rules.Rule;
 
 /**

@@ -1,6 +1,8 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
+import bench.node.threads.NodeThread;
+import bench.node.threads.ThreadedNode;
 
 /**
  * The JDK's internal Unsafe, by reflection, so that the bench's JVM needs no option for it. Nothing has to be atomic,

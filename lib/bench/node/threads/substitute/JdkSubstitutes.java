@@ -1,7 +1,12 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
 import bench.node.jvm.rewrite.TimeSubstitutes;
+import bench.node.threads.Fiber;
+import bench.node.threads.NodeThread;
+import bench.node.threads.Scheduler;
+import bench.node.threads.SplitMix;
+import bench.node.threads.ThreadedNode;
 
 /**
  * What the {@code JdkCopy} calls in place of the JDK's internals, which are closed to it. The receiver of such a call

@@ -1,9 +1,11 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.threads.JdkCopyNames;
+import bench.node.threads.UncachedUrls;
 
 /** Answers questions about classes from their files. Loading one would be too early while another is rewritten. */
-final class ClassHierarchy {
+public final class ClassHierarchy {
     private final ClassLoader files;
     private final Map<String, Optional<Outline>> outlines = new ConcurrentHashMap<>();
 
@@ -24,7 +26,7 @@ final class ClassHierarchy {
         }
     }
 
-    ClassHierarchy(ClassLoader files) {
+    public ClassHierarchy(ClassLoader files) {
         this.files = files;
     }
 

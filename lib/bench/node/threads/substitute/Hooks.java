@@ -1,6 +1,10 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
+import bench.node.threads.RedirectTable;
+import bench.node.threads.ThreadObserver;
+import bench.node.threads.ThreadedNode;
+import bench.node.threads.rewrite.SharedLibraries;
 
 /**
  * What {@code HookInserter} makes rewritten code call. Most of these do nothing outside the simulation, as while the

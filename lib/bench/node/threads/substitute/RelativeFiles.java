@@ -1,6 +1,7 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
+import bench.node.threads.ThreadedNode;
 
 /**
  * Keeps relative file names away from the bench's working folder, which a JVM cannot change for one node. A question

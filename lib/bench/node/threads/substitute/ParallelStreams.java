@@ -1,6 +1,9 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
+import bench.node.threads.CallStack;
+import bench.node.threads.Fiber;
+import bench.node.threads.ThreadedNode;
 import bench.rules.Rule;
 
 /**

@@ -1,4 +1,4 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
 

@@ -1,7 +1,10 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
 import bench.node.jvm.rewrite.Operands;
+import bench.node.threads.JdkCopyNames;
+import bench.node.threads.RedirectTable;
+import bench.node.threads.substitute.RelativeFiles;
 
 /**
  * Makes a call that takes a file pass that file through {@link RelativeFiles} first, because a relative name would

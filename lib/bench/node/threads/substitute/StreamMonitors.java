@@ -1,6 +1,8 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
+import bench.node.threads.NodeStreams;
+import bench.node.threads.ThreadedNode;
 import bench.rules.Rule;
 
 /**

@@ -1,6 +1,8 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
+import bench.node.threads.JdkCopyNames;
+import bench.node.threads.substitute.InheritedMethods;
 import java.lang.classfile.attribute.StackMapFrameInfo.ObjectVerificationTypeInfo;
 import java.lang.classfile.attribute.StackMapFrameInfo.SimpleVerificationTypeInfo;
 import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;

@@ -1,14 +1,17 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
 import bench.node.jvm.rewrite.TypeRenamer;
+import bench.node.threads.JdkCopyNames;
+import bench.node.threads.RedirectTable;
+import bench.node.threads.substitute.JdkSubstitutes;
 import bench.rules.Rule;
 
 /**
  * Loads classes of the running JDK once more, under another name, so that they can be rewritten. All nodes share them.
  * As the parent of a program's loaders, it also hides all of the bench that rewritten code does not call.
  */
-final class JdkCopy extends ClassLoader {
+public final class JdkCopy extends ClassLoader {
     private static final Pattern TYPE = Pattern.compile("(?<=^|L)(?:java/util|jdk/internal)/[\\w/$]+");
 
     /** Only its synchronized views are needed, so other classes keep the original. */
@@ -23,7 +26,7 @@ final class JdkCopy extends ClassLoader {
                     "jdk.internal.vm.ThreadContainer", JdkSubstitutes.Container.class,
                     "jdk.internal.access.JavaUtilConcurrentFJPAccess", JdkSubstitutes.Access.class);
 
-    static final JdkCopy INSTANCE = new JdkCopy();
+    public static final JdkCopy INSTANCE = new JdkCopy();
 
     /** Runs of all versions share these classes. Only those with this rule load the ones that it changes. */
     private final ThreadRewriter rewriter =

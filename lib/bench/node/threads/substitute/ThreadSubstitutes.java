@@ -1,6 +1,10 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
+import bench.node.threads.Fiber;
+import bench.node.threads.NodeThread;
+import bench.node.threads.Scheduler;
+import bench.node.threads.ThreadedNode;
 
 /** The static and final methods of threads and monitors, on the current node. A receiver is the first parameter. */
 public final class ThreadSubstitutes {

@@ -1,7 +1,8 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
 import bench.node.jvm.rewrite.Operands;
+import bench.node.threads.substitute.ParallelStreams;
 
 /**
  * Inserts a call of {@link ParallelStreams#evaluates} before each terminal operation of a stream, such as

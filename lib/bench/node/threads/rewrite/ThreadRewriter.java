@@ -1,19 +1,21 @@
-package bench.node.threads;
+package bench.node.threads.rewrite;
 
 import module java.base;
 import bench.node.jvm.rewrite.ClassRewriter;
+import bench.node.threads.RedirectTable;
+import bench.node.threads.ThreadedNode;
 import bench.rules.Rule;
 
 /**
- * Rewrites a class for simulated threads: it renames the copied classes, adds {@link Hooks}, and redirects calls.
+ * Rewrites a class for simulated threads: it renames the copied classes, adds hooks, and redirects calls.
  *
  * @param isOwn whether the class with this name is the program's, and not a library's
  */
-record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicate<String> isOwn) {
+public record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicate<String> isOwn) {
     private static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
 
     /** Whose class it is. */
-    enum Part {
+    public enum Part {
         JDK,
         LIBRARY,
         PROGRAM,
@@ -29,7 +31,7 @@ record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicate<Strin
         return rules.contains(rule);
     }
 
-    byte[] rewrite(String name, byte[] classFile, Part part) {
+    public byte[] rewrite(String name, byte[] classFile, Part part) {
         StallSites sites = new StallSites(this, part);
         ThreadRedirector redirector = new ThreadRedirector(this, name, part, sites);
         try {

@@ -1,4 +1,4 @@
-package bench.node.threads;
+package bench.node.threads.substitute;
 
 import module java.base;
 
@@ -17,7 +17,7 @@ public final class InheritedMethods {
 
     private InheritedMethods() {}
 
-    static List<Method> matching(String name, String descriptor) {
+    public static List<Method> matching(String name, String descriptor) {
         return BY_SIGNATURE.getOrDefault(name + descriptor, List.of());
     }
 
@@ -36,7 +36,7 @@ public final class InheritedMethods {
                 .orElse(called);
     }
 
-    static int indexOf(Method method) {
+    public static int indexOf(Method method) {
         return METHODS.indexOf(method);
     }
 
