@@ -11,6 +11,7 @@ import bench.node.jvm.RewrittenClasses;
 import bench.node.jvm.Script;
 import bench.node.jvm.StaticStateLoader;
 import bench.node.threads.rewrite.ClassHierarchy;
+import bench.node.threads.rewrite.ClassOrigin;
 import bench.node.threads.rewrite.SharedLibraries;
 import bench.node.threads.rewrite.ThreadRewriter;
 import bench.program.java.HelperClasses;
@@ -50,17 +51,13 @@ public final class ThreadedProgram implements NodeFactory {
                 command,
                 rules,
                 stalls,
-                ThreadRewriter.Part.PROGRAM,
+                ClassOrigin.PROGRAM,
                 command.classpath().stream()
                         .noneMatch(entry -> ClassFiles.hasStatics(entry, name -> !RedirectTable.SHARED.has(name))));
     }
 
     private ThreadedProgram(
-            Command command,
-            Set<Rule> rules,
-            StallStrategy.Factory stalls,
-            ThreadRewriter.Part own,
-            boolean isStateless) {
+            Command command, Set<Rule> rules, StallStrategy.Factory stalls, ClassOrigin own, boolean isStateless) {
         this.command = command;
         this.rules = rules;
         this.logConfiguration =
@@ -80,7 +77,7 @@ public final class ThreadedProgram implements NodeFactory {
                 new RewrittenClasses(
                         files.getURLs(),
                         (name, bytes, _) ->
-                                rewriter.rewrite(name, bytes, hasOwnClass(name) ? own : ThreadRewriter.Part.LIBRARY));
+                                rewriter.rewrite(name, bytes, hasOwnClass(name) ? own : ClassOrigin.LIBRARY));
         this.mainEntry = classes.entryOf(command.mainClass()).orElse(0);
         this.commonLoader = isStateless ? Optional.of(new Loader()) : Optional.empty();
     }
@@ -117,8 +114,7 @@ public final class ThreadedProgram implements NodeFactory {
 
     @Override
     public ThreadedProgram reportingLines() {
-        return new ThreadedProgram(
-                command, rules, stalls, ThreadRewriter.Part.PROBED_PROGRAM, commonLoader.isPresent());
+        return new ThreadedProgram(command, rules, stalls, ClassOrigin.PROBED_PROGRAM, commonLoader.isPresent());
     }
 
     @Override

@@ -26,6 +26,11 @@ final class Descriptors {
         return JdkCopyNames.originalName(owner) + "#" + member;
     }
 
+    /** Returns the {@link #memberName} of the method that an instruction calls. */
+    static String calleeName(InvokeInstruction call) {
+        return memberName(call.owner().asSymbol(), call.name().stringValue());
+    }
+
     /**
      * Returns the signature of a JDK method as the operand stack sees it: unless the method is static, its receiver is
      * the first parameter.

@@ -1,246 +1,312 @@
 package bench.node.threads.rewrite;
 
 import module java.base;
-import bench.node.threads.JdkCopyNames;
 import bench.node.threads.RedirectTable;
 import bench.node.threads.SplitMix;
-import bench.node.threads.substitute.Hooks;
 import bench.node.threads.substitute.StallingCallbacks;
 import bench.rules.Rule;
-import java.lang.classfile.Attributes;
+import java.lang.classfile.attribute.StackMapFrameInfo.ObjectVerificationTypeInfo;
+import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
 
-/** Makes one method call the {@link Hooks}. A hook leaves the operand stack as it was, so the stack maps stay valid. */
+/**
+ * Inserts {@linkplain Hook hooks} into the code of one method. A hook is a call that tells the simulator what the
+ * method is doing, for example that it takes a monitor, catches an exception, or passes a
+ * {@linkplain StallSites stall site}.
+ *
+ * <p>Each hook leaves the operand stack as it was, so the method's stack map frames stay valid.
+ */
 final class HookInserter implements CodeTransform {
-    private static final ClassDesc HOOKS = Descriptors.describe(Hooks.class);
-    private static final String OF_OBJECT = "(Ljava/lang/Object;)V";
-    private static final String OF_EXECUTABLE = "(Ljava/lang/reflect/Executable;)V";
+    /** The local variables that hold an instance method's receiver and its first argument. */
+    private static final int THIS_SLOT = 0;
 
+    private static final int FIRST_ARGUMENT_SLOT = 1;
+
+    /** The functional interfaces that {@link StallingCallbacks} can wrap. */
     private static final Set<ClassDesc> CALLBACK_TYPES =
             Stream.of(Consumer.class, BiConsumer.class, Function.class, Predicate.class)
                     .map(Descriptors::describe)
                     .collect(Collectors.toSet());
 
     private final CodeAttribute original;
-    private final ThreadRewriter.Part part;
     private final ThreadRedirector redirector;
+    private final ClassOrigin origin;
     private final MethodModel method;
-    private final ClassDesc self;
+    private final ClassDesc thisClass;
 
-    /** As in {@code redirects.txt}. */
-    private final String name;
+    /** The method's name as in {@code redirects.txt}, such as {@code java.util.TaskQueue#add}. */
+    private final String methodName;
 
-    private final boolean isInitializer;
+    private final boolean isStaticInitializer;
     private final boolean isConstructor;
-    private final boolean hasStalls;
-    private final Set<Label> catchBlocks;
-    private Label body;
-    private boolean beginsCatchBlock;
+    private final boolean hasStallSites;
 
-    /** The number of the last place for a stall. It is the same in each JVM, and with probes. */
-    private int site;
+    /** Where the method's catch blocks begin. Finally blocks are not among them. */
+    private final Set<Label> catchBlocks;
+
+    /** Where the method's original code begins, after the hooks on entry. */
+    private Label bodyStart;
+
+    /** Whether the next instruction is the first one of a catch block. */
+    private boolean isAtStartOfCatch;
+
+    /**
+     * The number of the last stall site. Sites count up from a hash of the method's name and type, so a site has the
+     * same number in every JVM and in a replay. Released seeds depend on these numbers.
+     */
+    private int lastSite;
 
     HookInserter(CodeAttribute original, ThreadRedirector redirector) {
         this.original = original;
-        this.part = redirector.part();
         this.redirector = redirector;
+        this.origin = redirector.origin();
         this.method = original.parent().orElseThrow();
-        this.self = method.parent().orElseThrow().thisClass().asSymbol();
-        this.name = JdkCopyNames.originalName(self) + "#" + method.methodName();
-        this.isInitializer = method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME);
+        this.thisClass = method.parent().orElseThrow().thisClass().asSymbol();
+        this.methodName = Descriptors.memberName(thisClass, method.methodName().stringValue());
+        this.isStaticInitializer = method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME);
         this.isConstructor = method.methodName().equalsString(ConstantDescs.INIT_NAME);
-        this.hasStalls = redirector.sites().areIn(method);
+        this.hasStallSites = redirector.sites().areAllowedIn(method);
         this.catchBlocks =
                 original.exceptionHandlers().stream()
                         .filter(handler -> handler.catchType().isPresent())
                         .map(ExceptionCatch::handler)
                         .collect(Collectors.toSet());
-        this.site = (int) SplitMix.mix((name + method.methodType()).hashCode());
+        this.lastSite = (int) SplitMix.mix((methodName + method.methodType()).hashCode());
     }
 
-    static CodeBuilder call(CodeBuilder code, String hook, String descriptor) {
-        return code.invokestatic(HOOKS, hook, MethodTypeDesc.ofDescriptor(descriptor));
-    }
-
-    static void keepFrames(CodeBuilder code, CodeAttribute original, List<StackMapFrameInfo> further) {
-        List<StackMapFrameInfo> frames = new ArrayList<>();
-        original.findAttribute(Attributes.stackMapTable()).ifPresent(table -> frames.addAll(table.entries()));
-        frames.addAll(further);
-        if (!frames.isEmpty()) {
-            code.with(StackMapTableAttribute.of(frames));
-        }
-    }
+    // ---- Entering and leaving the method ----
 
     @Override
     public void atStart(CodeBuilder code) {
-        if (isInitializer) {
-            call(code.loadConstant(part == ThreadRewriter.Part.JDK ? 1 : 0), "beginInitializer", "(Z)V");
+        if (isStaticInitializer) {
+            Hook.BEGIN_INITIALIZER.call(loadIsShared(code));
         } else if (isSynchronized()) {
+            // A thread may wait here, so its stack trace needs the method's first line number.
             original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code);
-            mayStall(code);
-            call(loadMonitor(code), "enter", OF_OBJECT);
-        } else if (part == ThreadRewriter.Part.JDK) {
-            observeArguments(code);
+            insertStallSite(code);
+            Hook.ENTER_MONITOR.call(loadMonitor(code));
+        } else if (origin == ClassOrigin.JDK) {
+            reportArguments(code);
         }
-        body = code.newBoundLabel();
+        bodyStart = code.newBoundLabel();
     }
 
-    private void observeArguments(CodeBuilder code) {
-        if (RedirectTable.SCHEDULES.has(name)) {
-            call(code.aload(1), "schedule", OF_OBJECT);
-        } else if (RedirectTable.HANDS_OVER.has(name)) {
-            call(code.aload(1), "handOver", OF_OBJECT);
-        } else if (RedirectTable.TAKES_OVER.has(name) && method.methodTypeSymbol().returnType().isPrimitive()) {
-            call(code.aload(0), "takeOver", OF_OBJECT);
-        } else if (RedirectTable.KEEPS_EXCEPTION.has(name)) {
-            call(code.aload(code.parameterSlot(0)), "keep", "(Ljava/lang/Throwable;)V");
-        } else if (RedirectTable.SETS_OWNER.has(name)) {
-            call(code.aload(0).aload(1), "setOwner", "(Ljava/lang/Object;Ljava/lang/Thread;)V");
+    /** Makes the JDK's queues, futures and locks report the tasks, exceptions and owners that they are given. */
+    private void reportArguments(CodeBuilder code) {
+        if (RedirectTable.SCHEDULES.has(methodName)) {
+            Hook.SCHEDULE.call(code.aload(FIRST_ARGUMENT_SLOT));
+        } else if (RedirectTable.HANDS_OVER.has(methodName)) {
+            Hook.HAND_OVER.call(code.aload(FIRST_ARGUMENT_SLOT));
+        } else if (RedirectTable.TAKES_OVER.has(methodName) && method.methodTypeSymbol().returnType().isPrimitive()) {
+            Hook.TAKE_OVER.call(code.aload(THIS_SLOT)); // the method returns no task, so its receiver is the task
+        } else if (RedirectTable.KEEPS_EXCEPTION.has(methodName)) {
+            Hook.KEEP_EXCEPTION.call(code.aload(code.parameterSlot(0))); // the method may be static
+        } else if (RedirectTable.SETS_OWNER.has(methodName)) {
+            Hook.SET_OWNER.call(code.aload(THIS_SLOT).aload(FIRST_ARGUMENT_SLOT));
         }
     }
+
+    private void rewriteReturn(CodeBuilder code, ReturnInstruction instruction) {
+        if (instruction.typeKind() == TypeKind.REFERENCE && RedirectTable.TAKES_OVER.has(methodName)) {
+            Hook.TAKE_OVER.call(code.dup());
+        } else if (isConstructor && origin == ClassOrigin.PROBED_PROGRAM) {
+            Hook.CONSTRUCTED.call(code.aload(THIS_SLOT));
+        }
+        insertExitHook(code);
+        code.with(instruction);
+    }
+
+    @Override
+    public void atEnd(CodeBuilder code) {
+        List<StackMapFrameInfo> newFrames = new ArrayList<>();
+        if (isStaticInitializer || isSynchronized()) {
+            newFrames.add(appendFinallyBlock(code));
+        }
+        CodeTransforms.emitFrames(code, original, newFrames);
+    }
+
+    /** Appends a handler that calls the exit hook if the method throws. Returns the handler's stack map frame. */
+    private StackMapFrameInfo appendFinallyBlock(CodeBuilder code) {
+        Label handler = code.newBoundLabel();
+        insertExitHook(code);
+        code.athrow();
+        code.exceptionCatchAll(bodyStart, handler, handler); // covers everything from the body up to the handler
+
+        List<VerificationTypeInfo> locals = isStatic() ? List.of() : List.of(ObjectVerificationTypeInfo.of(thisClass));
+        List<VerificationTypeInfo> stack = List.of(ObjectVerificationTypeInfo.of(ConstantDescs.CD_Throwable));
+        return StackMapFrameInfo.of(handler, locals, stack);
+    }
+
+    /** Reports the end of a static initializer, or releases the monitor of a synchronized method. */
+    private void insertExitHook(CodeBuilder code) {
+        if (isStaticInitializer) {
+            Hook.END_INITIALIZER.call(loadIsShared(code));
+        } else if (isSynchronized()) {
+            Hook.LEAVE_MONITOR.call(loadMonitor(code));
+        }
+    }
+
+    // ---- The instructions of the body ----
 
     @Override
     public void accept(CodeBuilder code, CodeElement element) {
-        if (hasStalls && redirector.sites().isBefore(element)) {
-            mayStall(code);
+        if (hasStallSites && redirector.sites().isNeededBefore(element)) {
+            insertStallSite(code);
         }
+
         switch (element) {
-            case MonitorInstruction monitor ->
-                    call(code, monitor.opcode() == Opcode.MONITORENTER ? "enter" : "leave", OF_OBJECT);
-            case ReturnInstruction end -> beforeReturn(code, end).with(end);
-            case FieldInstruction access -> access(code, access);
-            case InvokeInstruction call -> invoke(code, call);
-            case InvokeDynamicInstruction lambda when !redirector.checksReferencesWhenCalled() -> {
-                for (ConstantDesc argument : lambda.bootstrapArgs()) {
-                    if (argument instanceof DirectMethodHandleDesc it && it.lookupDescriptor().startsWith("(")) {
-                        check(code, it.owner(), it.methodName(), MethodTypeDesc.ofDescriptor(it.lookupDescriptor()));
-                    }
-                }
-                code.with(lambda);
+            case MonitorInstruction monitor -> {
+                Hook replacement = monitor.opcode() == Opcode.MONITORENTER ? Hook.ENTER_MONITOR : Hook.LEAVE_MONITOR;
+                replacement.call(code);
             }
-            case ConstantInstruction constant
-                    when part.isOwn()
-                            && constant.constantValue() instanceof String text
-                            && RedirectTable.UNSUPPORTED_FILES.has(text) ->
-                    call(code.with(constant).dup(), "unsupported", "(Ljava/lang/String;)V");
-            case StoreInstruction store when beginsCatchBlock && part.isOwn() ->
-                    call(code.with(store).aload(store.slot()), "caught", "(Ljava/lang/Throwable;)V");
+            case ReturnInstruction instruction -> rewriteReturn(code, instruction);
+            case FieldInstruction read when read.opcode() == Opcode.GETSTATIC -> rewriteStaticRead(code, read);
+            case InvokeInstruction call -> rewriteCall(code, call);
+            case InvokeDynamicInstruction call when !redirector.checksReferencesWhenCalled() -> {
+                refuseUnsupportedReferences(code, call);
+                code.with(call);
+            }
+            case ConstantInstruction constant when origin.isProgram() && isUnsupportedFileName(constant) -> {
+                code.with(constant);
+                Hook.UNSUPPORTED.call(code.dup());
+            }
+            case StoreInstruction store when isAtStartOfCatch && origin.isProgram() -> {
+                code.with(store); // a catch block begins by storing its exception
+                Hook.CAUGHT.call(code.aload(store.slot()));
+            }
             default -> code.with(element);
         }
-        beginsCatchBlock =
-                element instanceof LabelTarget target && catchBlocks.contains(target.label())
-                        || beginsCatchBlock && !(element instanceof Instruction);
+
+        if (element instanceof LabelTarget target && catchBlocks.contains(target.label())) {
+            isAtStartOfCatch = true;
+        } else if (element instanceof Instruction) {
+            isAtStartOfCatch = false;
+        }
     }
 
-    private CodeBuilder beforeReturn(CodeBuilder code, ReturnInstruction end) {
-        if (end.typeKind() == TypeKind.REFERENCE && RedirectTable.TAKES_OVER.has(name)) {
-            call(code.dup(), "takeOver", OF_OBJECT);
-        } else if (isConstructor && part == ThreadRewriter.Part.PROBED_PROGRAM) {
-            call(code.aload(0), "constructed", OF_OBJECT);
+    /** Replaces the read of a field such as {@code System.out} by a call of its substitute, if it has one. */
+    private void rewriteStaticRead(CodeBuilder code, FieldInstruction read) {
+        ClassDesc owner = read.owner().asSymbol();
+        String name = read.name().stringValue();
+        String field = Descriptors.memberName(owner, name);
+        MethodTypeDesc getterType = MethodTypeDesc.of(read.typeSymbol());
+
+        if (RedirectTable.SUBSTITUTED.has(field)) {
+            Optional<Consumer<CodeBuilder>> substitute = SubstituteFinder.find(name, getterType);
+            if (substitute.isPresent()) {
+                substitute.get().accept(code);
+                return;
+            }
         }
-        return leaveMethod(code);
+        refuseIfUnsupported(code, owner, name, getterType);
+        code.with(read);
+        replaceIfPerNode(code, field, read.typeSymbol());
     }
 
-    private void access(CodeBuilder code, FieldInstruction access) {
-        String owner = JdkCopyNames.originalName(access.owner().asSymbol());
-        String field = access.name().stringValue();
-        if (access.opcode() != Opcode.GETSTATIC) {
-            code.with(access);
-            return;
-        }
-        MethodTypeDesc getter = MethodTypeDesc.of(access.typeSymbol());
-        Optional<Consumer<CodeBuilder>> substitute =
-                RedirectTable.SUBSTITUTED.has(owner + "#" + field)
-                        ? ThreadRedirector.substitute(field, getter)
-                        : Optional.empty();
-        if (substitute.isPresent()) {
-            substitute.get().accept(code);
-            return;
-        }
-        check(code, access.owner().asSymbol(), field, getter);
-        perNode(code.with(access), owner + "#" + field, access.typeSymbol());
-    }
+    private void rewriteCall(CodeBuilder code, InvokeInstruction call) {
+        String callee = Descriptors.calleeName(call);
+        ClassDesc resultType = call.typeSymbol().returnType();
 
-    private void invoke(CodeBuilder code, InvokeInstruction call) {
-        String callee = JdkCopyNames.originalName(call.owner().asSymbol()) + "#" + call.name();
-        if (hasStalls && RedirectTable.STALLS_IN_CALLBACK.has(callee)) {
+        if (hasStallSites && RedirectTable.STALLS_IN_CALLBACK.has(callee)) {
             wrapCallback(code, call.typeSymbol().parameterList());
         }
-        check(code, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
-        if (callee.equals("java.lang.reflect.Method#invoke")) { // the method and its receiver lie below an array
-            call(code.dup_x2().pop().dup2_x1(), "reflects", "(Ljava/lang/reflect/Method;Ljava/lang/Object;)V");
+        refuseIfUnsupported(code, call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
+        reportReflectiveCall(code, callee);
+
+        code.with(call);
+
+        replaceIfPerNode(code, callee, resultType);
+        reportResult(code, callee, resultType);
+    }
+
+    /** Reports the target of a reflective call. In the comments, the top of the operand stack is on the right. */
+    private static void reportReflectiveCall(CodeBuilder code, String callee) {
+        if (callee.equals("java.lang.reflect.Method#invoke")) {
+            // method, receiver, arguments -> method, receiver, arguments, method, receiver
+            Hook.REFLECTS_METHOD.call(code.dup_x2().pop().dup2_x1());
         } else if (callee.equals("java.lang.reflect.Constructor#newInstance")) {
-            call(code.dup2().pop(), "reflects", OF_EXECUTABLE);
-        }
-        ClassDesc result = call.typeSymbol().returnType();
-        perNode(code.with(call), callee, result);
-        if (callee.startsWith("java.lang.invoke.MethodHandles$Lookup#")
-                && result.equals(ConstantDescs.CD_MethodHandle)) {
-            call(code.dup(), "reflects", "(Ljava/lang/invoke/MethodHandle;)V");
-        } else if (part.isOwn() && isPoll(callee)) {
-            call(code.dup(), "polled", result.isPrimitive() ? "(I)V" : OF_OBJECT);
+            // constructor, arguments -> constructor, arguments, constructor
+            Hook.REFLECTS_CONSTRUCTOR.call(code.dup2().pop());
         }
     }
 
+    /** Reports the result of a call that looks up a method handle, or that polls. */
+    private void reportResult(CodeBuilder code, String callee, ClassDesc resultType) {
+        boolean isLookup = callee.startsWith("java.lang.invoke.MethodHandles$Lookup#");
+        if (isLookup && resultType.equals(ConstantDescs.CD_MethodHandle)) {
+            Hook.REFLECTS_HANDLE.call(code.dup());
+        } else if (origin.isProgram() && isPoll(callee)) {
+            Hook polled = resultType.isPrimitive() ? Hook.POLLED_PRIMITIVE : Hook.POLLED_OBJECT;
+            polled.call(code.dup());
+        }
+    }
+
+    /** Whether a program may call this method in a loop until it succeeds, as with {@code queue.poll()}. */
     private boolean isPoll(String callee) {
-        return RedirectTable.POLLS.has(callee)
-                || redirector.rewriter().follows(Rule.YIELD_IN_RETRY_LOOPS) && RedirectTable.RETRIES.has(callee);
+        if (RedirectTable.POLLS.has(callee)) {
+            return true;
+        }
+        return redirector.rewriter().follows(Rule.YIELD_IN_RETRY_LOOPS) && RedirectTable.RETRIES.has(callee);
     }
 
-    private void check(CodeBuilder code, ClassDesc owner, String member, MethodTypeDesc type) {
+    /** Whether a constant is a name such as {@code /dev/stdout}, which would open one of the bench's own streams. */
+    private static boolean isUnsupportedFileName(ConstantInstruction constant) {
+        return constant.constantValue() instanceof String text && RedirectTable.UNSUPPORTED_FILES.has(text);
+    }
+
+    /** Ends the simulation at the place where a reference to an unsupported method is created. */
+    private void refuseUnsupportedReferences(CodeBuilder code, InvokeDynamicInstruction call) {
+        for (ConstantDesc argument : call.bootstrapArgs()) {
+            // The handle of a field has a descriptor without parentheses.
+            if (argument instanceof DirectMethodHandleDesc target && target.lookupDescriptor().startsWith("(")) {
+                MethodTypeDesc type = MethodTypeDesc.ofDescriptor(target.lookupDescriptor());
+                refuseIfUnsupported(code, target.owner(), target.methodName(), type);
+            }
+        }
+    }
+
+    private void refuseIfUnsupported(CodeBuilder code, ClassDesc owner, String member, MethodTypeDesc type) {
         redirector.refusal(owner, member, type).ifPresent(refusal -> refusal.accept(code));
     }
 
-    private static void perNode(CodeBuilder code, String member, ClassDesc type) {
+    /** If a member gives a shared object such as the common pool, replaces that object by the node's own instance. */
+    private static void replaceIfPerNode(CodeBuilder code, String member, ClassDesc type) {
         if (RedirectTable.PER_NODE.has(member)) {
-            call(code, "perNode", "(Ljava/lang/Object;)Ljava/lang/Object;").checkcast(type);
+            Hook.PER_NODE.call(code);
+            code.checkcast(type);
         }
     }
 
+    /** Wraps the function on top of the operand stack, so that each call of the function passes a stall site. */
     private void wrapCallback(CodeBuilder code, List<ClassDesc> parameters) {
-        if (parameters.size() == 1 && CALLBACK_TYPES.contains(parameters.getFirst())) {
-            ClassDesc type = parameters.getFirst();
-            code.loadConstant(++site)
-                    .invokestatic(
-                            Descriptors.describe(StallingCallbacks.class),
-                            "of" + type.displayName(),
-                            MethodTypeDesc.of(type, type, ConstantDescs.CD_int));
-        }
-    }
-
-    private void mayStall(CodeBuilder code) {
-        if (hasStalls) {
-            call(code.loadConstant(++site), "mayStall", "(I)V");
-        }
-    }
-
-    /** Adds a last handler, so that a method also releases its monitor if it throws. */
-    @Override
-    public void atEnd(CodeBuilder code) {
-        if (!isInitializer && !isSynchronized()) {
-            keepFrames(code, original, List.of());
+        if (parameters.size() != 1 || !CALLBACK_TYPES.contains(parameters.getFirst())) {
             return;
         }
-        Label handler = code.newBoundLabel();
-        leaveMethod(code).athrow().exceptionCatchAll(body, handler, handler);
-        keepFrames(
-                code,
-                original,
-                List.of(
-                        StackMapFrameInfo.of(
-                                handler,
-                                isStatic() ? List.of() : List.of(StackMapFrameInfo.ObjectVerificationTypeInfo.of(self)),
-                                List.of(StackMapFrameInfo.ObjectVerificationTypeInfo.of(ConstantDescs.CD_Throwable)))));
+        ClassDesc callback = parameters.getFirst();
+        String factory = "of" + callback.displayName(); // such as ofConsumer
+        MethodTypeDesc factoryType = MethodTypeDesc.of(callback, callback, ConstantDescs.CD_int);
+        code.loadConstant(nextSite());
+        code.invokestatic(Descriptors.describe(StallingCallbacks.class), factory, factoryType);
     }
 
-    private CodeBuilder leaveMethod(CodeBuilder code) {
-        if (isInitializer) {
-            return call(code.loadConstant(part == ThreadRewriter.Part.JDK ? 1 : 0), "endInitializer", "(Z)V");
+    private void insertStallSite(CodeBuilder code) {
+        if (hasStallSites) {
+            Hook.MAY_STALL.call(code.loadConstant(nextSite()));
         }
-        return isSynchronized() ? call(loadMonitor(code), "leave", OF_OBJECT) : code;
     }
 
+    private int nextSite() {
+        lastSite++;
+        return lastSite;
+    }
+
+    /** Pushes a boolean: whether all nodes share this class, as they do the copies of the JDK. */
+    private CodeBuilder loadIsShared(CodeBuilder code) {
+        return code.loadConstant(origin == ClassOrigin.JDK ? 1 : 0);
+    }
+
+    /** Pushes the object whose monitor a synchronized method takes. */
     private CodeBuilder loadMonitor(CodeBuilder code) {
-        return isStatic() ? code.ldc(self) : code.aload(0);
+        return isStatic() ? code.ldc(thisClass) : code.aload(THIS_SLOT);
     }
 
     private boolean isSynchronized() {

@@ -6,67 +6,83 @@ import bench.node.jvm.Script;
 import bench.node.jvm.StaticStateLoader;
 import bench.node.threads.RedirectTable;
 
-/** Loads a program's JSON library once for all nodes. With one for each, a start would take fifty times as long. */
+/**
+ * The class loader that loads a program's JSON library (Jackson or Gson) once for all nodes. If each node loaded the
+ * library for itself, starting a node would take fifty times as long.
+ *
+ * <p>Sharing is safe because these libraries start no threads, and keep only caches in static fields. Those caches
+ * refer to the classes of nodes, so they are cleared when a node ends. Otherwise the classes could never be unloaded.
+ */
 public final class SharedLibraries extends StaticStateLoader {
-    /** A new version of a program mostly has the same libraries, which are warm by then. */
-    private static Optional<SharedLibraries> last = Optional.empty();
+    /**
+     * The loader that was created last, or null. A new version of a program usually has the same libraries, and can
+     * reuse the classes that the JVM has already compiled.
+     */
+    private static SharedLibraries latest;
 
     private final List<Jar> jars;
     private final RewrittenClasses classes;
+
+    /** One action for each static cache in the libraries, which empties that cache. */
     private final Queue<Runnable> cacheClearers = new ConcurrentLinkedQueue<>();
 
+    /** Identifies one version of a jar file. */
     private record Jar(Path file, long modifiedMillis) {}
 
     private SharedLibraries(List<Jar> jars) {
         super(new URL[0], JdkCopy.INSTANCE);
+        URL[] urls = jars.stream().map(jar -> Script.url(jar.file)).toArray(URL[]::new);
         this.jars = jars;
-        this.classes =
-                new RewrittenClasses(
-                        jars.stream().map(jar -> Script.url(jar.file)).toArray(URL[]::new),
-                        (name, bytes, _) -> ThreadRewriter.rewriteShared(name, bytes));
+        this.classes = new RewrittenClasses(urls, (name, bytes, _) -> new SharedLibraryRewriter(name).rewrite(bytes));
     }
 
+    /** Returns a loader for the JSON libraries on a class path: the latest loader if the jars are the same. */
     public static synchronized SharedLibraries of(List<Path> classpath) {
         List<Jar> jars =
                 classpath.stream()
-                        .filter(SharedLibraries::hasSharedClasses)
+                        .filter(SharedLibraries::isJarWithSharedClasses)
                         .map(file -> new Jar(file, file.toFile().lastModified()))
                         .toList();
-        if (last.isEmpty() || !last.get().jars.equals(jars)) {
-            last = Optional.of(new SharedLibraries(jars));
+        if (latest == null || !latest.jars.equals(jars)) {
+            latest = new SharedLibraries(jars);
         }
-        return last.get();
+        return latest;
     }
 
-    private static boolean hasSharedClasses(Path entry) {
-        if (!Files.isRegularFile(entry)) {
+    private static boolean isJarWithSharedClasses(Path classpathEntry) {
+        if (!Files.isRegularFile(classpathEntry)) {
             return false;
         }
-        try (ZipFile jar = new ZipFile(entry.toFile())) {
+        try (ZipFile jar = new ZipFile(classpathEntry.toFile())) {
             return jar.stream().anyMatch(file -> RedirectTable.SHARED.has(file.getName().replace('/', '.')));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** Remembers a new cache if a static initializer of these libraries creates it. Others go with their node. */
-    public void noteIfStatic(Object cache) {
-        if (StackWalker.getInstance().walk(frames -> frames.noneMatch(SharedLibraries::isInitializer))) {
+    /**
+     * Registers a new cache for {@link #clearCaches} if a static initializer of the libraries is creating it. Any other
+     * cache belongs to one node, and is garbage-collected with that node.
+     */
+    public void registerIfStatic(Object cache) {
+        boolean isStatic = StackWalker.getInstance().walk(frames -> frames.anyMatch(SharedLibraries::isInitializer));
+        if (!isStatic) {
             return;
         }
         for (Method method : cache.getClass().getMethods()) {
             if (method.getName().equals("clear") || method.getName().equals("flush")) {
-                cacheClearers.add(() -> call(method, cache));
+                cacheClearers.add(() -> invoke(method, cache));
             }
         }
     }
 
+    /** Whether a frame is the static initializer of a shared class. */
     private static boolean isInitializer(StackWalker.StackFrame frame) {
         return RedirectTable.SHARED.has(frame.getClassName())
                 && frame.getMethodName().equals(ConstantDescs.CLASS_INIT_NAME);
     }
 
-    private static void call(Method method, Object receiver) {
+    private static void invoke(Method method, Object receiver) {
         try {
             method.invoke(receiver);
         } catch (ReflectiveOperationException e) {
@@ -74,7 +90,10 @@ public final class SharedLibraries extends StaticStateLoader {
         }
     }
 
-    /** Nobody waits for it: it takes locks, which a node that overflowed its stack may have left held. */
+    /**
+     * Starts to clear the static caches in the background. The caller must not wait for that: clearing takes locks, and
+     * a node that has overflowed its stack may have left one of them locked forever.
+     */
     public void clearCaches() {
         if (!cacheClearers.isEmpty()) {
             Thread.startVirtualThread(() -> cacheClearers.forEach(Runnable::run));

@@ -5,63 +5,99 @@ import bench.node.threads.JdkCopyNames;
 import bench.node.threads.RedirectTable;
 import bench.rules.Rule;
 
-/** Decides before which instructions of a class a thread may stall. Each such site that it passes is a step. */
-record StallSites(ThreadRewriter rewriter, ThreadRewriter.Part part) {
+/**
+ * Decides which instructions of a class get a stall site before them.
+ *
+ * <p>A <em>stall site</em> is a place where the simulator may hold a thread up, as an operating system may, so that
+ * another thread overtakes it. That can only matter before an instruction that may touch shared state: one that takes a
+ * monitor, accesses a field or an array, or calls the JDK or a library. Only the program's own code gets sites. Without
+ * {@link Rule#STALL_ANYWHERE}, which is the case in older versions, it gets fewer.
+ *
+ * @param origin where the class comes from
+ */
+record StallSites(ThreadRewriter rewriter, ClassOrigin origin) {
+    private static final ClassDesc LAMBDA_FACTORY = Descriptors.describe(LambdaMetafactory.class);
 
-    /** A thread cannot wait in a static initializer. */
-    boolean areIn(MethodModel method) {
-        return part.isOwn()
-                && !method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)
-                && (isAnywhere() || !method.methodName().equalsString(ConstantDescs.INIT_NAME));
+    /** Whether a method gets any sites. A static initializer gets none, because a thread cannot wait there. */
+    boolean areAllowedIn(MethodModel method) {
+        if (!origin.isProgram() || method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)) {
+            return false;
+        }
+        boolean isConstructor = method.methodName().equalsString(ConstantDescs.INIT_NAME);
+        return stallsAnywhere() || !isConstructor;
     }
 
-    boolean isBefore(CodeElement element) {
+    /** Whether this instruction gets a site before it. */
+    boolean isNeededBefore(CodeElement element) {
         return switch (element) {
             case MonitorInstruction monitor -> monitor.opcode() == Opcode.MONITORENTER;
-            // An object can escape from its constructor before its final fields are set.
-            case FieldInstruction access when access.opcode() == Opcode.PUTFIELD && isAnywhere() -> true;
-            case FieldInstruction access ->
-                    !rewriter.hierarchy()
-                            .isFinal(JdkCopyNames.originalName(access.owner().asSymbol()), access.name().stringValue());
-            case ArrayStoreInstruction store -> isAnywhere() || store.typeKind() != TypeKind.REFERENCE;
-            case ArrayLoadInstruction _ -> isAnywhere();
-            case InvokeInstruction call when isAnywhere() ->
-                    isBeforeCall(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
-            case InvokeInstruction call -> isListed(call);
-            // A concatenation or a record's method reads its operands. A lambda only keeps them.
-            case InvokeDynamicInstruction call ->
-                    isAnywhere()
-                            && hasMutableParameter(call.typeSymbol())
-                            && !call.bootstrapMethod().owner().equals(Descriptors.describe(LambdaMetafactory.class));
+            case FieldInstruction access -> mayRace(access);
+            case ArrayStoreInstruction store -> stallsAnywhere() || store.typeKind() != TypeKind.REFERENCE;
+            case ArrayLoadInstruction _ -> stallsAnywhere();
+            case InvokeInstruction call when stallsAnywhere() ->
+                    isNeededBeforeCall(call.owner().asSymbol(), call.name().stringValue(), call.typeSymbol());
+            case InvokeInstruction call -> isListedInTable(call);
+            case InvokeDynamicInstruction call -> stallsAnywhere() && readsMutableOperand(call);
             default -> false;
         };
     }
 
-    /** Whether a call, which may be that of a method reference, leaves the program and may touch shared state. */
-    boolean isBeforeCall(ClassDesc named, String name, MethodTypeDesc type) {
-        if (!part.isOwn() || !isAnywhere()) {
+    /**
+     * Whether a call gets a site under {@link Rule#STALL_ANYWHERE}: it leaves the program's code, and may touch shared
+     * state there. The call may be that of a method reference.
+     */
+    boolean isNeededBeforeCall(ClassDesc owner, String name, MethodTypeDesc type) {
+        if (!origin.isProgram() || !stallsAnywhere()) {
             return false;
         }
-        String owner = JdkCopyNames.originalName(named);
-        if (rewriter.isOwn().test(owner)) { // it may inherit the method from the JDK
-            return rewriter.hierarchy().declarer(owner, name, type).filter(rewriter.isOwn()).isEmpty();
+        String ownerName = JdkCopyNames.originalName(owner);
+        if (isProgramClass(ownerName)) {
+            // The program's own methods have sites inside, but the class may inherit this one from the JDK.
+            Optional<String> declaringClass = rewriter.hierarchy().declaringClass(ownerName, name, type);
+            return declaringClass.isEmpty() || !isProgramClass(declaringClass.get());
         }
-        return !RedirectTable.STATELESS.has(owner + "#" + name)
-                && (!RedirectTable.IMMUTABLE.has(owner) || hasMutableParameter(type));
+        if (RedirectTable.STATELESS.has(ownerName + "#" + name)) {
+            return false;
+        }
+        return !RedirectTable.IMMUTABLE.has(ownerName) || hasMutableParameter(type);
+    }
+
+    /** Whether another thread could change the field, or see it before this write. */
+    private boolean mayRace(FieldInstruction access) {
+        if (access.opcode() == Opcode.PUTFIELD && stallsAnywhere()) {
+            return true; // even for a final field: an object can escape from its constructor before the field is set
+        }
+        String ownerName = JdkCopyNames.originalName(access.owner().asSymbol());
+        return !rewriter.hierarchy().isFinalField(ownerName, access.name().stringValue());
+    }
+
+    /**
+     * Whether an invokedynamic looks inside an object that can change. String concatenation and the generated methods
+     * of a record read their operands, whereas a lambda only captures them.
+     */
+    private static boolean readsMutableOperand(InvokeDynamicInstruction call) {
+        return hasMutableParameter(call.typeSymbol()) && !call.bootstrapMethod().owner().equals(LAMBDA_FACTORY);
     }
 
     private static boolean hasMutableParameter(MethodTypeDesc type) {
-        return type.parameterList().stream()
-                .anyMatch(each -> !each.isPrimitive() && !RedirectTable.IMMUTABLE.has(JdkCopyNames.originalName(each)));
+        return type.parameterList().stream().anyMatch(StallSites::isMutable);
     }
 
-    private static boolean isListed(InvokeInstruction call) {
-        return (call.opcode() == Opcode.INVOKEVIRTUAL || call.opcode() == Opcode.INVOKEINTERFACE)
-                && RedirectTable.STALLS_BEFORE.has(
-                        JdkCopyNames.originalName(call.owner().asSymbol()) + "#" + call.name());
+    private static boolean isMutable(ClassDesc type) {
+        return !type.isPrimitive() && !RedirectTable.IMMUTABLE.has(JdkCopyNames.originalName(type));
     }
 
-    private boolean isAnywhere() {
+    /** Whether this is one of the calls that get a site in the older versions, such as those of collections. */
+    private static boolean isListedInTable(InvokeInstruction call) {
+        boolean isVirtual = call.opcode() == Opcode.INVOKEVIRTUAL || call.opcode() == Opcode.INVOKEINTERFACE;
+        return isVirtual && RedirectTable.STALLS_BEFORE.has(Descriptors.calleeName(call));
+    }
+
+    private boolean isProgramClass(String className) {
+        return rewriter.isProgramClass().test(className);
+    }
+
+    private boolean stallsAnywhere() {
         return rewriter.follows(Rule.STALL_ANYWHERE);
     }
 }

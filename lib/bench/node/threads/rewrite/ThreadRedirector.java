@@ -6,36 +6,30 @@ import bench.node.jvm.rewrite.Redirector;
 import bench.node.threads.JdkCopyNames;
 import bench.node.threads.NodeThread;
 import bench.node.threads.RedirectTable;
-import bench.node.threads.substitute.JdkSubstitutes;
-import bench.node.threads.substitute.ParallelStreams;
-import bench.node.threads.substitute.SystemSubstitutes;
-import bench.node.threads.substitute.ThreadSubstitutes;
-import bench.node.threads.substitute.UnsafeSubstitutes;
 import bench.rules.Rule;
 
 /**
- * Redirects the calls that {@code redirects.txt} names, besides those that are redirected for every script.
+ * Decides what becomes of each call that one class makes to the JDK, as {@code redirects.txt} says. A call may be
+ * replaced by other instructions, get a guard before it, or be refused because it cannot be simulated in-process. Calls
+ * that the table does not name are redirected as in a script, which covers clocks and random numbers.
  *
- * @param caller the name of the class that is rewritten
+ * <p>In all methods, {@code owner}, {@code name} and {@code type} describe the callee as the instruction names it.
+ *
+ * @param caller the name of the class that is being rewritten
+ * @param origin where that class comes from
+ * @param sites where threads may stall in that class
  */
-record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.Part part, StallSites sites)
+record ThreadRedirector(ThreadRewriter rewriter, String caller, ClassOrigin origin, StallSites sites)
         implements Redirector {
     private static final ClassDesc THREAD = Descriptors.describe(Thread.class);
-    private static final MethodTypeDesc INIT_CAUSE =
+    private static final ClassDesc NODE_THREAD = Descriptors.describe(NodeThread.class);
+    private static final MethodTypeDesc INIT_CAUSE_TYPE =
             MethodTypeDesc.of(ConstantDescs.CD_Throwable, ConstantDescs.CD_Throwable);
-    private static final Map<String, List<Method>> SUBSTITUTES =
-            Stream.of(
-                            ThreadSubstitutes.class,
-                            SystemSubstitutes.class,
-                            ParallelStreams.class,
-                            JdkSubstitutes.class,
-                            UnsafeSubstitutes.class)
-                    .flatMap(type -> Stream.of(type.getDeclaredMethods()))
-                    .filter(method -> Modifier.isPublic(method.getModifiers()))
-                    .collect(Collectors.groupingBy(Method::getName));
+    private static final MethodTypeDesc DESERIALIZE_LAMBDA_TYPE =
+            MethodTypeDesc.of(ConstantDescs.CD_Object, Descriptors.describe(SerializedLambda.class));
 
-    /** A call of one of these may name a subclass as its owner. */
-    private static final Set<String> INHERITED =
+    /** Redirected methods of Object and Thread. A call of one may name a subclass as its owner: {@code Worker.join}. */
+    private static final Set<String> INHERITABLE_METHODS =
             Set.of(
                     "wait",
                     "notify",
@@ -56,43 +50,88 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
                     "getDefaultUncaughtExceptionHandler",
                     "setDefaultUncaughtExceptionHandler");
 
-    /** One thread runs at a time, so Unsafe's orderings of memory are all the same. */
-    private static final Pattern MEMORY_ORDER = Pattern.compile("Acquire$|Release$|Opaque$|Volatile$|Plain$");
+    // ---- Replaced calls ----
 
     @Override
     public ClassDesc instantiated(ClassDesc type) {
-        return type.equals(THREAD) ? Descriptors.describe(NodeThread.class) : Redirector.super.instantiated(type);
+        return type.equals(THREAD) ? NODE_THREAD : Redirector.super.instantiated(type);
     }
 
     @Override
-    public Optional<Consumer<CodeBuilder>> find(ClassDesc named, String name, MethodTypeDesc type) {
-        String owner = ownerOf(named, name, type);
-        String call = owner + "#" + name;
-        if (!owner.startsWith("java.") && !owner.startsWith("jdk.")) {
+    public Optional<Consumer<CodeBuilder>> find(ClassDesc owner, String name, MethodTypeDesc type) {
+        String declaringClass = declaringClassOf(owner, name, type);
+        boolean isInJdk = declaringClass.startsWith("java.") || declaringClass.startsWith("jdk.");
+        if (!isInJdk) {
             return Optional.empty();
-        } else if (named.equals(THREAD) && name.equals(ConstantDescs.INIT_NAME)) {
-            return Optional.of(code -> code.invokespecial(instantiated(THREAD), name, type));
-        } else if (RedirectTable.TAKES_CAUSE.has(call) && type.parameterCount() == 2) {
-            return Optional.of(code ->
-                    code.dup_x2()
-                            .pop() // the cause goes below the receiver and the message
-                            .invokespecial(named, name, type.dropParameterTypes(1, 2))
-                            .invokevirtual(named, "initCause", INIT_CAUSE)
-                            .checkcast(named));
-        } else if (RedirectTable.CALLED_IN_COPY.has(call)) {
-            return Optional.of(code -> code.invokestatic(ClassDesc.of(JdkCopyNames.copyName(owner)), name, type));
-        } else if (RedirectTable.IGNORED.has(call)) {
-            return Optional.of(code -> ignore(code, Descriptors.operandsOf(owner, name, type)));
-        } else if (RedirectTable.SUBSTITUTED.has(call)) {
-            return substitute(name, Descriptors.operandsOf(owner, name, type));
         }
-        return Redirector.super.find(ClassDesc.of(owner), name, type);
+
+        String callee = declaringClass + "#" + name;
+        if (owner.equals(THREAD) && name.equals(ConstantDescs.INIT_NAME)) {
+            return Optional.of(code -> code.invokespecial(NODE_THREAD, name, type));
+        }
+        boolean hasMessageAndCause = type.parameterCount() == 2;
+        if (hasMessageAndCause && RedirectTable.TAKES_CAUSE.has(callee)) {
+            return Optional.of(code -> constructAndInitCause(code, owner, type));
+        }
+        if (RedirectTable.CALLED_IN_COPY.has(callee)) {
+            ClassDesc copy = ClassDesc.of(JdkCopyNames.copyName(declaringClass));
+            return Optional.of(code -> code.invokestatic(copy, name, type));
+        }
+        if (RedirectTable.IGNORED.has(callee)) {
+            return Optional.of(code -> skipCall(code, Descriptors.operandsOf(declaringClass, name, type)));
+        }
+        if (RedirectTable.SUBSTITUTED.has(callee)) {
+            return SubstituteFinder.find(name, Descriptors.operandsOf(declaringClass, name, type));
+        }
+        return Redirector.super.find(ClassDesc.of(declaringClass), name, type);
     }
+
+    /** Returns the name of the class under which the table would list the callee. That may be a supertype's name. */
+    private String declaringClassOf(ClassDesc owner, String name, MethodTypeDesc type) {
+        String ownerName = JdkCopyNames.originalName(owner);
+        if (ownerName.equals(NodeLocalRandom.class.getName())) {
+            return ThreadLocalRandom.class.getName(); // ClassRewriter has already renamed the class
+        }
+        if (name.equals("parallelStream")) { // unless a class declares it, it is the default method of Collection
+            return rewriter.hierarchy().declaringClass(ownerName, name, type).orElse(Collection.class.getName());
+        }
+        if (INHERITABLE_METHODS.contains(name)) {
+            return rewriter.hierarchy().declaringClass(ownerName, name, type).orElse(ownerName);
+        }
+        return ownerName;
+    }
+
+    /** Emits {@code new E(message).initCause(cause)} in place of the inaccessible {@code new E(message, cause)}. */
+    private static void constructAndInitCause(CodeBuilder code, ClassDesc exception, MethodTypeDesc constructorType) {
+        MethodTypeDesc withoutCause = constructorType.dropParameterTypes(1, 2);
+        code.dup_x2().pop(); // exception, message, cause -> cause, exception, message
+        code.invokespecial(exception, ConstantDescs.INIT_NAME, withoutCause);
+        code.invokevirtual(exception, "initCause", INIT_CAUSE_TYPE); // on the duplicate that follows each "new"
+        code.checkcast(exception);
+    }
+
+    /** Emits instructions that drop the operands of a call, and push false or null as its result, if it has one. */
+    private static void skipCall(CodeBuilder code, MethodTypeDesc operands) {
+        for (ClassDesc operand : operands.parameterList().reversed()) {
+            if (TypeKind.from(operand).slotSize() == 2) {
+                code.pop2();
+            } else {
+                code.pop();
+            }
+        }
+        if (operands.returnType().equals(ConstantDescs.CD_boolean)) {
+            code.iconst_0();
+        } else if (!operands.returnType().isPrimitive()) {
+            code.aconst_null();
+        }
+    }
+
+    // ---- Guarded calls ----
 
     @Override
     public Optional<Consumer<CodeBuilder>> guard(ClassDesc owner, String name, MethodTypeDesc type) {
         Optional<Consumer<CodeBuilder>> guard = RelativeFileGuard.before(owner, name, type);
-        if (guard.isEmpty() && part != ThreadRewriter.Part.JDK && rewriter.follows(Rule.SIMULATE_JDK_MONITORS)) {
+        if (guard.isEmpty() && origin != ClassOrigin.JDK && rewriter.follows(Rule.SIMULATE_JDK_MONITORS)) {
             guard = StreamMonitorGuard.before(owner, name, type);
         }
         if (guard.isEmpty() && rewriter.follows(Rule.EXACT_FALLBACK)) {
@@ -101,112 +140,71 @@ record ThreadRedirector(ThreadRewriter rewriter, String caller, ThreadRewriter.P
         return guard;
     }
 
-    /** Gives a method reference the hooks that {@link HookInserter} gives a direct call. */
+    /** Gives a method reference the refusal or the stall site that {@link HookInserter} gives a direct call. */
     @Override
     public Optional<Consumer<CodeBuilder>> beforeReferenced(ClassDesc owner, String name, MethodTypeDesc type) {
-        Optional<Consumer<CodeBuilder>> refusal = refusal(owner, name, type).filter(_ -> checksReferencesWhenCalled());
-        if (refusal.isPresent() || !sites.isBeforeCall(owner, name, type) || hasSerializableLambda()) {
+        Optional<Consumer<CodeBuilder>> refusal = refusal(owner, name, type);
+        if (refusal.isPresent() && checksReferencesWhenCalled()) {
             return refusal;
         }
-        int site = (caller + owner.descriptorString() + name).hashCode();
-        return Optional.of(code -> HookInserter.call(code.loadConstant(site), "mayStall", "(I)V"));
+        if (!sites.isNeededBeforeCall(owner, name, type) || hasSerializableLambda()) {
+            return Optional.empty();
+        }
+        int site = (caller + owner.descriptorString() + name).hashCode(); // released seeds depend on this number
+        return Optional.of(code -> Hook.MAY_STALL.call(code.loadConstant(site)));
     }
 
-    /** Such a lambda is found again by the method that it refers to, so that must stay. */
+    /**
+     * Whether the class has a serializable lambda. Deserialization identifies such a lambda by its target method, so
+     * the target must not be exchanged for one with a stall site.
+     */
     private boolean hasSerializableLambda() {
-        return rewriter.hierarchy()
-                .declarer(
-                        caller,
-                        "$deserializeLambda$",
-                        MethodTypeDesc.of(ConstantDescs.CD_Object, Descriptors.describe(SerializedLambda.class)))
-                .isPresent();
+        return rewriter.hierarchy().declaringClass(caller, "$deserializeLambda$", DESERIALIZE_LAMBDA_TYPE).isPresent();
     }
 
-    /** Otherwise, a node needs a process as soon as it makes a reference to an unsupported method. */
+    // ---- Refused calls ----
+
+    /**
+     * Whether a reference to an unsupported method is refused only when it is called. In older versions, it is refused
+     * as soon as it is created.
+     */
     boolean checksReferencesWhenCalled() {
         return rewriter.follows(Rule.EXACT_FALLBACK);
     }
 
-    /** The instructions that stop a node before this call, if it needs a process for it. */
-    Optional<Consumer<CodeBuilder>> refusal(ClassDesc named, String name, MethodTypeDesc type) {
-        String owner = JdkCopyNames.originalName(named);
-        boolean isForLogging = RedirectTable.SUPPORTED_FOR_LOGGING.has(owner + "#" + name);
-        if (owner.equals(caller)
-                || isForLogging && rewriter.follows(Rule.LOGGING_IN_JVM)
-                || !isUnsupported(named, name, type)) {
+    /**
+     * Returns the instructions that end the simulation before an unsupported call, so that the node runs as a process
+     * instead. Returns empty if the call is supported.
+     */
+    Optional<Consumer<CodeBuilder>> refusal(ClassDesc owner, String name, MethodTypeDesc type) {
+        String ownerName = JdkCopyNames.originalName(owner);
+        boolean isWithinClass = ownerName.equals(caller);
+        boolean isForLogging = RedirectTable.SUPPORTED_FOR_LOGGING.has(ownerName + "#" + name);
+        boolean isSupportedLogging = isForLogging && rewriter.follows(Rule.LOGGING_IN_JVM);
+        if (isWithinClass || isSupportedLogging || !isUnsupported(owner, name, type)) {
             return Optional.empty();
         }
-        String shown =
-                named.displayName()
-                        + (name.equals(ConstantDescs.INIT_NAME) ? "" : "." + name)
-                        + (isForLogging ? " (which runs in-process from --sim-version 3 on)" : "")
-                        + (part == ThreadRewriter.Part.LIBRARY ? " through " + caller : "");
-        return Optional.of(code -> HookInserter.call(code.loadConstant(shown), "unsupported", "(Ljava/lang/String;)V"));
+
+        String callee = name.equals(ConstantDescs.INIT_NAME) ? owner.displayName() : owner.displayName() + "." + name;
+        String hint = isForLogging ? " (which runs in-process from --sim-version 3 on)" : "";
+        String library = origin == ClassOrigin.LIBRARY ? " through " + caller : "";
+        String description = callee + hint + library;
+        return Optional.of(code -> Hook.UNSUPPORTED.call(code.loadConstant(description)));
     }
 
-    private boolean isUnsupported(ClassDesc named, String name, MethodTypeDesc type) {
-        String owner = JdkCopyNames.originalName(named);
-        String call = owner + "#" + name;
-        // A VarHandle or a MethodHandle takes any signature.
-        boolean isOfRealJdk = named.descriptorString().startsWith("Ljava/") && !owner.startsWith("java.lang.invoke.");
-        return RedirectTable.UNSUPPORTED.has(call)
-                || isOfRealJdk && JdkCopyNames.mentionsCopy(type)
-                || RedirectTable.SUBSTITUTED.has(call) && find(named, name, type).isEmpty();
-    }
-
-    private String ownerOf(ClassDesc named, String name, MethodTypeDesc type) {
-        ClassHierarchy hierarchy = rewriter.hierarchy();
-        String owner = JdkCopyNames.originalName(named);
-        if (owner.equals(NodeLocalRandom.class.getName())) { // ClassRewriter has renamed it
-            return ThreadLocalRandom.class.getName();
-        } else if (name.equals("parallelStream")) {
-            return hierarchy.declarer(owner, name, type).orElse(Collection.class.getName());
+    private boolean isUnsupported(ClassDesc owner, String name, MethodTypeDesc type) {
+        String callee = Descriptors.memberName(owner, name);
+        if (RedirectTable.UNSUPPORTED.has(callee) || passesCopyToRealJdk(owner, type)) {
+            return true;
         }
-        return INHERITED.contains(name) ? hierarchy.declarer(owner, name, type).orElse(owner) : owner;
+        boolean needsSubstitute = RedirectTable.SUBSTITUTED.has(callee);
+        return needsSubstitute && find(owner, name, type).isEmpty();
     }
 
-    private static void ignore(CodeBuilder code, MethodTypeDesc operands) {
-        operands.parameterList()
-                .reversed()
-                .forEach(operand ->
-                        code.with(
-                                StackInstruction.of(
-                                        TypeKind.from(operand).slotSize() == 2 ? Opcode.POP2 : Opcode.POP)));
-        if (operands.returnType().equals(ConstantDescs.CD_boolean)) {
-            code.iconst_0();
-        } else if (!operands.returnType().isPrimitive()) {
-            code.aconst_null();
-        }
-    }
-
-    /** The call of the substitute that takes these operands, if there is one. */
-    static Optional<Consumer<CodeBuilder>> substitute(String name, MethodTypeDesc operands) {
-        String plain = MEMORY_ORDER.matcher(name).replaceFirst("").replace("weakCompare", "compare");
-        return SUBSTITUTES.getOrDefault(plain, List.of()).stream()
-                .filter(method -> takes(method, operands))
-                .findFirst()
-                .map(method ->
-                        code -> {
-                            code.invokestatic(
-                                    Descriptors.describe(method.getDeclaringClass()),
-                                    plain,
-                                    Descriptors.typeOf(method));
-                            if (!Descriptors.describe(method.getReturnType()).equals(operands.returnType())) {
-                                code.checkcast(operands.returnType());
-                            }
-                        });
-    }
-
-    /** For the verifier, Object and each interface take any reference. */
-    private static boolean takes(Method method, MethodTypeDesc operands) {
-        Class<?>[] parameters = method.getParameterTypes();
-        return parameters.length == operands.parameterCount()
-                && fits(method.getReturnType(), operands.returnType())
-                && IntStream.range(0, parameters.length).allMatch(i -> fits(parameters[i], operands.parameterType(i)));
-    }
-
-    private static boolean fits(Class<?> declared, ClassDesc actual) {
-        return Descriptors.describe(declared).equals(actual)
-                || !actual.isPrimitive() && (declared == Object.class || declared.isInterface());
+    /** Whether a call of the real JDK has a copied class in its signature. The JDK has no such method. */
+    private static boolean passesCopyToRealJdk(ClassDesc owner, MethodTypeDesc type) {
+        boolean isRealJdk = owner.descriptorString().startsWith("Ljava/");
+        boolean takesAnySignature = owner.descriptorString().startsWith("Ljava/lang/invoke/"); // such as a VarHandle
+        return isRealJdk && !takesAnySignature && JdkCopyNames.mentionsCopy(type);
     }
 }

@@ -2,99 +2,51 @@ package bench.node.threads.rewrite;
 
 import module java.base;
 import bench.node.jvm.rewrite.ClassRewriter;
-import bench.node.threads.RedirectTable;
 import bench.node.threads.ThreadedNode;
 import bench.rules.Rule;
 
 /**
- * Rewrites a class for simulated threads: it renames the copied classes, adds hooks, and redirects calls.
+ * Rewrites a class file, so that the simulator controls the threads, monitors and standard streams that it uses.
  *
- * @param isOwn whether the class with this name is the program's, and not a library's
+ * <p>A class goes through four passes:
+ *
+ * <ol>
+ *   <li>{@link JdkCopyRenamer} makes it refer to the rewritten copies of {@code java.util.concurrent}.
+ *   <li>{@link StandardFileRewriter} and {@link HookInserter} add calls that report what it does.
+ *   <li>{@link ThreadRedirector} replaces its calls of the JDK by calls of substitutes.
+ *   <li>{@link InterfaceCalls} does the same for calls that reach the JDK through an interface of the program.
+ * </ol>
+ *
+ * @param hierarchy answers questions about the other classes on the class path
+ * @param rules the rules of the simulator's version
+ * @param isProgramClass whether the class with this name is the program's own, and not a library's
  */
-public record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicate<String> isOwn) {
-    private static final ClassFile FILES = ClassFile.of(ClassFile.StackMapsOption.DROP_STACK_MAPS);
+public record ThreadRewriter(ClassHierarchy hierarchy, Set<Rule> rules, Predicate<String> isProgramClass) {
 
-    /** Whose class it is. */
-    public enum Part {
-        JDK,
-        LIBRARY,
-        PROGRAM,
-        /** The program's, in a replay. */
-        PROBED_PROGRAM;
-
-        boolean isOwn() {
-            return this == PROGRAM || this == PROBED_PROGRAM;
+    /** Returns the rewritten class file. If that is impossible, ends the simulation: the node needs a process. */
+    public byte[] rewrite(String className, byte[] classFile, ClassOrigin origin) {
+        ThreadRedirector redirector = new ThreadRedirector(this, className, origin, new StallSites(this, origin));
+        boolean addsProbes = origin == ClassOrigin.PROBED_PROGRAM;
+        try {
+            byte[] renamed = new JdkCopyRenamer(className, rules).rename(classFile);
+            byte[] hooked = insertHooks(renamed, redirector);
+            byte[] redirected = ClassRewriter.with(redirector, hooked, addsProbes);
+            return origin == ClassOrigin.JDK ? redirected : InterfaceCalls.redirectAll(redirected, redirector);
+        } catch (IllegalArgumentException e) { // such as a method that has grown too long
+            String reason = "has the class %s, which cannot be rewritten (%s)".formatted(className, e.getMessage());
+            throw ThreadedNode.current().scheduler.refuseAndUnwind(reason);
         }
+    }
+
+    /** Adds the hooks. A synchronized method loses its flag, because hooks now take a simulated monitor instead. */
+    private static byte[] insertHooks(byte[] classFile, ThreadRedirector redirector) {
+        return CodeTransforms.transformEachMethod(
+                classFile,
+                ClassFile.ACC_SYNCHRONIZED,
+                code -> new StandardFileRewriter().andThen(new HookInserter(code, redirector)));
     }
 
     boolean follows(Rule rule) {
         return rules.contains(rule);
-    }
-
-    public byte[] rewrite(String name, byte[] classFile, Part part) {
-        StallSites sites = new StallSites(this, part);
-        ThreadRedirector redirector = new ThreadRedirector(this, name, part, sites);
-        try {
-            byte[] hooked =
-                    transformCode(
-                            JdkCopy.rename(name, classFile, rules),
-                            ClassFile.ACC_SYNCHRONIZED,
-                            code -> new StandardFileRewriter().andThen(new HookInserter(code, redirector)));
-            byte[] redirected = ClassRewriter.with(redirector, hooked, part == Part.PROBED_PROGRAM);
-            return part == Part.JDK ? redirected : redirectInterfaceCalls(redirected, redirector);
-        } catch (IllegalArgumentException e) { // such as a method that has grown too long
-            throw ThreadedNode.current()
-                    .scheduler
-                    .refuseAndUnwind(
-                            "has the class %s, which cannot be rewritten (%s)".formatted(name, e.getMessage()));
-        }
-    }
-
-    private static byte[] redirectInterfaceCalls(byte[] classFile, ThreadRedirector redirector) {
-        ClassModel model = FILES.parse(classFile);
-        InterfaceCalls calls = new InterfaceCalls(model, redirector);
-        return calls.areNeeded() ? FILES.transformClass(model, calls) : classFile;
-    }
-
-    /** A shared library only reports its caches, and lets a thread stall before each step of some iterators. */
-    static byte[] rewriteShared(String name, byte[] classFile) {
-        boolean hasStalls = RedirectTable.STALLS_WITHIN.has(name);
-        boolean isCache = RedirectTable.CACHES.has(name);
-        if (!hasStalls && !isCache) {
-            return classFile;
-        }
-        return transformCode(
-                classFile,
-                0,
-                original -> {
-                    boolean isConstructor =
-                            original.parent().orElseThrow().methodName().equalsString(ConstantDescs.INIT_NAME);
-                    CodeTransform hooks =
-                            (code, element) -> {
-                                if (hasStalls
-                                        && element instanceof InvokeInstruction call
-                                        && call.name().equalsString("next")) {
-                                    HookInserter.call(code.loadConstant(name.hashCode()), "mayStall", "(I)V");
-                                } else if (isCache && isConstructor && element instanceof ReturnInstruction) {
-                                    HookInserter.call(code.aload(0), "createdCache", "(Ljava/lang/Object;)V");
-                                }
-                                code.with(element);
-                            };
-                    return hooks.andThen(
-                            CodeTransform.endHandler(code -> HookInserter.keepFrames(code, original, List.of())));
-                });
-    }
-
-    private static byte[] transformCode(
-            byte[] classFile, int droppedFlags, Function<CodeAttribute, CodeTransform> transform) {
-        return FILES.transformClass(
-                FILES.parse(classFile),
-                ClassTransform.transformingMethods((method, element) -> {
-                    switch (element) {
-                        case AccessFlags flags -> method.withFlags(flags.flagsMask() & ~droppedFlags);
-                        case CodeAttribute code -> method.transformCode(code, transform.apply(code));
-                        default -> method.with(element);
-                    }
-                }));
     }
 }

@@ -93,7 +93,7 @@ public final class Hooks {
 
     public static void createdCache(Object cache) {
         if (cache.getClass().getClassLoader() instanceof SharedLibraries libraries) {
-            libraries.noteIfStatic(cache);
+            libraries.registerIfStatic(cache);
         }
     }
 

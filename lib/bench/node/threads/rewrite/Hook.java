@@ -1,0 +1,43 @@
+package bench.node.threads.rewrite;
+
+import module java.base;
+import bench.node.threads.substitute.Hooks;
+
+/** The methods of {@link Hooks} that rewritten code can call, each with its name, result type and parameter types. */
+enum Hook {
+    ENTER_MONITOR("enter", void.class, Object.class),
+    LEAVE_MONITOR("leave", void.class, Object.class),
+    MAY_STALL("mayStall", void.class, int.class),
+    BEGIN_INITIALIZER("beginInitializer", void.class, boolean.class),
+    END_INITIALIZER("endInitializer", void.class, boolean.class),
+    UNSUPPORTED("unsupported", void.class, String.class),
+    REFLECTS_CONSTRUCTOR("reflects", void.class, Executable.class),
+    REFLECTS_METHOD("reflects", void.class, Method.class, Object.class),
+    REFLECTS_HANDLE("reflects", void.class, MethodHandle.class),
+    POLLED_PRIMITIVE("polled", void.class, int.class),
+    POLLED_OBJECT("polled", void.class, Object.class),
+    CREATED_CACHE("createdCache", void.class, Object.class),
+    PER_NODE("perNode", Object.class, Object.class),
+    HAND_OVER("handOver", void.class, Object.class),
+    SCHEDULE("schedule", void.class, Object.class),
+    TAKE_OVER("takeOver", void.class, Object.class),
+    SET_OWNER("setOwner", void.class, Object.class, Thread.class),
+    CONSTRUCTED("constructed", void.class, Object.class),
+    KEEP_EXCEPTION("keep", void.class, Throwable.class),
+    CAUGHT("caught", void.class, Throwable.class);
+
+    private static final ClassDesc HOOKS = Descriptors.describe(Hooks.class);
+
+    private final String methodName;
+    private final MethodTypeDesc type;
+
+    Hook(String methodName, Class<?> result, Class<?>... parameters) {
+        this.methodName = methodName;
+        this.type = MethodType.methodType(result, parameters).describeConstable().orElseThrow();
+    }
+
+    /** Emits a call of this hook. Its arguments must already be on the operand stack. */
+    void call(CodeBuilder code) {
+        code.invokestatic(HOOKS, methodName, type);
+    }
+}
