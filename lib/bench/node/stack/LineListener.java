@@ -2,29 +2,43 @@ package bench.node.stack;
 
 import bench.finding.Frame;
 
-/** Is told which lines of its source a node executes. It is called during the node's turn, or right at its end. */
+/**
+ * Receives the source lines that a node executes in the replay of a failure, and what those lines do. Its methods are
+ * called while the node runs, or right when it has begun to wait.
+ *
+ * <p>A Go node reports only {@link #executes}. The other events come from Java nodes that run in-process.
+ */
 public interface LineListener {
+    /** Ignores all events. */
     LineListener NONE = new LineListener() {};
 
+    /** Reports that the node executes this line. */
     default void executes(Frame line) {}
 
-    /** The line decides between branches, and is not the head of a loop. Only scripts report this, and what follows. */
+    /** Reports that this line chooses between branches, as an {@code if} does. The head of a loop is not reported. */
     default void branches(Frame line) {}
 
-    /** The line has assigned a field or an element, or a call in it has returned. So the state may have changed. */
+    /**
+     * Reports that the node's state may have changed: this line has assigned a field or an array element, or a call in
+     * it has returned.
+     */
     default void acted(Frame line) {}
 
+    /** Reports that the program, or a future on its behalf, has caught an exception. */
     default void caught(Throwable exception) {}
 
-    /** The bench reads the stack of the running thread, which costs as much as hundreds of lines. */
+    /** Reports that the bench reads the running thread's stack, which costs as much time as hundreds of lines. */
     default void readsStack() {}
 
+    /** Reports that the running task sets a timer. */
     default void setsTimer() {}
 
+    /** Reports that this line cancels a timer. */
     default void cancels(Task timer, Frame line) {}
 
-    /** The task that has executed the lines stops here for now. */
+    /** Reports that the task which has executed the preceding lines now waits. */
     default void waits(Wait wait) {}
 
+    /** Reports that this line has written a text to the node's log. */
     default void logged(String text, Frame line) {}
 }

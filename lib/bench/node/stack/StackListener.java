@@ -5,39 +5,44 @@ import bench.finding.Frame;
 import bench.history.Cause;
 
 /**
- * Receives the stacks of one node. Recording them must not change what the node does: the bench names a line only if
- * a run with stacks has the same journal as the run without.
+ * Receives the stack traces of one node in the replay of a failure, so that the explanation can name source lines.
+ *
+ * <p>Recording stacks must not change what the node does. The bench names a line only if the run with stacks has the
+ * same journal as the original run without them.
  */
 public interface StackListener {
 
     /**
-     * Reports a write to stdout, at any time before the node is killed. The bytes may be part of a line or several
+     * Reports a write to stdout, at any time before the node is killed. The bytes may be part of a line, or several
      * lines. A line gets the stacks of the write that starts it.
      *
-     * @param stack  the stack of the writing thread
-     * @param origin where the thread got its work: the stack of whoever queued it, followed by the statement that
-     *               started the thread. Either part may be missing
+     * @param stack the stack of the writing thread
+     * @param origin where the thread got its work: the stack of whoever queued the work, followed by the statement that
+     *     started the thread. Either part may be missing
      */
     void wrote(byte[] bytes, List<Frame> stack, List<Frame> origin);
 
-    /** Reports where the thread of the next write has last waited, or where its timer was set. A process may do so. */
+    /**
+     * Reports where the thread that makes the next write has last waited, or where its timer was set. Only nodes that
+     * run as processes report this, and they need not.
+     */
     default void wokeAt(List<Frame> stack) {}
 
     /**
      * Reports all threads of the node, from within {@link bench.net.Node#kill}. Usually they all wait. If the node is
-     * stuck in a loop, {@code kill} is called by another thread during the node's turn.
+     * stuck in a loop, another thread calls {@code kill} while the node is still running.
      */
     void threadsAtEnd(List<ThreadState> threads);
 
-    /** Reports that a node in this JVM reads its messages with lines of its own, and not through the helper. */
+    /** Reports that an in-process node reads its messages in a loop of its own, and not through the helper. */
     default void readsInOwnLoop() {}
 
-    /** What takes the lines that the node executes at the moment. */
+    /** Returns the listener for the lines that the node is executing now. It changes during a run. */
     LineListener lines();
 
-    /** What has woken the node for its current turn. */
+    /** Returns the message or timer that has woken the node for what it is doing now. */
     Cause cause();
 
-    /** Reports a stall, some time after its end. */
+    /** Reports a stall, some time after it has ended. */
     void stalled(Stall stall);
 }

@@ -5,19 +5,20 @@ import bench.finding.Frame;
 import bench.history.Cause;
 
 /**
- * A handler, a timer or a thread of a node: something that runs, waits, and goes on.
+ * A unit of work in a node that can run, wait and continue: a message handler, a timer's action, or a thread.
  *
- * @param number tells it from the other tasks since its node was started
- * @param parent the number of the task that has made it
- * @param origin the message that it handles, a timer, or the node's start. A task that is to run at once, as those of
- *               {@code node.together} are, has that of its parent
- * @param setAt  the stack that has set its timer; empty if it is to run at once, and outside a replay
+ * @param number identifies the task among those since the node's last start
+ * @param parent the number of the task that has created it, or 0 if none has
+ * @param origin what the task works for: a message, a timer, or the node's start. A task that is to run at once, as
+ *     those of {@code node.together} are, has the origin of its parent
+ * @param setAt the stack that has set the task's timer; empty if the task is to run at once, and outside a replay
  */
 public record Task(long number, long parent, Cause origin, List<Frame> setAt) {
 
-    /** Stands for all work of a node that does not report its tasks. */
+    /** Stands for all the work of a node that does not report its tasks. */
     public static final Task UNKNOWN = new Task(0, 0, Cause.UNKNOWN, List.of());
 
+    /** Returns a copy with another stack as {@link #setAt}. */
     public Task with(List<Frame> otherStack) {
         return new Task(number, parent, origin, otherStack);
     }

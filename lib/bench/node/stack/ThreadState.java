@@ -5,13 +5,17 @@ import bench.finding.Frame;
 import bench.history.Cause;
 
 /**
- * What one thread, goroutine or waiting handler of a node is doing when the node is killed.
+ * What one thread, goroutine or waiting handler of a node is doing when the node is killed. The explanation of an
+ * unanswered request uses this to show where the node is stuck.
  *
- * @param holder who holds the lock that the thread waits for; empty if that is not known, or there is none
- * @param origin the cause of the turn in which the thread was started
+ * @param stack where the thread stands, innermost frame first
+ * @param holder who holds the lock that the thread waits for; empty if it waits for no lock, or the holder is not known
+ * @param origin the message or timer that the thread works for, or that the node was handling when it started the
+ *     thread
  */
 public record ThreadState(Kind kind, List<Frame> stack, Optional<LockHolder> holder, Cause origin) {
 
+    /** What the thread waits for, if anything. */
     public enum Kind {
         /** Waits for a mutex. */
         LOCK,
@@ -32,21 +36,23 @@ public record ThreadState(Kind kind, List<Frame> stack, Optional<LockHolder> hol
     /**
      * The thread that holds a lock.
      *
-     * @param lockedAt its stack when it took the lock
-     * @param waitsAt  its stack now; empty if it has ended
+     * @param lockedAt the holder's stack when it took the lock
+     * @param waitsAt the holder's stack now; empty if it has ended
      */
     public record LockHolder(List<Frame> lockedAt, List<Frame> waitsAt, Status status) {
 
+        /** What has become of the holder. */
         public enum Status {
-            /** It is the waiting thread itself. */
+            /** The holder is the waiting thread itself. */
             SAME_THREAD,
-            /** It is another thread that is still alive. */
+            /** The holder is another thread that is still alive. */
             ALIVE,
-            /** It has ended without releasing the lock. */
+            /** The holder has ended without releasing the lock. */
             ENDED
         }
     }
 
+    /** Creates a state with no lock holder and an unknown origin. */
     public ThreadState(Kind kind, List<Frame> stack) {
         this(kind, stack, Optional.empty(), Cause.UNKNOWN);
     }

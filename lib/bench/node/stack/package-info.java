@@ -1,5 +1,8 @@
 /**
- * Where in its source a node sends a message or waits. A node whose {@link bench.node.NodeContext} has a
- * {@link StackListener} reports its stacks to it.
+ * The types by which a node reports where in its source code it sends a message, waits, or stalls. The explanation of a
+ * failure is made from these reports.
+ *
+ * <p>Recording stacks is slow, so it is done only in the replay of a failure. The node's {@link bench.node.NodeContext}
+ * then has a {@link StackListener}. In this package, a stack is a list of frames, with the innermost frame first.
  */
 package bench.node.stack;
