@@ -3,73 +3,97 @@ package bench.node.threads;
 import module java.base;
 import bench.finding.Frame;
 
-/** Finds the program's own lines in the stack of one of its threads. */
+/**
+ * Inspects the stacks of a simulated program's threads. Above all, it tells the program's own frames from those of the
+ * JDK, of libraries and of the bench, so that a report can name a line of the user's source.
+ */
 public record CallStack(ThreadedProgram program) {
-    /** Each stall walks a stack, which is several times faster without the methods, and in one batch. */
-    private static final StackWalker CLASSES =
-            StackWalker.getInstance(
-                    Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.DROP_METHOD_INFO), 32);
+    /** The depth that the walker expects. A stack of this depth is fetched in one batch. */
+    private static final int ESTIMATED_DEPTH = 32;
 
-    /** Whether the current thread is in a method of such a class. */
-    static boolean has(Predicate<Class<?>> wanted) {
-        return CLASSES.walk(frames -> frames.anyMatch(frame -> wanted.test(frame.getDeclaringClass())));
+    /** Each stall walks a stack. That is several times faster if the walker reports only classes, and no methods. */
+    private static final StackWalker CLASS_WALKER =
+            StackWalker.getInstance(
+                    Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.DROP_METHOD_INFO),
+                    ESTIMATED_DEPTH);
+
+    /** Whether the current thread's stack has a frame whose class matches. */
+    static boolean hasFrameOf(Predicate<Class<?>> classes) {
+        return CLASS_WALKER.walk(frames -> frames.anyMatch(frame -> classes.test(frame.getDeclaringClass())));
     }
 
-    /** How many streams the current thread is evaluating, one inside the other. */
-    public static int streams() {
-        int count = 0;
+    /**
+     * Returns how many streams the current thread is evaluating, one inside the other. Frames of
+     * {@code java.util.stream} count as the same stream unless a frame from outside the JDK lies between them.
+     */
+    static int streamDepth() {
+        int depth = 0;
         boolean isInStream = false;
-        for (StackWalker.StackFrame frame : CLASSES.walk(Stream::toList)) {
-            if (frame.getClassName().startsWith("java.util.stream.")) {
-                count += isInStream ? 0 : 1;
+        for (StackWalker.StackFrame frame : CLASS_WALKER.walk(Stream::toList)) {
+            String className = frame.getClassName();
+            if (className.startsWith("java.util.stream.")) {
+                if (!isInStream) {
+                    depth++;
+                }
                 isInStream = true;
-            } else if (!JdkCopyNames.originalName(frame.getClassName()).startsWith("java.")) {
+            } else if (!JdkCopyNames.originalName(className).startsWith("java.")) {
                 isInStream = false;
             }
         }
-        return count;
+        return depth;
     }
 
-    boolean isOwn(StackTraceElement frame) {
-        return frame.getFileName() != null && frame.getLineNumber() > 0 && program.isOwn(frame.getClassName());
+    /** Whether a frame is in the program's own code, and has a source line. */
+    boolean isInProgram(StackTraceElement frame) {
+        return frame.getFileName() != null && frame.getLineNumber() > 0 && program.isOwnClass(frame.getClassName());
     }
 
-    /** Innermost first. */
-    List<Frame> own(StackTraceElement[] trace) {
-        return Stream.of(trace).filter(this::isOwn).map(Frame::of).toList();
+    /** Returns the program's own frames of a stack trace, innermost first. */
+    List<Frame> programFrames(StackTraceElement[] trace) {
+        return Stream.of(trace).filter(this::isInProgram).map(Frame::of).toList();
     }
 
-    List<Frame> here() {
-        return own(new Throwable().getStackTrace());
+    /** Returns the program's own frames of the current thread, innermost first. */
+    List<Frame> currentFrames() {
+        return programFrames(new Throwable().getStackTrace());
     }
 
-    /** Such as {@code Node.java:12}. */
-    Optional<String> place(StackTraceElement[] trace) {
-        return own(trace).stream().findFirst().map(Frame::place);
+    /** Returns the innermost line of the program in a stack trace, such as {@code Node.java:12}. */
+    Optional<String> innermostLine(StackTraceElement[] trace) {
+        return programFrames(trace).stream().findFirst().map(Frame::place);
     }
 
-    /** The place of the current thread. */
-    public Optional<String> line() {
-        return place(new Throwable().getStackTrace());
+    /** Returns the line of the program that the current thread is executing, such as {@code Node.java:12}. */
+    public Optional<String> currentLine() {
+        return innermostLine(new Throwable().getStackTrace());
     }
 
-    /** The end of a sentence that names where this was created; empty if that is outside the program. */
-    String at(Throwable thrown) {
-        return place(thrown.getStackTrace()).map(" at "::concat).orElse("");
+    /** Returns a suffix such as " at Node.java:12" for an exception, or "" if its stack has no line of the program. */
+    String locationSuffix(Throwable thrown) {
+        return innermostLine(thrown.getStackTrace()).map(line -> " at " + line).orElse("");
     }
 
-    /** The configuration file of a logging library, if the current thread runs in such a library. */
+    /** Returns the name of a logging library's configuration file, if the current thread is inside such a library. */
     public Optional<String> logConfiguration() {
-        return program.logConfiguration()
-                .filter(_ ->
-                        Stream.of(new Throwable().getStackTrace())
-                                .takeWhile(frame -> !isOwn(frame))
-                                .anyMatch(frame -> frame.getClassName().matches("(?i).*log.*")));
+        Optional<String> file = program.logConfiguration();
+        return file.isPresent() && isInLoggingLibrary() ? file : Optional.empty();
     }
 
-    /** What the program has called last, such as {@code CompletableFuture.get}. */
+    /** Guesses from the names of the classes whether the program has called a logging library. */
+    private boolean isInLoggingLibrary() {
+        return framesAboveProgram(new Throwable().getStackTrace())
+                .anyMatch(frame -> frame.getClassName().matches("(?i).*log.*"));
+    }
+
+    /** Returns the method that the program's innermost frame has called, such as {@code CompletableFuture.get}. */
     String lastCall(StackTraceElement[] trace) {
-        StackTraceElement callee = Stream.of(trace).takeWhile(frame -> !isOwn(frame)).toList().getLast();
-        return callee.getClassName().replaceFirst(".*[.$]", "") + "." + callee.getMethodName();
+        StackTraceElement callee = framesAboveProgram(trace).toList().getLast();
+        String simpleClassName = callee.getClassName().replaceFirst(".*[.$]", "");
+        return simpleClassName + "." + callee.getMethodName();
+    }
+
+    /** Returns the frames from the top of a stack up to, but without, the program's innermost frame. */
+    Stream<StackTraceElement> framesAboveProgram(StackTraceElement[] trace) {
+        return Stream.of(trace).takeWhile(frame -> !isInProgram(frame));
     }
 }

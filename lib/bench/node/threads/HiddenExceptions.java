@@ -5,10 +5,19 @@ import bench.finding.Frame;
 import bench.history.Thrown;
 import bench.history.Thrown.Fate;
 
-/** Records the exceptions that a node does not print itself. Those that no JVM would show get a line in its log. */
+/**
+ * Watches the exceptions in a node's threads, and logs the bugs among them that would otherwise stay hidden.
+ *
+ * <p>For example, if a task throws a {@code NullPointerException}, its executor stores the exception in a future that
+ * nobody may ever read. The user would only see a request without a reply. This class adds a line to the node's log,
+ * such as {@code [hidden future NullPointerException] Node.java:12: ...}.
+ *
+ * <p>A program's own exception class may override {@code getCause} or {@code toString}. Such a method has stall sites,
+ * so calling it more or less often changes a run.
+ */
 public final class HiddenExceptions {
-    /** What programs throw themselves to report a timeout or an error reply. */
-    private static final Set<Class<?>> DELIBERATE =
+    /** The types that programs throw on purpose, to report a timeout or an error reply. */
+    private static final Set<Class<?>> DELIBERATE_TYPES =
             Set.of(
                     Exception.class,
                     RuntimeException.class,
@@ -16,137 +25,158 @@ public final class HiddenExceptions {
                     IllegalArgumentException.class,
                     IOException.class);
 
-    /** A chain of causes may be a cycle. */
+    /** Limits how far a chain of causes is followed, because the chain may be a cycle. */
     private static final int MAX_CAUSES = 20;
 
     private final ThreadedNode node;
+    private final LinkageErrors linkageErrors;
 
-    /** An exception passes from one future to the next, and from one catch block to the next. */
+    /** The exceptions that are already in the log. One exception may pass through many futures and catch blocks. */
     private final Set<Throwable> logged = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /** The last exception from the program's code that has ended a thread or a task. */
     private Optional<Throwable> lastFatal = Optional.empty();
 
     HiddenExceptions(ThreadedNode node) {
         this.node = node;
+        this.linkageErrors = new LinkageErrors(node);
     }
 
-    /** An executor or a future has taken the exception of a task. */
+    /** Handles an exception that has ended a task, and that an executor or a future now stores. */
     public void keptInFuture(Throwable exception) {
         checkLinkage(exception);
-        Throwable cause = rootOf(exception);
+        Throwable cause = rootCauseOf(exception);
         if (cause instanceof InterruptedException || cause instanceof CancellationException) {
             return;
         }
-        noteFatal(cause);
+
+        recordFatal(cause);
         if (isInPeriodicTask()) {
-            log(cause, Fate.PERIODIC);
-        } else if (isAccident(cause)) {
+            log(cause, Fate.PERIODIC); // even a deliberate exception matters here: the task will never run again
+        } else if (isAccidental(cause)) {
             log(cause, Fate.FUTURE);
-        } else if (!node.stack.own(cause.getStackTrace()).isEmpty()) {
+        } else if (!node.stack.programFrames(cause.getStackTrace()).isEmpty()) {
             node.observer.caught(cause);
         }
     }
 
-    /** The program has caught it. A race shows in no other way if the program then only drops the request. */
+    /**
+     * Handles an exception that the program has caught. It is logged only if it shows a race, which would otherwise go
+     * unnoticed if the program just drops the request.
+     */
     public void caught(Throwable exception) {
         checkLinkage(exception);
         logIfRace(exception, Fate.CAUGHT);
     }
 
-    /** It has ended a thread. */
+    /** Handles an exception that has ended a thread. */
     void uncaught(Throwable exception) {
         checkLinkage(exception);
-        noteFatal(rootOf(exception));
+        recordFatal(rootCauseOf(exception));
         logIfRace(exception, Fate.UNCAUGHT);
     }
 
-    private void noteFatal(Throwable cause) {
-        if (Stream.of(cause.getStackTrace()).anyMatch(node.stack::isOwn)) {
-            lastFatal = Optional.of(cause);
-        }
+    /** Prints an uncaught exception on the node's stderr, as a JVM does for a thread without a handler. */
+    void print(Thread thread, Throwable exception) {
+        String prefix = "Exception in thread \"" + thread.getName() + "\" ";
+        NodeStreams.awaitStderr();
+
+        String text = prefix + exception;
+        List<Frame> frames =
+                chainOfCauses(exception)
+                        .flatMap(cause -> node.stack.programFrames(cause.getStackTrace()).stream())
+                        .distinct()
+                        .toList();
+        node.announce(new Thrown(Fate.ENDED_THREAD, exception.getClass().getSimpleName(), text, frames));
+
+        node.streams.err().print(prefix);
+        exception.printStackTrace(node.streams.err());
+        node.takeAnnounced(); // if the program has redirected its stderr, no line of the log has taken the announcement
     }
 
-    /** The last one that has ended a thread or a task in the program's code. */
+    /** Returns the last exception from the program's code that has ended a thread or a task. */
     Optional<Thrown> lastFatal() {
         return lastFatal.map(cause -> describe(cause, Fate.UNCAUGHT));
     }
 
-    private Thrown describe(Throwable cause, Fate fate) {
-        return new Thrown(
-                fate, cause.getClass().getSimpleName(), cause.toString(), node.stack.own(cause.getStackTrace()));
+    /** Whether an exception shows that a collection was changed while a thread iterated over it. */
+    boolean isRace(Throwable exception) {
+        Throwable cause = rootCauseOf(exception);
+        return cause instanceof ConcurrentModificationException && isAccidental(cause);
+    }
+
+    private void checkLinkage(Throwable exception) {
+        linkageErrors.refuseIfCausedByRewriting(exception, rootCauseOf(exception));
+    }
+
+    private void recordFatal(Throwable cause) {
+        if (Stream.of(cause.getStackTrace()).anyMatch(node.stack::isInProgram)) {
+            lastFatal = Optional.of(cause);
+        }
+    }
+
+    /**
+     * Whether the current exception ends a periodic task, which the JDK runs with {@code FutureTask.runAndReset}. If a
+     * frame of the program lies in between, the exception ends only some other future that the task has completed.
+     */
+    private boolean isInPeriodicTask() {
+        return node.stack
+                .framesAboveProgram(new Throwable().getStackTrace())
+                .anyMatch(frame -> frame.getMethodName().equals("runAndReset"));
+    }
+
+    /** Whether an exception looks like a bug, and not like the program's way to report a timeout or an error reply. */
+    private boolean isAccidental(Throwable cause) {
+        if (cause instanceof ConcurrentModificationException) {
+            // A program may throw this type itself, to report a conflict between transactions.
+            StackTraceElement[] trace = cause.getStackTrace();
+            boolean isThrownByProgram = trace.length > 0 && node.stack.isInProgram(trace[0]);
+            return !isThrownByProgram;
+        }
+        Class<?> type = cause.getClass();
+        boolean isDeliberate = DELIBERATE_TYPES.contains(type) || type.getPackageName().equals("java.util.concurrent");
+        if (isDeliberate) {
+            return false;
+        }
+        boolean isTypeOfJdk = type.getModule().isNamed();
+        return isTypeOfJdk || RedirectTable.SHARED.has(type.getName()); // or of a JSON library
     }
 
     private void logIfRace(Throwable exception, Fate fate) {
         if (isRace(exception)) {
-            log(rootOf(exception), fate);
+            log(rootCauseOf(exception), fate);
         }
     }
 
-    boolean isRace(Throwable exception) {
-        return rootOf(exception) instanceof ConcurrentModificationException race && isAccident(race);
-    }
-
-    /** Stops the node if the exception may come from the rewriting, and not from the program. */
-    private void checkLinkage(Throwable exception) {
-        LinkageErrors.refuseIfCausedByRewriting(node, exception, rootOf(exception));
-    }
-
-    /** Whether the exception ends the task itself, and not a future that the task has completed. */
-    private boolean isInPeriodicTask() {
-        return Stream.of(new Throwable().getStackTrace())
-                .takeWhile(frame -> !node.stack.isOwn(frame))
-                .anyMatch(frame -> frame.getMethodName().equals("runAndReset"));
-    }
-
-    private boolean isAccident(Throwable cause) {
-        if (cause instanceof ConcurrentModificationException) { // a program may report a conflict with one of its own
-            return Stream.of(cause.getStackTrace()).limit(1).noneMatch(node.stack::isOwn);
-        }
-        Class<?> type = cause.getClass();
-        return !DELIBERATE.contains(type)
-                && !type.getPackageName().equals("java.util.concurrent")
-                && (type.getModule().isNamed() || RedirectTable.SHARED.has(type.getName()));
-    }
-
+    /** Logs an exception if the program has a part in it. A repeat is logged only if it ends a periodic task. */
     private void log(Throwable cause, Fate fate) {
-        List<Frame> stack = node.stack.own(cause.getStackTrace());
-        if (!stack.isEmpty() && (logged.add(cause) || fate == Fate.PERIODIC)) {
-            Thrown thrown = describe(cause, fate);
-            node.observer.executes(stack.getFirst()); // the line of its step
-            node.announce(thrown);
-            node.streams.log(
-                    "[hidden %s %s] %s: %s"
-                            .formatted(
-                                    fate.name().toLowerCase(Locale.ROOT),
-                                    thrown.type(),
-                                    thrown.place(),
-                                    thrown.text()));
+        List<Frame> frames = node.stack.programFrames(cause.getStackTrace());
+        if (frames.isEmpty()) {
+            return;
         }
+        boolean isNew = logged.add(cause);
+        if (!isNew && fate != Fate.PERIODIC) {
+            return;
+        }
+
+        Thrown thrown = describe(cause, fate);
+        String fateName = fate.name().toLowerCase(Locale.ROOT);
+        node.observer.executes(frames.getFirst()); // so that a trace shows the log line at the line that threw
+        node.announce(thrown);
+        node.streams.log("[hidden %s %s] %s: %s".formatted(fateName, thrown.type(), thrown.place(), thrown.text()));
     }
 
-    /** Does what a JVM does if a thread has no handler for its exception. */
-    void print(Thread thread, Throwable exception) {
-        String prefix = "Exception in thread \"" + thread.getName() + "\" ";
-        NodeStreams.awaitStderr();
-        node.announce(
-                new Thrown(
-                        Fate.ENDED_THREAD,
-                        exception.getClass().getSimpleName(),
-                        prefix + exception,
-                        withCauses(exception)
-                                .flatMap(it -> node.stack.own(it.getStackTrace()).stream())
-                                .distinct()
-                                .toList()));
-        node.streams.err.print(prefix);
-        exception.printStackTrace(node.streams.err);
-        node.takeAnnounced(); // the program may have redirected its stderr
+    private Thrown describe(Throwable cause, Fate fate) {
+        String type = cause.getClass().getSimpleName();
+        return new Thrown(fate, type, cause.toString(), node.stack.programFrames(cause.getStackTrace()));
     }
 
-    private static Throwable rootOf(Throwable exception) {
-        return withCauses(exception).toList().getLast();
+    private static Throwable rootCauseOf(Throwable exception) {
+        return chainOfCauses(exception).toList().getLast();
     }
 
-    private static Stream<Throwable> withCauses(Throwable exception) {
+    /** Returns the exception, its cause, the cause of that, and so on. */
+    private static Stream<Throwable> chainOfCauses(Throwable exception) {
         return Stream.iterate(exception, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 }

@@ -23,33 +23,34 @@ final class LinkageErrors {
     /** Code in these packages loads and links classes on behalf of its caller. */
     private static final List<String> LINKING_PACKAGES = List.of("java.", "jdk.", "bench.");
 
-    private LinkageErrors() {}
+    private final ThreadedNode node;
+
+    LinkageErrors(ThreadedNode node) {
+        this.node = node;
+    }
 
     /** Ends the simulation if rewriting may have caused this exception. The node then has to run as a process. */
-    static void refuseIfCausedByRewriting(ThreadedNode node, Throwable exception, Throwable rootCause) {
+    void refuseIfCausedByRewriting(Throwable exception, Throwable rootCause) {
         String message = String.valueOf(rootCause.getMessage());
-        boolean isSuspect =
-                isSuspectError(node, rootCause, message)
-                        || hasCopyFailedToLink(exception)
-                        || hasCopyFailedToLink(rootCause);
-        if (isSuspect) {
+        if (isSuspect(rootCause, message) || hasCopyFailedToLink(exception) || hasCopyFailedToLink(rootCause)) {
             node.scheduler.refuseAndUnwind(describe(rootCause, message));
         }
     }
 
     /** Whether the type and the message of an error point to a rewritten class. */
-    private static boolean isSuspectError(ThreadedNode node, Throwable error, String message) {
-        return switch (error) {
-            case VerifyError _, ClassFormatError _, IllegalAccessError _ -> true;
-            case IncompatibleClassChangeError _ -> {
-                // If the message names no such class, the mismatch is the program's own, as between two of its jars.
-                boolean namesReplacedClass =
-                        ORIGINAL_OF_COPY.matcher(message).find() || message.contains("bench.node.");
-                yield namesReplacedClass || !node.follows(Rule.EXACT_FALLBACK);
-            }
-            case ClassCastException _ -> JdkCopyNames.mentionsCopy(message) && ORIGINAL_OF_COPY.matcher(message).find();
-            default -> false;
-        };
+    private boolean isSuspect(Throwable error, String message) {
+        if (error instanceof VerifyError || error instanceof ClassFormatError || error instanceof IllegalAccessError) {
+            return true;
+        }
+        if (error instanceof IncompatibleClassChangeError) {
+            // If the message names no such class, the mismatch is the program's own, as between two of its jars.
+            boolean namesReplacedClass = ORIGINAL_OF_COPY.matcher(message).find() || message.contains("bench.node.");
+            return namesReplacedClass || !node.follows(Rule.EXACT_FALLBACK);
+        }
+        if (error instanceof ClassCastException) {
+            return JdkCopyNames.mentionsCopy(message) && ORIGINAL_OF_COPY.matcher(message).find();
+        }
+        return false;
     }
 
     /**

@@ -1,32 +1,48 @@
 package bench.node.threads;
 
 import module java.base;
+import bench.node.threads.Fiber.WaitReason;
 
-/** The monitors of one node: {@code synchronized}, {@code wait} and {@code notify}. */
+/**
+ * Simulates the monitors of one node: {@code synchronized}, {@code Object.wait} and {@code Object.notify}. Rewritten
+ * code calls these methods in place of using the JVM's monitors, so that the {@link Scheduler} sees every wait. Each
+ * method acts for the node's running thread.
+ */
 public final class Monitors {
+    /** Whether the methods of a class take real locks inside the JDK, as those of {@code PrintStream} do. */
     private static final ClassValue<Boolean> IS_SELF_LOCKING =
             new ClassValue<>() {
                 @Override
                 protected Boolean computeValue(Class<?> type) {
-                    return RedirectTable.LOCKING.has(type.getName())
-                            || type.getSuperclass() != null && get(type.getSuperclass());
+                    if (RedirectTable.LOCKING.has(type.getName())) {
+                        return true;
+                    }
+                    return type.getSuperclass() != null && get(type.getSuperclass());
                 }
             };
 
     private final Scheduler scheduler;
     private final ThreadObserver observer;
 
-    /** Only those in use. */
+    /** The monitors that are in use, by their objects. A monitor is removed when nobody holds it or waits for it. */
     private final Map<Object, Monitor> monitors = new IdentityHashMap<>();
 
     private static final class Monitor {
-        private final List<Fiber> entering = new LinkedList<>();
-        private final List<Fiber> waiting = new LinkedList<>();
+        /** The threads that wait to enter, in the order of their arrival. */
+        private final List<Fiber> entrySet = new LinkedList<>();
 
-        /** Meaningful while the depth is above 0. */
+        /** The threads that wait for a notification, in the order of their arrival. */
+        private final List<Fiber> waitSet = new LinkedList<>();
+
+        /** How many times the owner has entered without leaving; 0 if the monitor is free. */
+        private int holdCount;
+
+        /** Meaningful only while the monitor is held. */
         private Fiber owner;
 
-        private int depth;
+        private boolean isFree() {
+            return holdCount == 0;
+        }
     }
 
     Monitors(Scheduler scheduler, ThreadObserver observer) {
@@ -34,46 +50,54 @@ public final class Monitors {
         this.observer = observer;
     }
 
+    /** Takes an object's monitor, and waits first if another thread holds it. */
     public void enter(Object object) {
         Fiber fiber = scheduler.running();
         Monitor monitor = monitors.computeIfAbsent(object, _ -> new Monitor());
-        if (monitor.depth > 0 && monitor.owner != fiber) {
-            monitor.entering.add(fiber);
+        if (!monitor.isFree() && monitor.owner != fiber) {
+            monitor.entrySet.add(fiber);
             fiber.thread.parkBlocker = object;
-            while (monitor.depth > 0) { // as in the JVM, a newcomer may be faster than the thread that was woken
-                scheduler.await(Fiber.Reason.MONITOR, Scheduler.NEVER);
+            while (!monitor.isFree()) { // as in the JVM, a newcomer may overtake the thread that was woken
+                scheduler.await(WaitReason.MONITOR, Scheduler.NEVER);
             }
             fiber.thread.parkBlocker = null;
-            monitor.entering.remove(fiber);
+            monitor.entrySet.remove(fiber);
         }
-        if (monitor.depth++ == 0) {
+
+        monitor.holdCount++;
+        if (monitor.holdCount == 1) {
             monitor.owner = fiber;
-            observer.setHeld(object, true);
+            observer.locked(object);
             if (IS_SELF_LOCKING.get(object.getClass())) {
-                fiber.selfLocking.add(object);
+                fiber.heldSelfLockingObjects.add(object);
             }
         }
     }
 
-    /** It must not throw, because the compiler's handler of a synchronized block would call it again for ever. */
+    /**
+     * Releases an object's monitor once. This must not throw: the exception handler that the compiler adds to a
+     * synchronized block would call it again, forever.
+     */
     public void leave(Object object) {
         if (!isHeld(object)) {
-            return; // the node has stopped during a wait
+            return; // the node has stopped during a wait, and the thread is unwinding
         }
         Monitor monitor = monitors.get(object);
-        if (--monitor.depth > 0) {
+        monitor.holdCount--;
+        if (!monitor.isFree()) {
             return;
         }
-        observer.setHeld(object, false);
-        monitor.owner.selfLocking.removeIf(locked -> locked == object);
-        if (!monitor.entering.isEmpty()) {
-            scheduler.wake(monitor.entering.getFirst());
-        } else if (monitor.waiting.isEmpty()) {
+
+        observer.unlocked(object);
+        monitor.owner.heldSelfLockingObjects.removeIf(held -> held == object); // equals could run the program's code
+        if (!monitor.entrySet.isEmpty()) {
+            scheduler.wake(monitor.entrySet.getFirst());
+        } else if (monitor.waitSet.isEmpty()) {
             monitors.remove(object);
         }
     }
 
-    /** Has the effect of an empty synchronized block. */
+    /** Waits until no other thread holds an object's monitor, like an empty synchronized block. Ignores null. */
     public void awaitFree(Object object) {
         if (monitors.containsKey(object)) {
             enter(object);
@@ -81,47 +105,56 @@ public final class Monitors {
         }
     }
 
+    /** Whether the running thread holds an object's monitor. */
     public boolean isHeld(Object object) {
-        return monitors.get(object) instanceof Monitor it && it.depth > 0 && it.owner == scheduler.running();
+        Monitor monitor = monitors.get(object);
+        return monitor != null && !monitor.isFree() && monitor.owner == scheduler.running();
     }
 
+    /** Implements {@code Object.wait}: releases the monitor, waits until notified or timed out, and takes it again. */
     public void await(Object object, long deadlineNanos) throws InterruptedException {
         Monitor monitor = held(object);
         Fiber fiber = monitor.owner;
         fiber.checkInterrupt();
-        int depth = monitor.depth;
-        monitor.waiting.add(fiber);
-        monitor.depth = 1;
+
+        int holdCount = monitor.holdCount;
+        monitor.waitSet.add(fiber);
+        monitor.holdCount = 1; // so that leaving once frees the monitor
         leave(object);
-        scheduler.await(Fiber.Reason.NOTIFICATION, deadlineNanos);
-        boolean wasNotified = !monitor.waiting.remove(fiber);
+
+        scheduler.await(WaitReason.NOTIFICATION, deadlineNanos);
+        boolean wasNotified = !monitor.waitSet.remove(fiber); // a notification would already have removed the thread
+
         enter(object);
-        held(object).depth = depth;
-        if (!wasNotified) { // otherwise the notification would be lost: JLS 17.2.4
+        held(object).holdCount = holdCount;
+        if (!wasNotified) { // a notified thread must return normally, or the notification would be lost: JLS 17.2.4
             fiber.checkInterrupt();
         }
     }
 
-    /** Wakes up to this many of the threads that wait, the earliest first. */
-    public void signal(Object object, int count) {
-        wake(held(object).waiting, count);
+    /** Implements {@code Object.notify} and {@code notifyAll}: wakes up to this many threads, the earliest first. */
+    public void signal(Object object, int maxThreads) {
+        wakeWaiters(held(object), maxThreads);
     }
 
-    /** The JVM notifies those that wait on a thread when it ends. */
+    /** Wakes all threads that wait on the monitor of a thread that has ended, as the JVM does. */
     void signalEnd(Thread thread) {
-        if (monitors.get(thread) instanceof Monitor monitor) {
-            wake(monitor.waiting, Integer.MAX_VALUE);
+        Monitor monitor = monitors.get(thread);
+        if (monitor != null) {
+            wakeWaiters(monitor, Integer.MAX_VALUE);
         }
     }
 
-    private void wake(List<Fiber> waiting, int count) {
-        for (int i = 0; i < count && !waiting.isEmpty(); i++) {
-            scheduler.wake(waiting.removeFirst());
+    private void wakeWaiters(Monitor monitor, int maxThreads) {
+        for (int i = 0; i < maxThreads && !monitor.waitSet.isEmpty(); i++) {
+            scheduler.wake(monitor.waitSet.removeFirst());
         }
     }
 
+    /** Returns an object's monitor. Throws what the JVM would throw if the running thread does not hold it. */
     private Monitor held(Object object) {
-        if (!isHeld(Objects.requireNonNull(object))) {
+        Objects.requireNonNull(object);
+        if (!isHeld(object)) {
             throw new IllegalMonitorStateException("current thread is not owner");
         }
         return monitors.get(object);

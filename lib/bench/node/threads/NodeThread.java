@@ -3,14 +3,21 @@ package bench.node.threads;
 import module java.base;
 
 /**
- * Created and extended in place of {@link Thread}, so it has the same constructors. The JVM never starts it: a
- * {@link Fiber} runs it. {@code ThreadSubstitutes} has the methods that cannot be overridden.
+ * A thread of a simulated program. Rewritten code creates and extends this class in place of {@link Thread}, so it has
+ * the same constructors.
+ *
+ * <p>The JVM never starts this thread. Its {@link Fiber} holds its state, and the {@link Scheduler} runs its code on a
+ * virtual thread. The static and final methods of {@code Thread} cannot be overridden here, so calls of those go to
+ * {@code ThreadSubstitutes}.
  */
 public class NodeThread extends Thread {
-    public final Fiber fiber;
-    public boolean actsAsVirtual;
+    /** The stack size by which {@link Thread} means the JVM's default. */
+    private static final long DEFAULT_STACK_SIZE = 0;
 
-    // The JDK's copy sets these fields of a thread through UnsafeSubstitutes.
+    final Fiber fiber;
+
+    // These replace the private fields of Thread with the same names. The copy of java.util.concurrent finds them by
+    // name, through UnsafeSubstitutes. The park blocker is the lock or monitor that the thread waits for, or null.
     Object parkBlocker;
     Object threadLocals;
     Object inheritableThreadLocals;
@@ -28,23 +35,23 @@ public class NodeThread extends Thread {
     }
 
     public NodeThread(String name) {
-        this(null, null, name);
+        this(/* group= */ null, /* task= */ null, name);
     }
 
     public NodeThread(ThreadGroup group, String name) {
-        this(group, null, name);
+        this(group, /* task= */ null, name);
     }
 
     public NodeThread(Runnable task, String name) {
-        this(null, task, name);
+        this(/* group= */ null, task, name);
     }
 
     public NodeThread(ThreadGroup group, Runnable task, String name) {
-        this(group, task, name, 0);
+        this(group, task, name, DEFAULT_STACK_SIZE);
     }
 
     public NodeThread(ThreadGroup group, Runnable task, String name, long stackSize) {
-        this(group, task, name, stackSize, true);
+        this(group, task, name, stackSize, /* inheritsLocals= */ true);
     }
 
     @SuppressWarnings("this-escape") // the fiber only keeps the reference
@@ -57,7 +64,7 @@ public class NodeThread extends Thread {
         super.setContextClassLoader(inheritsLocals ? parent.getContextClassLoader() : node.process.loader);
     }
 
-    /** The main thread. */
+    /** Creates a node's main thread, which has no parent thread to inherit from. */
     NodeThread(Scheduler scheduler, Runnable main) {
         super(main, "main");
         fiber = scheduler.newFiber(this);
@@ -66,16 +73,17 @@ public class NodeThread extends Thread {
 
     @Override
     public void start() {
-        if (fiber.state != State.NEW) {
+        if (fiber.isStarted()) {
             throw new IllegalThreadStateException("Already started");
         }
-        ThreadedNode.current().observer.starts(fiber);
-        ThreadedNode.current().scheduler.start(fiber);
+        ThreadedNode node = ThreadedNode.current();
+        node.observer.starts(fiber);
+        node.scheduler.start(fiber);
     }
 
     @Override
     public void interrupt() {
-        fiber.isInterrupted = true;
+        fiber.setInterrupted();
         if (fiber.isInterruptible()) {
             ThreadedNode.current().scheduler.wake(fiber);
         }
@@ -83,7 +91,7 @@ public class NodeThread extends Thread {
 
     @Override
     public boolean isInterrupted() {
-        return fiber.isInterrupted;
+        return fiber.isInterrupted();
     }
 
     @Override
@@ -91,7 +99,10 @@ public class NodeThread extends Thread {
         return fiber.state;
     }
 
-    /** Loggers count frames from the top, so the current thread has one for this call, as in the JDK. */
+    /**
+     * Returns the stack of the virtual thread that runs this thread's code. A thread that asks for its own stack also
+     * gets the frames of this call, as in the JDK, because loggers count frames from the top to find their caller.
+     */
     @Override
     public StackTraceElement[] getStackTrace() {
         return fiber.carrier
@@ -104,6 +115,7 @@ public class NodeThread extends Thread {
         return this == other;
     }
 
+    /** Returns a hash that is the same in every run, unlike the identity hash code. */
     @Override
     public int hashCode() {
         return fiber.number;
@@ -111,6 +123,6 @@ public class NodeThread extends Thread {
 
     @Override
     public String toString() {
-        return "%s[#%d,%s]".formatted(actsAsVirtual ? "VirtualThread" : "Thread", fiber.number, getName());
+        return "%s[#%d,%s]".formatted(fiber.isVirtual() ? "VirtualThread" : "Thread", fiber.number, getName());
     }
 }

@@ -6,80 +6,135 @@ import bench.node.LaunchSpec;
 import bench.node.NodeContext;
 import bench.node.jvm.SharedJvmDisk;
 
-/** What the JDK keeps once in a process, and so must be kept once for each node here. */
+/**
+ * One node's version of the state that exists once per process, such as the environment, the working directory and the
+ * common pool. All nodes share the bench's JVM, so they cannot use the real state.
+ */
 public final class ProcessState {
-    /** Linux gives out ids below this. */
+    /** Linux gives out process ids below this limit (PID_MAX_LIMIT). */
     private static final int MAX_PID = 1 << 22;
 
+    /** Loads the program's classes, and serves as the node's system class loader. */
     public final ClassLoader loader;
-    public final Path folder;
+
+    public final Path workingDirectory;
+
+    /** A made-up process id, derived from the node's seed. */
     public final long pid;
-    public final Supplier<Map<String, String>> environment;
 
-    /** A builder cannot be asked whether it was told to make daemons. */
-    public final Map<Thread.Builder, Boolean> daemonBuilders = new IdentityHashMap<>();
+    private final Map<String, String> environmentWithoutDisk;
 
-    public final Map<PrintWriter, PrintWriterLock> writerLocks = new IdentityHashMap<>();
+    /** Also names the folder of the node's disk. It is lazy, so that only a node that asks for its disk gets one. */
+    private final Supplier<Map<String, String>> environment;
 
-    /** For the levels of skip lists, apart from the program's own random numbers. */
-    public final RandomGenerator secondarySeeds = new SplittableRandom(0);
+    /** What the program has passed to {@code Thread.Builder.OfPlatform.daemon}. A builder has no getter for that. */
+    private final Map<Thread.Builder, Boolean> daemonSettings = new IdentityHashMap<>();
 
-    public Optional<Thread.UncaughtExceptionHandler> uncaughtHandler = Optional.empty();
+    private final Map<PrintWriter, PrintWriterLock> writerLocks = new IdentityHashMap<>();
 
-    private final Map<Object, Object> ownCopies = new IdentityHashMap<>();
-    private final Map<String, String> givenEnvironment;
-    private int namedThreads;
+    /** For each object that the JDK or a shared library has in a static field, this node's own instance. */
+    private final Map<Object, Object> ownInstances = new IdentityHashMap<>();
 
-    /** Stands for the lock of a PrintWriter, which is not the writer itself. */
-    static final class PrintWriterLock {}
+    /** Skip lists draw their levels from this generator, so that they do not consume the program's random numbers. */
+    private final RandomGenerator secondarySeeds = new SplittableRandom(0);
 
-    ProcessState(ThreadedProgram program, NodeContext around) {
+    private Optional<Thread.UncaughtExceptionHandler> defaultExceptionHandler = Optional.empty();
+    private int nextThreadNumber;
+
+    /** Stands for the internal lock of a PrintWriter, which is not the writer itself. Traces show this class's name. */
+    private static final class PrintWriterLock {}
+
+    ProcessState(ThreadedProgram program, NodeContext context) {
+        ThreadedProgram.Command command = program.command();
         this.loader = program.loaderForNode();
-        this.folder = program.command().folder();
-        this.pid = SplitMix.mix(~around.random().seed()) % MAX_PID;
-        this.givenEnvironment = program.command().environment();
+        this.workingDirectory = command.folder();
+        this.pid = SplitMix.mix(~context.random().seed()) % MAX_PID;
+        this.environmentWithoutDisk = command.environment();
         this.environment =
                 new Lazy<>(() -> {
-                    Map<String, String> all = new TreeMap<>(givenEnvironment);
-                    all.put(LaunchSpec.DISK, SharedJvmDisk.open(around).toString());
-                    return Collections.unmodifiableMap(all);
+                    Map<String, String> variables = new TreeMap<>(environmentWithoutDisk);
+                    variables.put(LaunchSpec.DISK, SharedJvmDisk.open(context).toString());
+                    return Collections.unmodifiableMap(variables);
                 });
     }
 
-    /** Null if it is not set. Only a node that asks for its disk gets one. */
-    public String variable(String name) {
-        return (name.equals(LaunchSpec.DISK) ? environment.get() : givenEnvironment).get(name);
+    /** Returns all environment variables. The first call opens the node's disk. */
+    public Map<String, String> environment() {
+        return environment.get();
     }
 
+    /** Returns an environment variable, or null if it is not set. Opens the disk only for the disk's variable. */
+    public String variable(String name) {
+        Map<String, String> variables = name.equals(LaunchSpec.DISK) ? environment() : environmentWithoutDisk;
+        return variables.get(name);
+    }
+
+    /** Returns the name for a thread that the program has not named: Thread-0, Thread-1, and so on. */
+    String nextThreadName() {
+        return "Thread-" + nextThreadNumber++;
+    }
+
+    /** Returns whether a builder was told to make daemon threads, or empty if it was told nothing about that. */
+    public Optional<Boolean> daemonSettingOf(Thread.Builder builder) {
+        return Optional.ofNullable(daemonSettings.get(builder));
+    }
+
+    public void setDaemonSetting(Thread.Builder builder, boolean isDaemon) {
+        daemonSettings.put(builder, isDaemon);
+    }
+
+    /** Returns the handler for the uncaught exceptions of threads that have none of their own. */
+    public Optional<Thread.UncaughtExceptionHandler> defaultExceptionHandler() {
+        return defaultExceptionHandler;
+    }
+
+    /** Sets the default handler for uncaught exceptions. Null removes it. */
+    public void setDefaultExceptionHandler(Thread.UncaughtExceptionHandler handler) {
+        defaultExceptionHandler = Optional.ofNullable(handler);
+    }
+
+    /** Returns the object whose simulated monitor stands for a writer's lock. Creates the object on first use. */
     public Object lockOf(PrintWriter writer) {
         return writerLocks.computeIfAbsent(writer, _ -> new PrintWriterLock());
     }
 
-    String nextThreadName() {
-        return "Thread-" + namedThreads++;
+    /** Returns what {@link #lockOf} has returned for a writer, or null if no thread has ever needed the lock. */
+    public Object existingLockOf(PrintWriter writer) {
+        return writerLocks.get(writer);
     }
 
-    /** An object like one that a shared class has in a static field. No node uses the original. */
-    public Object ownCopyOf(Object shared) {
-        if (!ownCopies.containsKey(shared)) {
-            ownCopies.put(shared, copy(shared));
+    /** Replaces {@code ThreadLocalRandom.nextSecondarySeed}. */
+    public int nextSecondarySeed() {
+        return secondarySeeds.nextInt();
+    }
+
+    /**
+     * Returns this node's own instance of an object that a shared class has in a static field, such as the common pool.
+     * No node uses the original, so the original stays in its initial state.
+     */
+    public Object ownInstanceOf(Object shared) {
+        if (!ownInstances.containsKey(shared)) {
+            ownInstances.put(shared, newInstanceLike(shared));
         }
-        return ownCopies.get(shared);
+        return ownInstances.get(shared);
     }
 
-    private static Object copy(Object shared) {
+    private static Object newInstanceLike(Object shared) {
         try {
             return switch (shared) {
                 case AtomicInteger counter -> new AtomicInteger(counter.get());
-                case Executor _ -> { // the common pool has a constructor of its own
-                    Constructor<?> constructor = shared.getClass().getDeclaredConstructor(byte.class);
-                    constructor.setAccessible(true);
-                    yield constructor.newInstance((byte) 0);
-                }
+                case Executor _ -> newCommonPool(shared.getClass());
                 default -> shared.getClass().getConstructor().newInstance();
             };
         } catch (ReflectiveOperationException e) {
             throw ThreadedNode.current().scheduler.refuse("uses a shared " + shared.getClass().getSimpleName());
         }
+    }
+
+    /** Calls the private constructor that ForkJoinPool has for its common pool. That ignores its parameter. */
+    private static Object newCommonPool(Class<?> poolClass) throws ReflectiveOperationException {
+        Constructor<?> constructor = poolClass.getDeclaredConstructor(byte.class);
+        constructor.setAccessible(true);
+        return constructor.newInstance((byte) 0);
     }
 }

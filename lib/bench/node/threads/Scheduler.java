@@ -4,90 +4,86 @@ import module java.base;
 import bench.history.Cause;
 import bench.node.NodeFailure;
 import bench.node.SimulationAbortedException;
+import bench.node.threads.Fiber.WaitReason;
 import bench.rules.Rule;
 
 /**
- * Passes the turn among the threads of one node, and back to the simulator when all of them wait. Exactly one of them
- * is awake at any time, and the seed chooses among those that are ready.
+ * Runs the threads of one node one at a time, in an order that depends only on the seed.
+ *
+ * <p>At any moment, either the simulator or exactly one thread has the <em>turn</em>, and all others are blocked on
+ * their semaphores. The simulator gives the turn away in {@link #runAll}. A thread keeps it until it waits or ends, and
+ * then passes it to one of the threads that are ready. When none is ready, the turn returns to the simulator. Passing
+ * the turn also publishes all writes, so most fields need no locking.
  */
 public final class Scheduler {
+    /** The deadline of a wait without a timeout. */
     public static final long NEVER = Long.MAX_VALUE;
 
-    /** Threads that keep waking each other must not stop the clock. A real switch takes about a microsecond. */
+    /**
+     * After this many context switches at one virtual time, the simulator gets the turn back. Otherwise, threads that
+     * keep waking each other would stop the clock.
+     */
     private static final int MAX_SWITCHES_AT_ONCE = 10_000;
 
-    private static final long REST_NANOS = 10_000_000;
+    /** The virtual time that passes for that many switches. A real switch takes about a microsecond. */
+    private static final long MAX_SWITCHES_NANOS = 10_000_000;
+
+    /** The names of the copies of ReentrantLock and ReentrantReadWriteLock begin with this. */
     private static final String REENTRANT_LOCKS = JdkCopyNames.copyName("java.util.concurrent.locks.Reentrant");
 
     private final ThreadedNode node;
 
-    /** The JVM keeps other virtual threads for ever. Those of an executor go with it, also if they still wait. */
+    /**
+     * Creates the virtual threads that run the program's code. The JVM would keep a blocked virtual thread forever,
+     * unless it belongs to an executor: then it is garbage-collected with the executor.
+     */
     private final Executor carriers = Executors.newVirtualThreadPerTaskExecutor();
 
     private final Semaphore simulatorsTurn = new Semaphore(0);
-    private final List<Fiber> ready = new ArrayList<>();
-    private final NavigableSet<Fiber> timers =
-            new TreeSet<>((one, other) ->
-                    one.deadlineNanos == other.deadlineNanos
-                            ? one.number - other.number
-                            : Long.compare(one.deadlineNanos, other.deadlineNanos));
+
+    /** The threads that have been started and have not ended. */
     private final Set<Fiber> alive = new LinkedHashSet<>();
 
-    /** Null in the simulator's turn. The watchdog reads it on another thread. */
+    /** The threads that wait only for the turn. */
+    private final List<Fiber> ready = new ArrayList<>();
+
+    /** The threads that wait with a deadline, the earliest deadline first. */
+    private final NavigableSet<Fiber> timedWaiters = new TreeSet<>(Scheduler::compareDeadlines);
+
+    /** The thread that has the turn, or null if the simulator has it. The watchdog's thread also reads this. */
     private volatile Fiber running;
 
     private volatile boolean hasStopped;
+
+    /** Why the simulation cannot go on; empty if the node runs, has exited or was killed. */
     private volatile Optional<NodeFailure> failure = Optional.empty();
-    private int fibers;
-    private int nonDaemons;
+
+    private int threadsCreated;
+    private int nonDaemonsAlive;
+
+    /** The context switches since the simulator last had the turn. */
     private int switches;
+
+    /** When the last stall ends, by the node's clock. */
     private long stallsEndNanos;
 
-    /** Unwinds a thread that cannot wait where its node has stopped. */
-    static final class Stopped extends Error {}
+    /** Unwinds a thread of a node that has stopped, if the thread is in a place where it cannot block forever. */
+    public static final class Stopped extends Error {}
 
     Scheduler(ThreadedNode node) {
         this.node = node;
     }
 
-    // ---- the simulator's side ----
-
-    /** Runs threads until all wait. Returns when the first of them wants to go on. */
-    long runAll() {
-        while (!timers.isEmpty() && timers.first().deadlineNanos <= node.now()) {
-            Fiber due = timers.first();
-            wake(due, due.waitsFor(Fiber.Reason.PREEMPTION) ? due.cause : Cause.TIMER);
+    private static int compareDeadlines(Fiber first, Fiber second) {
+        if (first.deadlineNanos == second.deadlineNanos) {
+            return Integer.compare(first.number, second.number);
         }
-        switches = 0;
-        passTurn();
-        simulatorsTurn.acquireUninterruptibly();
-        if (failure.isPresent()) {
-            throw new SimulationAbortedException(failure.get());
-        }
-        return nextTurnNanos() + (ready.isEmpty() ? 0 : REST_NANOS);
+        return Long.compare(first.deadlineNanos, second.deadlineNanos);
     }
 
-    /** Whether the program has created a thread besides its main one. */
-    boolean hasHadThreads() {
-        return fibers > 1;
-    }
+    // ---- Queries ----
 
-    /** No thread gets the turn again. Any thread may call this. */
-    void stop() {
-        hasStopped = true;
-    }
-
-    void stop(NodeFailure why) {
-        if (!hasStopped) {
-            failure = Optional.of(why);
-        }
-        stop();
-    }
-
-    boolean hasStopped() {
-        return hasStopped;
-    }
-
+    /** Returns the thread that has the turn, or null if the simulator has it. */
     public Fiber running() {
         return running;
     }
@@ -96,11 +92,87 @@ public final class Scheduler {
         return alive;
     }
 
-    // ---- the program's side ----
+    /** Whether the program has ever created a thread besides its main thread. */
+    boolean hasHadThreads() {
+        return threadsCreated > 1;
+    }
 
-    /** Its carrier is made at once, because a thread inherits thread-local values when it is created. */
+    boolean hasStopped() {
+        return hasStopped;
+    }
+
+    /** Whether any thread is in a stall now. */
+    public boolean hasStalledThread() {
+        return stallsEndNanos > node.now();
+    }
+
+    /** Returns when the last of the stalled threads continues. */
+    long stallsEndNanos() {
+        return stallsEndNanos;
+    }
+
+    /** Returns when a thread other than the running one can next run, unless a message comes first, or NEVER. */
+    public long nextTurnNanos() {
+        if (!ready.isEmpty()) {
+            return node.now();
+        }
+        return timedWaiters.isEmpty() ? NEVER : timedWaiters.first().deadlineNanos;
+    }
+
+    // ---- Passing the turn ----
+
+    /** Runs threads until all of them wait. Returns when the node wants its next turn. The simulator calls this. */
+    long runAll() {
+        while (!timedWaiters.isEmpty() && timedWaiters.first().deadlineNanos <= node.now()) {
+            Fiber expired = timedWaiters.first();
+            // A preempted thread continues its earlier work, so it keeps its cause.
+            wake(expired, expired.waitsFor(WaitReason.PREEMPTION) ? expired.cause : Cause.TIMER);
+        }
+
+        switches = 0;
+        passTurn();
+        simulatorsTurn.acquireUninterruptibly();
+
+        if (failure.isPresent()) {
+            throw new SimulationAbortedException(failure.get());
+        }
+        boolean hasEndedEarly = !ready.isEmpty();
+        return hasEndedEarly ? node.now() + MAX_SWITCHES_NANOS : nextTurnNanos();
+    }
+
+    /** Gives the turn to one of the ready threads, or back to the simulator. */
+    private void passTurn() {
+        if (ready.isEmpty() || hasStopped) {
+            returnTurnToSimulator();
+            return;
+        }
+        switches++;
+        if (switches > MAX_SWITCHES_AT_ONCE) {
+            returnTurnToSimulator();
+            return;
+        }
+
+        // The choice depends on the time and not on earlier choices, so that it stays the same when a run is shrunk.
+        long hash = SplitMix.mix(node.seed() + node.now() + switches);
+        Fiber next = ready.remove((int) (hash % ready.size()));
+        running = next;
+        next.turn.release();
+    }
+
+    private void returnTurnToSimulator() {
+        running = null;
+        simulatorsTurn.release();
+    }
+
+    // ---- Starting and ending threads ----
+
+    /**
+     * Creates the fiber of a new thread. Its virtual thread starts at once, and blocks until its first turn. It cannot
+     * be created later, because a thread inherits thread-local values at the moment of its creation.
+     */
     Fiber newFiber(NodeThread thread) {
-        Fiber fiber = new Fiber(++fibers, thread);
+        threadsCreated++;
+        Fiber fiber = new Fiber(threadsCreated, thread);
         carriers.execute(() -> {
             fiber.turn.acquireUninterruptibly();
             fiber.carrier = Optional.of(Thread.currentThread());
@@ -113,10 +185,13 @@ public final class Scheduler {
         return fiber;
     }
 
+    /** Makes a new thread ready. The calling thread keeps the turn. */
     void start(Fiber fiber) {
-        nonDaemons += fiber.thread.isDaemon() ? 0 : 1;
+        if (!fiber.thread.isDaemon()) {
+            nonDaemonsAlive++;
+        }
         fiber.state = Thread.State.RUNNABLE;
-        fiber.progress = new ThreadProgress(node.now());
+        fiber.resetProgress(node.now());
         alive.add(fiber);
         ready.add(fiber);
     }
@@ -125,147 +200,165 @@ public final class Scheduler {
         fiber.state = Thread.State.TERMINATED;
         fiber.carrier = Optional.empty();
         alive.remove(fiber);
+
         fiber.joiners.forEach(this::wake);
         node.monitors.signalEnd(fiber.thread);
-        if (!fiber.thread.isDaemon() && --nonDaemons == 0) {
-            node.endWithLastThread();
+
+        if (!fiber.thread.isDaemon()) {
+            nonDaemonsAlive--;
+            if (nonDaemonsAlive == 0) {
+                node.exitAfterLastThread();
+            }
         }
         passTurn();
     }
 
-    /** Lets the running thread wait until another one wakes it, or until its node's clock shows the deadline. */
-    public void await(Fiber.Reason reason, long deadlineNanos) {
+    // ---- Waiting and waking ----
+
+    /** Blocks the running thread until another thread wakes it, or until the node's clock reaches the deadline. */
+    public void await(WaitReason reason, long deadlineNanos) {
         Fiber fiber = running;
         checkMayWait(fiber, reason);
         fiber.beginWait(reason, deadlineNanos);
         if (deadlineNanos != NEVER) {
-            timers.add(fiber);
+            timedWaiters.add(fiber);
         }
         node.observer.waits(fiber);
-        park(fiber, node.follows(Rule.SIMULATE_JDK_MONITORS) ? fiber.selfLocking : List.of());
-        if (reason != Fiber.Reason.PREEMPTION) {
-            fiber.progress = new ThreadProgress(node.now());
+
+        List<Object> realMonitors = node.follows(Rule.SIMULATE_JDK_MONITORS) ? fiber.heldSelfLockingObjects : List.of();
+        park(fiber, realMonitors);
+
+        if (reason != WaitReason.PREEMPTION) {
+            fiber.resetProgress(node.now());
         }
         node.observer.runs(fiber);
     }
 
-    /** Holds these monitors in reality, too. Otherwise another thread could take one inside the JDK. */
-    private void park(Fiber fiber, List<Object> monitors) {
-        if (monitors.isEmpty()) {
+    /**
+     * Passes the turn on, and blocks until it comes back. Meanwhile, the thread holds the real monitors of the given
+     * objects. Otherwise another thread could take one of them inside the JDK, although this thread has it in the
+     * simulation. The recursion nests one synchronized block for each object.
+     */
+    private void park(Fiber fiber, List<Object> realMonitors) {
+        if (realMonitors.isEmpty()) {
             passTurn();
             fiber.turn.acquireUninterruptibly();
             return;
         }
-        synchronized (monitors.getFirst()) {
-            park(fiber, monitors.subList(1, monitors.size()));
+        synchronized (realMonitors.getFirst()) {
+            park(fiber, realMonitors.subList(1, realMonitors.size()));
         }
     }
 
+    /** Stalls the running thread for this much virtual time. */
     void stall(long nanos) {
-        stallsEndNanos = Math.max(stallsEndNanos, node.now() + nanos);
-        await(Fiber.Reason.PREEMPTION, node.now() + nanos);
+        long endNanos = node.now() + nanos;
+        stallsEndNanos = Math.max(stallsEndNanos, endNanos);
+        await(WaitReason.PREEMPTION, endNanos);
     }
 
-    /** Whether any threads are in a stall. */
-    public boolean hasStalled() {
-        return stallsEndNanos > node.now();
-    }
-
-    /** When the last of them goes on. */
-    long stallsEndNanos() {
-        return stallsEndNanos;
-    }
-
-    /** When a thread other than the running one can next run, unless a message comes first. */
-    public long nextTurnNanos() {
-        return !ready.isEmpty() ? node.now() : timers.isEmpty() ? NEVER : timers.first().deadlineNanos;
-    }
-
-    /** Refuses a wait after which the schedule could be one that no JVM allows, or the simulation could hang. */
-    private void checkMayWait(Fiber fiber, Fiber.Reason reason) {
-        if (node.suspensions > 0) {
-            throw new IllegalStateException("the bench reads a collection that a thread has locked");
-        } else if (fiber.initializers > 0) {
-            throw refuse("waits in a static initializer");
-        }
-        for (Object locked : fiber.selfLocking) {
-            if (!mayWaitWith(locked)) {
-                throw refuse("waits while it has the monitor of a " + locked.getClass().getSimpleName());
-            }
-        }
-        if (reason != Fiber.Reason.PREEMPTION && !isForLock(fiber, reason) && fiber.isInParallelStream()) {
-            throw refuse("waits in a parallel stream");
-        }
-    }
-
-    /** A parallel stream may wait for a lock: the holder goes on, whether or not the other elements do. */
-    private boolean isForLock(Fiber fiber, Fiber.Reason reason) {
-        return reason == Fiber.Reason.MONITOR
-                || node.follows(Rule.EXACT_FALLBACK)
-                        && fiber.thread.parkBlocker != null
-                        && fiber.thread.parkBlocker.getClass().getName().startsWith(REENTRANT_LOCKS);
-    }
-
-    private boolean mayWaitWith(Object locked) {
-        if (node.follows(Rule.SIMULATE_JDK_MONITORS)) {
-            return locked instanceof Closeable || locked instanceof StringBuffer || locked instanceof File;
-        }
-        // Another thread may write to a stream meanwhile, which matters only in the middle of a line.
-        return locked instanceof Closeable && (!(locked instanceof Flushable) || node.unfinishedLine().isEmpty());
-    }
-
+    /** Makes a waiting thread ready, with the cause of the running thread. Does nothing if it does not wait. */
     public void wake(Fiber fiber) {
         wake(fiber, running.cause);
     }
 
-    /** Does nothing unless the thread waits. */
+    /** Makes a waiting thread ready, because of this message or timer. Does nothing if it does not wait. */
     void wake(Fiber fiber, Cause cause) {
-        if (fiber.reason.isPresent()) {
-            timers.remove(fiber);
-            fiber.reason = Optional.empty();
-            fiber.state = Thread.State.RUNNABLE;
-            fiber.cause = cause;
+        if (fiber.isWaiting()) {
+            timedWaiters.remove(fiber);
+            fiber.endWait(cause);
             ready.add(fiber);
         }
     }
 
-    /** The choice depends on the time, and not on earlier choices, so that it survives when a run is shrunk. */
-    private void passTurn() {
-        if (ready.isEmpty() || hasStopped || ++switches > MAX_SWITCHES_AT_ONCE) {
-            running = null;
-            simulatorsTurn.release();
-            return;
+    /** Refuses a wait that could hang the simulation, or lead to a schedule that no JVM allows. */
+    private void checkMayWait(Fiber fiber, WaitReason reason) {
+        if (node.isOutsideSimulation()) {
+            throw new IllegalStateException("the bench reads a collection that a thread has locked");
         }
-        Fiber next = ready.remove((int) (SplitMix.mix(node.seed() + node.now() + switches) % ready.size()));
-        running = next;
-        next.turn.release();
+        if (fiber.initializerDepth > 0) {
+            throw refuse("waits in a static initializer");
+        }
+        for (Object locked : fiber.heldSelfLockingObjects) {
+            if (!mayWaitWhileHolding(locked)) {
+                throw refuse("waits while it has the monitor of a " + locked.getClass().getSimpleName());
+            }
+        }
+
+        // A parallel stream is simulated on one thread. If one element waits for another, a real JVM would go on. A
+        // wait for a lock is safe, because the holder goes on whether or not the other elements do.
+        boolean mayWaitForOtherElement = reason != WaitReason.PREEMPTION && !isWaitForLock(fiber, reason);
+        if (mayWaitForOtherElement && fiber.isInParallelStream()) {
+            throw refuse("waits in a parallel stream");
+        }
+    }
+
+    private boolean isWaitForLock(Fiber fiber, WaitReason reason) {
+        if (reason == WaitReason.MONITOR) {
+            return true;
+        }
+        Object blocker = fiber.thread.parkBlocker;
+        return node.follows(Rule.EXACT_FALLBACK)
+                && blocker != null
+                && blocker.getClass().getName().startsWith(REENTRANT_LOCKS);
+    }
+
+    /** Whether a thread may wait while it holds the monitor of an object that also locks itself inside the JDK. */
+    private boolean mayWaitWhileHolding(Object locked) {
+        if (node.follows(Rule.SIMULATE_JDK_MONITORS)) {
+            return locked instanceof Closeable || locked instanceof StringBuffer || locked instanceof File;
+        }
+        // In older versions, another thread can write to a locked stream. That matters only in the middle of a line.
+        boolean isStream = locked instanceof Closeable;
+        boolean isOutput = locked instanceof Flushable;
+        return isStream && (!isOutput || node.unfinishedLine().isEmpty());
+    }
+
+    // ---- Stopping the node ----
+
+    /** Makes sure that no thread gets the turn again. Any thread may call this. */
+    void stop() {
+        hasStopped = true;
+    }
+
+    /** Stops the node, and aborts the simulation with this failure, unless the node has already stopped. */
+    void stop(NodeFailure reason) {
+        if (!hasStopped) {
+            failure = Optional.of(reason);
+        }
+        stop();
     }
 
     /**
-     * Ends the simulation, because the node needs a process.
+     * Stops the node, and blocks the running thread forever. An exception would not do: the program could catch it.
      *
-     * @param what continues a sentence that begins with the node's name
-     * @return only if the thread cannot wait here: what it must throw
+     * @return an error for the caller to throw. This method returns only inside a static initializer, where a thread
+     *     cannot block
+     */
+    public Stopped halt() {
+        stop();
+        Fiber fiber = running;
+        if (fiber.initializerDepth == 0) {
+            passTurn();
+            fiber.turn.acquireUninterruptibly();
+        }
+        return new Stopped();
+    }
+
+    /**
+     * Aborts the simulation, because the node does something that needs a real process. Then {@linkplain #halt halts}
+     * the running thread. Call it as {@code throw scheduler.refuse("uses a socket")}.
+     *
+     * @param what the rest of a sentence that begins with the node's name
      */
     public Stopped refuse(String what) {
         refuseAndUnwind(what);
         return halt();
     }
 
-    /** Like {@link #refuse}, for a thread that must not wait here, as in a class loader. */
+    /** Like {@link #refuse}, but always returns. This is for a thread that must not block, as in a class loader. */
     public Stopped refuseAndUnwind(String what) {
-        stop(new SimulationAbortedException(node.id(), what + node.stack.at(new Throwable()), null).failure());
-        return new Stopped();
-    }
-
-    /** Stops the node, and parks the running thread for good, because the program could catch an exception. */
-    public Stopped halt() {
-        stop();
-        Fiber fiber = running;
-        if (fiber.initializers == 0) {
-            passTurn();
-            fiber.turn.acquireUninterruptibly();
-        }
+        stop(node.refusal(what + node.stack.locationSuffix(new Throwable())));
         return new Stopped();
     }
 }

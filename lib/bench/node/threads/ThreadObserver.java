@@ -8,258 +8,237 @@ import bench.node.NodeContext;
 import bench.node.stack.LineListener;
 import bench.node.stack.StackListener;
 import bench.node.stack.Task;
-import bench.node.stack.ThreadState;
-import bench.node.stack.Wait;
 
 /**
- * Follows which request each thread of a node works for: a thread passes that on when it starts another one, or puts
- * work into a queue. In a replay, it also reports lines, waits and stalls, and who holds each lock.
+ * Watches the threads of a node, so that a failure can be explained.
+ *
+ * <p>In every run, it tracks which request each thread works for, as a {@link Task}. A thread works for the message
+ * that it has read, and passes that on when it starts another thread or puts work into a queue. For example, if the
+ * main thread reads a request and submits a handler to a pool, the pool's thread then works for that request.
+ *
+ * <p>In the replay of a failure, it also reports lines, writes and waits to the replay's {@link StackListener}.
  */
 public final class ThreadObserver implements LineListener {
-    /** Further objects of the start are mostly messages and the parts of those before. */
+    /** Limits the {@link #roots}. Further objects are mostly messages, or parts of the earlier objects. */
     private static final int MAX_ROOTS = 50;
 
-    private static final long UNKNOWN_HOLDER = -1;
-
     private final ThreadedNode node;
+
+    /** Empty outside a replay. */
     private final Optional<StackListener> replay;
+
+    /** Empty outside a replay. */
+    private final Optional<WaitReporter> waitReporter;
+
+    /** The work that threads have put into queues, such as a Runnable or a line to print, and who has queued it. */
     private final Map<Object, Handover> handovers = new IdentityHashMap<>();
-    private final Map<Object, Hold> holds = new IdentityHashMap<>();
 
-    /** For a thread whose last wait was for a lock, who had that when the wait was reported. */
-    private final Map<Fiber, Hold> awaited = new HashMap<>();
-
-    private final Map<Fiber, List<Frame>> waitsAt = new HashMap<>();
-
-    /** Where a thread's work was made, if that is a line that another thread has queued for it to print. */
+    /**
+     * For a thread that has taken data from a queue, the stack that queued the data. If a writer thread prints the
+     * lines that others queue, that stack shows where a message really comes from. Filled only in a replay.
+     */
     private final Map<Fiber, List<Frame>> queuedAt = new HashMap<>();
 
     private final List<Object> roots = new ArrayList<>();
-    private Optional<Frame> lastLine = Optional.empty();
-    private boolean hasRead;
+    private boolean hasReadMessage;
 
-    /** @param stack empty outside a replay */
+    /** The last line that the running thread has reported since it got the turn or a new task. */
+    private Optional<Frame> lastLine = Optional.empty();
+
+    /**
+     * How a piece of work got into a queue.
+     *
+     * @param giver the task that queued it
+     * @param nanos when that was, by the node's clock
+     * @param isScheduled whether the queue is that of a timer, in which work waits until it is due
+     * @param stack where it was queued; empty outside a replay
+     */
     private record Handover(Task giver, long nanos, boolean isScheduled, List<Frame> stack) {}
 
-    private record Hold(Fiber holder, List<Frame> stack) {}
-
-    ThreadObserver(ThreadedNode node, NodeContext around) {
+    ThreadObserver(ThreadedNode node, NodeContext context) {
         this.node = node;
-        this.replay = around.stacks();
+        this.replay = context.stacks();
+        this.waitReporter = replay.map(listener -> new WaitReporter(node, listener));
     }
 
-    // ---- tasks ----
+    // ---- Which request a thread works for ----
 
-    /** A library's own kind of thread serves whoever comes, and not the request that happened to start it. */
+    /** Notes that the running thread starts another thread. */
     void starts(Fiber child) {
         Fiber parent = node.scheduler.running();
+        // A library's own subclass of Thread serves any request, and not the one that happened to start it.
         Class<?> type = child.thread.getClass();
-        boolean inherits = type == NodeThread.class || node.stack.program().isOwn(type.getName());
+        boolean inheritsRequest = type == NodeThread.class || node.program.isOwnClass(type.getName());
+        Cause origin = inheritsRequest ? parent.task.origin() : Cause.UNKNOWN;
+
         child.cause = parent.cause;
-        child.task = new Task(child.number, parent.number, inherits ? parent.task.origin() : Cause.UNKNOWN, List.of());
+        child.task = new Task(child.number, parent.number, origin, List.of());
     }
 
+    /** Notes that a thread has got the turn or a new task. What the node does next is attributed to its task. */
     void runs(Fiber fiber) {
         lastLine = Optional.empty();
         node.attributeTo(fiber);
     }
 
+    /** Notes that the running thread reads a message from stdin. */
     void reads(Message message) {
-        hasRead = true;
+        hasReadMessage = true;
         replay.ifPresent(StackListener::readsInOwnLoop);
+
         Fiber fiber = node.scheduler.running();
         fiber.cause = new Cause.Arrival(message.id());
         assign(fiber, new Task(fiber.number, Task.UNKNOWN.number(), fiber.cause, List.of()));
     }
 
-    /** A periodic task keeps the line that first scheduled it. */
-    public void handOver(Object work, boolean isScheduled) {
-        if (!isScheduled || !handovers.containsKey(work)) {
-            handovers.put(work, new Handover(node.scheduler.running().task, node.now(), isScheduled, here()));
+    /** Notes that the running thread puts work into a queue, for another thread to take at once. */
+    public void handsOver(Object work) {
+        recordHandover(work, /* isScheduled= */ false);
+    }
+
+    /** Notes that the running thread puts work into a timer's queue. A periodic task keeps its first handover. */
+    public void schedules(Object work) {
+        if (!handovers.containsKey(work)) {
+            recordHandover(work, /* isScheduled= */ true);
         }
     }
 
-    public void takeOver(Object work) {
-        if (!(handovers.get(work) instanceof Handover handover)) {
+    private void recordHandover(Object work, boolean isScheduled) {
+        Task giver = node.scheduler.running().task;
+        handovers.put(work, new Handover(giver, node.now(), isScheduled, stackIfReplay()));
+    }
+
+    /** Notes that the running thread takes work from a queue. It now works for whoever has queued that, or a timer. */
+    public void takesOver(Object work) {
+        Handover handover = handovers.get(work);
+        if (handover == null) {
             return;
         }
-        Fiber fiber = node.scheduler.running();
-        boolean isTimer = handover.isScheduled && node.now() > handover.nanos;
-        if (!handover.isScheduled) {
+        if (!handover.isScheduled) { // scheduled work may be periodic, and come again
             handovers.remove(work);
         }
-        replay.ifPresent(_ -> queuedAt.put(fiber, work instanceof Runnable ? List.of() : handover.stack));
-        assign(
-                fiber,
-                new Task(
-                        fiber.number,
-                        handover.giver.number(),
-                        isTimer ? Cause.TIMER : handover.giver.origin(),
-                        isTimer ? handover.stack : List.of()));
+
+        Fiber fiber = node.scheduler.running();
+        if (replay.isPresent()) {
+            boolean isData = !(work instanceof Runnable);
+            queuedAt.put(fiber, isData ? handover.stack : List.of());
+        }
+
+        boolean isTimer = handover.isScheduled && node.now() > handover.nanos;
+        Cause origin = isTimer ? Cause.TIMER : handover.giver.origin();
+        List<Frame> timerSetAt = isTimer ? handover.stack : List.of();
+        assign(fiber, new Task(fiber.number, handover.giver.number(), origin, timerSetAt));
     }
 
     private void assign(Fiber fiber, Task task) {
         fiber.task = task;
-        fiber.progress = new ThreadProgress(node.now());
+        fiber.resetProgress(node.now());
         runs(fiber);
     }
 
-    // ---- what only a replay records ----
+    // ---- Locks and waits ----
 
-    private List<Frame> here() {
-        if (replay.isEmpty()) {
-            return List.of();
+    /** Notes that the running thread has taken a lock or a monitor. */
+    public void locked(Object lock) {
+        Fiber fiber = node.scheduler.running();
+        fiber.progress().hasJustUnlocked = false;
+        if (waitReporter.isPresent()) {
+            waitReporter.get().locked(lock, fiber, stackIfReplay());
         }
-        replay.get().lines().readsStack();
-        return node.stack.here();
     }
 
-    /** The objects that the program has made before it read its first message, the outermost first. */
+    /** Notes that the running thread has released a lock or a monitor. */
+    public void unlocked(Object lock) {
+        node.scheduler.running().progress().hasJustUnlocked = true;
+        if (waitReporter.isPresent()) {
+            waitReporter.get().unlocked(lock);
+        }
+    }
+
+    /** Notes that the running thread begins to wait. */
+    void waits(Fiber fiber) {
+        if (waitReporter.isPresent()) {
+            waitReporter.get().waits(fiber);
+        }
+    }
+
+    /** Notes that the node has been killed while all its threads wait. */
+    void killed() {
+        waitReporter.ifPresent(WaitReporter::reportThreadsAtEnd);
+    }
+
+    // ---- What only a replay records ----
+
+    /**
+     * Returns the objects of the program's classes that were created before the first message was read. A replay finds
+     * the node's state in their fields. An object comes before those that its constructor has created.
+     */
     List<Object> roots() {
         return roots;
     }
 
+    /** Notes that a constructor of the program has ended. */
     public void constructed(Object object) {
-        if (!hasRead && roots.size() < MAX_ROOTS && !(object instanceof Enum<?>)) {
+        if (!hasReadMessage && roots.size() < MAX_ROOTS && !(object instanceof Enum<?>)) {
             roots.addFirst(object);
         }
     }
 
-    public void setHeld(Object lock, boolean isHeld) {
-        Fiber fiber = node.scheduler.running();
-        fiber.progress.hasJustUnlocked = !isHeld;
-        if (replay.isPresent()) {
-            holds.compute(lock, (_, _) -> isHeld ? new Hold(fiber, here()) : null);
-        }
-    }
-
-    /** A thread that waits for input, or outside the program's code, has no work. */
-    void waits(Fiber fiber) {
-        if (replay.isEmpty()) {
-            return;
-        }
-        StackTraceElement[] trace = new Throwable().getStackTrace();
-        List<Frame> stack = fiber.waitsFor(Fiber.Reason.INPUT) ? List.of() : node.stack.own(trace);
-        waitsAt.put(fiber, stack);
-        awaited.compute(fiber, (_, _) -> holds.get(fiber.thread.parkBlocker));
-        if (!stack.isEmpty()) {
-            replay.get()
-                    .lines()
-                    .waits(
-                            new Wait(
-                                    switch (fiber.reason.orElseThrow()) {
-                                        case MONITOR -> "synchronized";
-                                        case SLEEP -> "Thread.sleep";
-                                        case JOIN -> "Thread.join";
-                                        case NOTIFICATION -> "Object.wait";
-                                        case PREEMPTION -> "a stall";
-                                        case PARK, INPUT -> node.stack.lastCall(trace);
-                                    },
-                                    targetOf(fiber),
-                                    stack));
-        }
-    }
-
-    private Wait.Target targetOf(Fiber fiber) {
-        Object lock = fiber.thread.parkBlocker;
-        if (fiber.waitsFor(Fiber.Reason.PREEMPTION)) {
-            return new Wait.Stalled();
-        } else if (holds.get(lock) instanceof Hold hold) {
-            Class<?> type =
-                    lock instanceof Class<?> itself
-                            ? itself
-                            : fiber.waitsFor(Fiber.Reason.PARK) ? lock.getClass().getNestHost() : lock.getClass();
-            return new Wait.Lock(
-                    "(" + type.getSimpleName() + ")",
-                    isChainCurrent(fiber) ? hold.holder.number : UNKNOWN_HOLDER,
-                    hold.stack);
-        }
-        return new Wait.Other();
-    }
-
-    /** False if a lock has changed hands since a wait for it was reported. The reports could then form a cycle. */
-    private boolean isChainCurrent(Fiber first) {
-        Set<Fiber> seen = new HashSet<>();
-        for (Fiber next = first; seen.add(next) && awaited.get(next) instanceof Hold hold; next = hold.holder) {
-            if (!hold.equals(holds.get(next.thread.parkBlocker))) {
-                return false;
-            }
-        }
-        return true;
-    }
-
+    /** Reports that the running thread writes these bytes to stdout. */
     void writes(byte[] bytes, int offset, int length) {
-        replay.ifPresent(listener ->
-                listener.wrote(
-                        Arrays.copyOfRange(bytes, offset, offset + length),
-                        here(),
-                        queuedAt.getOrDefault(node.scheduler.running(), List.of())));
-    }
-
-    void logs(String text) {
-        lastLine.ifPresent(line -> report(lines -> lines.logged(text, line)));
-    }
-
-    /** Reports the threads that wait in the program's code. */
-    void end() {
-        replay.ifPresent(listener ->
-                listener.threadsAtEnd(
-                        node.scheduler.alive().stream()
-                                .filter(fiber -> fiber.reason.isPresent() && !fiber.waitsFor(Fiber.Reason.PREEMPTION))
-                                .map(this::stateOf)
-                                .toList()));
-    }
-
-    private ThreadState stateOf(Fiber fiber) {
-        Optional<ThreadState.LockHolder> holder =
-                Optional.ofNullable(holds.get(fiber.thread.parkBlocker))
-                        .map(hold ->
-                                new ThreadState.LockHolder(
-                                        hold.stack,
-                                        waitsAt.getOrDefault(hold.holder, List.of()),
-                                        statusOf(hold, fiber)));
-        ThreadState.Kind kind =
-                holder.isPresent()
-                        ? ThreadState.Kind.LOCK
-                        : fiber.waitsFor(Fiber.Reason.SLEEP) ? ThreadState.Kind.SLEEP : ThreadState.Kind.WAIT;
-        return new ThreadState(kind, waitsAt.get(fiber), holder, fiber.task.origin());
-    }
-
-    /** A pool's thread lives on after the task that has forgotten to release a lock. */
-    private ThreadState.LockHolder.Status statusOf(Hold hold, Fiber waiter) {
-        if (hold.holder == waiter) {
-            return ThreadState.LockHolder.Status.SAME_THREAD;
+        if (replay.isPresent()) {
+            byte[] written = Arrays.copyOfRange(bytes, offset, offset + length);
+            List<Frame> origin = queuedAt.getOrDefault(node.scheduler.running(), List.of());
+            replay.get().wrote(written, stackIfReplay(), origin);
         }
-        boolean isAtWork = hold.holder.isAlive() && !waitsAt.getOrDefault(hold.holder, List.of()).isEmpty();
-        return isAtWork ? ThreadState.LockHolder.Status.ALIVE : ThreadState.LockHolder.Status.ENDED;
+    }
+
+    /** Reports that the last executed line has added this text to the log. */
+    void logs(String text) {
+        if (lastLine.isPresent()) {
+            Frame line = lastLine.get();
+            report(listener -> listener.logged(text, line));
+        }
     }
 
     @Override
     public void executes(Frame line) {
         lastLine = Optional.of(line);
-        report(lines -> lines.executes(line));
+        report(listener -> listener.executes(line));
     }
 
     @Override
     public void branches(Frame line) {
-        report(lines -> lines.branches(line));
+        report(listener -> listener.branches(line));
     }
 
     @Override
     public void acted(Frame line) {
         executes(line);
-        report(lines -> lines.acted(line));
+        report(listener -> listener.acted(line));
     }
 
-    /** That of a race is logged, and so has a step already. */
+    /** Reports a caught exception, unless it shows a race. That is logged, and so appears in the trace anyway. */
     @Override
     public void caught(Throwable exception) {
         if (!node.exceptions.isRace(exception)) {
-            report(lines -> lines.caught(exception));
+            report(listener -> listener.caught(exception));
         }
     }
 
+    /** Passes an event to the replay's listener, which may read the node's state. Does nothing outside a replay. */
     private void report(Consumer<LineListener> event) {
-        replay.ifPresent(listener -> node.outsideSimulation(() -> event.accept(listener.lines())));
+        if (replay.isPresent()) {
+            node.runOutsideSimulation(() -> event.accept(replay.get().lines()));
+        }
+    }
+
+    /** Returns the program's frames of the running thread. Reading them is slow, so they are empty outside a replay. */
+    private List<Frame> stackIfReplay() {
+        if (replay.isEmpty()) {
+            return List.of();
+        }
+        replay.get().lines().readsStack();
+        return node.stack.currentFrames();
     }
 }

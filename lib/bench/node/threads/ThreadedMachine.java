@@ -6,40 +6,59 @@ import bench.node.NodeContext;
 import bench.node.NodeFailure;
 import bench.node.jvm.SimulatedMachine;
 import bench.node.stack.LineListener;
+import bench.node.threads.Fiber.WaitReason;
 import bench.rules.Rule;
 
-/** The clock of a node with threads. It also takes a thread off its processor if that stalls, or runs for long. */
+/**
+ * The clock and the processor of a node with threads. It answers the program's questions about time, and preempts the
+ * running thread where an operating system would.
+ *
+ * <p>Virtual time stands still while a thread runs. So a thread that busy-waits for the clock or for another thread
+ * would never end. This class therefore counts the thread's loop iterations, polls and caught exceptions. When one of
+ * these counts has used up a <em>time slice</em>, the thread is preempted, and some virtual time passes. A thread is
+ * also preempted where the node's {@link StallStrategy} asks for a stall.
+ *
+ * <p>Released seeds depend on all the constants here.
+ */
 public final class ThreadedMachine extends SimulatedMachine {
-    /** A thread gives way after this many iterations, for a nanosecond each. No real processor is much faster. */
+    /** The loop iterations in a time slice. Each counts as a nanosecond, and no real processor is much faster. */
     static final int ITERATIONS_PER_SLICE = 1 << 17;
 
-    /** A step costs the bench, or a JVM that is not warm yet, about as much time as this many empty iterations. */
-    private static final int ITERATIONS_PER_ACCESS = 16;
+    /** Passing a stall site costs the bench, or a JVM that is not warm yet, as much as this many empty iterations. */
+    private static final int ITERATIONS_PER_STEP = 16;
 
-    /** After this many, a thread may be spinning until a stalled one goes on. A handler's other loops are shorter. */
+    /** A loop this long may be spinning until a stalled thread continues. A handler's other loops are shorter. */
     private static final int ITERATIONS_OF_A_SPIN = 1 << 12;
 
-    /** With accesses and several threads, an endless loop may use up a node's iterations with one in this many. */
-    private static final int ENDLESS_SHARE = 64;
+    /**
+     * A thread is taken to loop forever if its own iterations, without a wait, are 1/64 of the node's limit. They need
+     * not reach the limit, because stall sites and other threads count toward it, too.
+     */
+    private static final int ENDLESS_LOOP_DIVISOR = 64;
 
-    /** More polls than the JDK's locks and queues make before they park. */
+    /** The polls in a time slice: a power of two, and more than the JDK's locks and queues make before they park. */
     private static final int POLLS_PER_SLICE = 512;
 
-    /** A thread gives way after it has caught this many exceptions. They take a JVM about as long as a slice. */
+    /** The caught exceptions in a time slice. They take a JVM about as long as the iterations of a slice. */
     private static final int EXCEPTIONS_PER_SLICE = 16;
 
-    /** Each time that their number doubles, it waits up to this long for another thread. */
-    private static final long MAX_RETRY_NANOS = 8_000_000;
+    /** The longest time for which a thread that keeps catching exceptions waits for another thread to run. */
+    private static final long MAX_RETRY_PAUSE_NANOS = 8_000_000;
 
-    /** A polling thread pauses for longer each time, from the first of these to the second. */
-    private static final long MIN_PAUSE_NANOS = 10_000;
+    /** A polling thread pauses this long after its first slice, twice as long after its second, and so on. */
+    private static final long POLL_PAUSE_NANOS = 10_000;
 
-    private static final long MAX_PAUSE_NANOS = 2_000_000;
+    /** Caps those pauses, which delay the moment at which the thread notices what it polls for. */
+    private static final long MAX_POLL_PAUSE_NANOS = 2_000_000;
 
-    /** Linux's timer slack. With shorter waits, a loop around one would hardly move the clock. */
+    /** The shortest wait, which is Linux's timer slack. With less, a loop around a wait would hardly move the clock. */
     private static final long MIN_WAIT_NANOS = 50_000;
 
-    private static final ClassValue<Boolean> IS_LOCKING =
+    /** The longest wait. Adding it to the current time does not overflow. */
+    private static final long MAX_WAIT_NANOS = Scheduler.NEVER / 2;
+
+    /** Whether the methods of a class take real locks, which the simulator does not see. */
+    private static final ClassValue<Boolean> TAKES_REAL_LOCKS =
             new ClassValue<>() {
                 @Override
                 protected Boolean computeValue(Class<?> type) {
@@ -50,35 +69,39 @@ public final class ThreadedMachine extends SimulatedMachine {
     private final ThreadedNode node;
     private final StallStrategy stalls;
 
-    /** What the slices have cost that the threads have used up, in empty iterations. */
+    /** The cost of all time slices that the node's threads have used up, in empty iterations. */
     private long busyIterations;
 
+    /** The last time that the program has read from the clock. It may be slightly ahead of the node's clock. */
     private long lastReadingNanos;
 
-    ThreadedMachine(ThreadedNode node, NodeContext around, ThreadedProgram program, StallStrategy stalls) {
-        super(around, program.command().options(), program.leftovers());
+    ThreadedMachine(ThreadedNode node, NodeContext context, ThreadedProgram program, StallStrategy stalls) {
+        super(context, program.command().options(), program.leftovers());
         this.node = node;
         this.stalls = stalls;
         properties().setProperty("user.dir", program.command().folder().toString());
-        if (node.follows(Rule.LOGGING_IN_JVM)) { // the default since Log4j 2.24; all nodes would share their MBeans
+        if (node.follows(Rule.LOGGING_IN_JVM)) {
+            // All nodes would share their MBeans. Since Log4j 2.24, JMX is off by default anyway.
             properties().putIfAbsent("log4j2.disable.jmx", "true");
         }
     }
 
-    /** No two readings are equal, as on a real machine. */
+    // ---- Time ----
+
+    /** Returns the node's time. As on a real machine, no two readings of the program are equal. */
     @Override
     protected long nanoTime() {
         if (ThreadedNode.active() == null) {
             return node.now();
         }
-        poll();
+        countPoll();
         lastReadingNanos = Math.max(node.now(), lastReadingNanos + 1);
         return lastReadingNanos;
     }
 
-    /** The deadline of a wait, after which the program must see that this much time has passed. */
-    public long after(long nanos) {
-        return Math.max(node.now(), lastReadingNanos) + Math.clamp(nanos, MIN_WAIT_NANOS, Scheduler.NEVER / 2);
+    /** Returns the deadline of a wait, such that the program afterwards sees that this much time has passed. */
+    public long deadlineAfter(long nanos) {
+        return Math.max(node.now(), lastReadingNanos) + Math.clamp(nanos, MIN_WAIT_NANOS, MAX_WAIT_NANOS);
     }
 
     @Override
@@ -86,36 +109,46 @@ public final class ThreadedMachine extends SimulatedMachine {
         Fiber fiber = ThreadedNode.current().scheduler.running();
         fiber.checkInterrupt();
         if (nanos <= 0) {
-            giveWay();
+            yieldProcessor();
         } else {
-            node.scheduler.await(Fiber.Reason.SLEEP, after(nanos));
+            node.scheduler.await(WaitReason.SLEEP, deadlineAfter(nanos));
         }
         fiber.checkInterrupt();
     }
 
-    /** The running thread has looked at something that only time or another thread can change. */
-    public void poll() {
+    // ---- Threads that do not wait ----
+
+    /** Counts a poll: the running thread has checked something that only time or another thread can change. */
+    public void countPoll() {
         Fiber fiber = node.scheduler.running();
-        if (++fiber.progress.polls % POLLS_PER_SLICE == 0) {
-            preempt(fiber, Math.min(MIN_PAUSE_NANOS * (fiber.progress.polls / POLLS_PER_SLICE), MAX_PAUSE_NANOS));
+        ThreadProgress progress = fiber.progress();
+        progress.polls++;
+        if (progress.polls % POLLS_PER_SLICE == 0) {
+            long slices = progress.polls / POLLS_PER_SLICE;
+            preempt(fiber, Math.min(POLL_PAUSE_NANOS * slices, MAX_POLL_PAUSE_NANOS));
         }
     }
 
-    public void giveWay() {
-        node.scheduler.running().progress.polls |= POLLS_PER_SLICE - 1;
-        poll();
+    /** Implements {@code Thread.yield}: the running thread gives up the remaining polls of its time slice. */
+    public void yieldProcessor() {
+        node.scheduler.running().progress().polls |= POLLS_PER_SLICE - 1; // the next poll is the last of the slice
+        countPoll();
     }
 
-    /** The running thread has caught an exception. If it does so again and again, it may wait for another thread. */
-    public void retry() {
+    /** Counts a caught exception. A thread that catches many may be retrying until another thread has done its part. */
+    public void countCaughtException() {
         Fiber fiber = node.scheduler.running();
-        if (++fiber.progress.caughtExceptions % EXCEPTIONS_PER_SLICE != 0
-                || !node.follows(Rule.YIELD_IN_RETRY_LOOPS)
-                || node.scheduler.alive().size() == 1) {
+        fiber.progress().caughtExceptions++;
+        long count = fiber.progress().caughtExceptions;
+        boolean endsSlice = count % EXCEPTIONS_PER_SLICE == 0;
+        if (!endsSlice || !node.follows(Rule.YIELD_IN_RETRY_LOOPS) || !hasOtherThreads()) {
             return;
         }
-        if (Long.bitCount(fiber.progress.caughtExceptions) == 1) {
-            preempt(fiber, Math.min(node.scheduler.nextTurnNanos() - node.now(), MAX_RETRY_NANOS));
+
+        boolean hasDoubled = Long.bitCount(count) == 1; // at 16, 32, 64 and so on
+        if (hasDoubled) {
+            long nanosUntilOtherThread = node.scheduler.nextTurnNanos() - node.now();
+            preempt(fiber, Math.min(nanosUntilOtherThread, MAX_RETRY_PAUSE_NANOS));
         } else {
             endSlice(fiber);
         }
@@ -127,73 +160,101 @@ public final class ThreadedMachine extends SimulatedMachine {
             return;
         }
         Fiber fiber = node.scheduler.running();
-        fiber.progress.iterations += count;
+        fiber.progress().iterations += count;
         if (node.scheduler.hasStopped()) {
             throw node.scheduler.halt();
-        } else if (fiber.progress.iterations % ITERATIONS_PER_SLICE < count) {
+        }
+
+        // Iterations are reported in batches, so these ask whether the batch has reached or crossed a multiple.
+        long iterations = fiber.progress().iterations;
+        boolean endsSlice = iterations % ITERATIONS_PER_SLICE < count;
+        boolean maySpin = iterations % ITERATIONS_OF_A_SPIN < count;
+        if (endsSlice) {
             endSlice(fiber);
-        } else if (fiber.progress.iterations % ITERATIONS_OF_A_SPIN < count
-                && node.scheduler.hasStalled()
-                && node.follows(Rule.YIELD_IN_RETRY_LOOPS)) {
+        } else if (maySpin && node.scheduler.hasStalledThread() && node.follows(Rule.YIELD_IN_RETRY_LOOPS)) {
             preempt(fiber, node.scheduler.stallsEndNanos() - node.now());
         }
     }
 
+    /** Preempts a thread that has used up a time slice, for about as long as the slice would really have taken. */
     private void endSlice(Fiber fiber) {
-        long cost = ITERATIONS_PER_SLICE + ITERATIONS_PER_ACCESS * fiber.progress.accesses;
-        fiber.progress.accesses = 0;
+        long cost = ITERATIONS_PER_SLICE + ITERATIONS_PER_STEP * fiber.progress().stepsInSlice;
+        fiber.progress().stepsInSlice = 0;
         busyIterations += cost;
-        if (busyIterations > maxIterations) { // it may get on, but the run would take hours
+        if (busyIterations > maxIterations) { // the node may be making progress, but the run would take hours
             throw giveUp(fiber);
         }
-        preempt(fiber, node.follows(Rule.YIELD_IN_RETRY_LOOPS) ? cost : ITERATIONS_PER_SLICE);
+        long nanos = node.follows(Rule.YIELD_IN_RETRY_LOOPS) ? cost : ITERATIONS_PER_SLICE;
+        preempt(fiber, nanos);
     }
 
-    /** A process can do much work faster. With a thread that never waits, it could not be simulated either. */
+    /**
+     * Aborts the simulation of a node that computes too much. If the node merely has much work, it is refused, and runs
+     * faster as a process. An endless loop is reported as a failure, because it would stop virtual time there, too.
+     */
     private Scheduler.Stopped giveUp(Fiber fiber) {
-        if (fiber.progress.iterations < maxIterations / ENDLESS_SHARE) {
+        long iterations = fiber.progress().iterations;
+        boolean loopsForever = iterations >= maxIterations / ENDLESS_LOOP_DIVISOR;
+        if (!loopsForever) {
             return node.scheduler.refuse("keeps a processor busy");
         }
-        String where = node.stack.at(new Throwable()).strip();
-        node.scheduler.stop(
-                new NodeFailure(
-                                NodeFailure.Kind.LOOP,
-                                node.id(),
-                                NodeError.Type.MANY_ITERATIONS.with(fiber.progress.iterations, where))
-                        .withLoopingTurn(node.id() + " " + where));
+        String location = node.stack.locationSuffix(new Throwable()).strip();
+        NodeError error = NodeError.Type.MANY_ITERATIONS.with(iterations, location);
+        NodeFailure failure = new NodeFailure(NodeFailure.Kind.LOOP, node.id(), error);
+        node.scheduler.stop(failure.withLoopingTurn(node.id() + " " + location));
         return node.scheduler.halt();
     }
 
-    /** The running thread is at this site. A stall takes virtual time, so the next request can arrive meanwhile. */
+    // ---- Stalls and preemption ----
+
+    /**
+     * Counts that the running thread passes a stall site, and stalls it if the strategy says so. A stall takes virtual
+     * time, so the next request can arrive meanwhile.
+     */
     public void mayStall(int site) {
         Fiber fiber = node.scheduler.running();
-        fiber.progress.accesses++;
-        long nanos = node.scheduler.alive().size() > 1 ? stalls.nanosBefore(fiber, site) : 0;
+        fiber.progress().stepsInSlice++;
+        if (!hasOtherThreads()) {
+            return;
+        }
+        long nanos = stalls.nanosBefore(fiber, site);
         if (nanos > 0 && mayPreempt(fiber)) {
             stalls.begins(fiber, nanos);
             node.scheduler.stall(nanos);
         }
     }
 
-    /** Whether the running thread has no real lock, for which another one would wait outside the simulation. */
-    private static boolean mayPreempt(Fiber fiber) {
-        return fiber.initializers == 0 && fiber.selfLocking.isEmpty() && !CallStack.has(IS_LOCKING::get);
+    private boolean hasOtherThreads() {
+        return node.scheduler.alive().size() > 1;
     }
 
     private void preempt(Fiber fiber, long nanos) {
         if (mayPreempt(fiber)) {
-            node.scheduler.await(Fiber.Reason.PREEMPTION, after(nanos));
+            node.scheduler.await(WaitReason.PREEMPTION, deadlineAfter(nanos));
         }
     }
+
+    /**
+     * Whether the running thread holds no real lock. Another thread that needed such a lock would block outside the
+     * simulation, and never pass the turn on.
+     */
+    private static boolean mayPreempt(Fiber fiber) {
+        return fiber.initializerDepth == 0
+                && fiber.heldSelfLockingObjects.isEmpty()
+                && !CallStack.hasFrameOf(TAKES_REAL_LOCKS::get);
+    }
+
+    // ---- The rest of a Machine ----
 
     @Override
     protected boolean hasKillPoints() {
         return node.hasKillPoints() && ThreadedNode.active() != null;
     }
 
+    /** Asks the nemesis whether it kills the node here. Not in a static initializer: a thread cannot halt there. */
     @Override
     protected boolean diesAt(String place) {
-        return node.scheduler.running().initializers == 0 && node.diesAt(place);
+        return node.scheduler.running().initializerDepth == 0 && node.diesAt(place);
     }
 
     @Override
@@ -208,11 +269,11 @@ public final class ThreadedMachine extends SimulatedMachine {
 
     @Override
     protected long threadId(Thread thread) {
-        return thread instanceof NodeThread own ? own.fiber.number : 0;
+        return thread instanceof NodeThread simulated ? simulated.fiber.number : 0;
     }
 
     @Override
     protected LineListener lines() {
-        return node.suspensions > 0 ? LineListener.NONE : node.observer;
+        return node.isOutsideSimulation() ? LineListener.NONE : node.observer;
     }
 }

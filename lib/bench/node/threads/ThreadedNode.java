@@ -15,13 +15,28 @@ import bench.node.jvm.ThreadCpuMeter;
 import bench.node.jvm.rewrite.Machine;
 import bench.rules.Rule;
 
-/** A node that is an ordinary Java program in the bench's JVM. Its parts stand in for the process around it. */
+/**
+ * A node that is an ordinary Java program, with its own threads, and runs in-process. Its parts, which are the public
+ * fields, stand in for the JVM and the operating system that the program would otherwise have.
+ *
+ * <p>Three kinds of threads call this class. The simulator starts the node, gives it turns and kills it. The watchdog
+ * looks at a node whose turn takes long. The program's own threads, whose code has been rewritten, find their node with
+ * {@link #current} or {@link #active}.
+ */
 public final class ThreadedNode extends SimulatedNode {
+    /** The node to which a thread belongs. Threads that the JDK starts inherit it, and so can be detected. */
     private static final InheritableThreadLocal<ThreadedNode> CURRENT = new InheritableThreadLocal<>();
 
-    /** Recent values of CURRENT, by the low bits of a thread's id. Each hook asks, and an array is faster. */
-    private static final ThreadedNode[] RECENT = new ThreadedNode[256];
+    /** A power of two, so that a mask can select the slot. */
+    private static final int CACHE_SLOTS = 256;
 
+    /**
+     * Caches {@link #CURRENT}, indexed by the low bits of a thread's id. Every hook asks for the node, and an array is
+     * faster than a thread-local variable. An entry is only a guess, which is verified before use.
+     */
+    private static final ThreadedNode[] CURRENT_CACHE = new ThreadedNode[CACHE_SLOTS];
+
+    public final ThreadedProgram program;
     public final CallStack stack;
     public final Scheduler scheduler = new Scheduler(this);
     public final ThreadedMachine machine;
@@ -31,47 +46,77 @@ public final class ThreadedNode extends SimulatedNode {
     public final Monitors monitors;
     public final HiddenExceptions exceptions = new HiddenExceptions(this);
 
-    /** Above 0 while the running thread executes rewritten code that is no part of the node's work. */
-    public int suspensions;
-
-    public boolean hasUsedParallelStream;
-
-    private final ThreadedProgram.Command command;
-    private final NodeContext around;
+    private final NodeContext context;
 
     /** Used only by the watchdog's thread. */
     private final ThreadCpuMeter processorTime = new ThreadCpuMeter();
 
-    private Optional<Object> main = Optional.empty();
+    /** Above 0 while the running thread is {@linkplain #isOutsideSimulation outside the simulation}. */
+    private int outsideSimulationDepth;
+
+    private boolean hasUsedParallelStream;
+
+    /** The instance of the main class, or the class itself if main is static. Empty until main is called. */
+    private Optional<Object> mainObject = Optional.empty();
+
+    /** Describes the exception that has ended the main method, if one has. */
     private Optional<String> failureOfMain = Optional.empty();
 
-    ThreadedNode(ThreadedProgram program, NodeContext around, StallStrategy.Factory strategies) {
-        super(around.loop());
-        this.command = program.command();
-        this.around = around;
+    ThreadedNode(ThreadedProgram program, NodeContext context, StallStrategy.Factory strategies) {
+        super(context.loop());
+        this.program = program;
+        this.context = context;
         this.stack = new CallStack(program);
-        this.machine = new ThreadedMachine(this, around, program, strategies.create(this, around.stalls()));
-        this.process = new ProcessState(program, around);
-        this.streams = new NodeStreams(this, around);
-        this.observer = new ThreadObserver(this, around);
+        this.machine = new ThreadedMachine(this, context, program, strategies.create(this, context.stalls()));
+        this.process = new ProcessState(program, context);
+        this.streams = new NodeStreams(this, context);
+        this.observer = new ThreadObserver(this, context);
         this.monitors = new Monitors(scheduler, observer);
     }
 
-    // ---- the simulator's side ----
+    public String id() {
+        return context.id();
+    }
+
+    /** Returns the time on the node's clock, in nanoseconds. */
+    public long now() {
+        return clock.now();
+    }
+
+    public long seed() {
+        return context.random().seed();
+    }
+
+    /** Whether the simulator's version for this run has a rule. */
+    public boolean follows(Rule rule) {
+        return program.rules().contains(rule);
+    }
+
+    /**
+     * Returns the failure which says that this node cannot be simulated in-process.
+     *
+     * @param what the rest of a sentence that begins with the node's name
+     */
+    NodeFailure refusal(String what) {
+        return new SimulationAbortedException(id(), what, /* reader= */ null).failure();
+    }
+
+    // ---- Called by the simulator ----
 
     @Override
     public void start() {
         clock.setApart(id());
-        NodeThread first = new NodeThread(scheduler, this::runMain);
-        first.setContextClassLoader(process.loader);
-        scheduler.start(first.fiber);
+        NodeThread mainThread = new NodeThread(scheduler, this::runMain);
+        mainThread.setContextClassLoader(process.loader);
+        scheduler.start(mainThread.fiber);
         takeTurn();
     }
 
     @Override
     protected long run() {
-        if (peek() != null) {
-            streams.wakeReaderFor(peek().message());
+        Arrival next = peek();
+        if (next != null) {
+            streams.wakeReaderFor(next.message());
         }
         return scheduler.runAll();
     }
@@ -86,16 +131,20 @@ public final class ThreadedNode extends SimulatedNode {
     public void kill() {
         super.kill();
         cancel();
-        Arrays.fill(RECENT, null);
-        stack.program().clearLibraryCaches();
-        if (scheduler.running() == null) {
-            observer.end();
+
+        // Neither cache must keep the dead node's classes in memory.
+        Arrays.fill(CURRENT_CACHE, null);
+        program.clearLibraryCaches();
+
+        boolean areAllThreadsWaiting = scheduler.running() == null;
+        if (areAllThreadsWaiting) {
+            observer.killed();
         }
     }
 
     @Override
     public Optional<Object> state() {
-        return main;
+        return mainObject;
     }
 
     @Override
@@ -105,7 +154,8 @@ public final class ThreadedNode extends SimulatedNode {
 
     @Override
     public Optional<Code> unseenRaces() {
-        return scheduler.hasHadThreads() || hasUsedParallelStream ? Optional.of(Code.MEMORY_MODEL) : Optional.empty();
+        boolean isConcurrent = scheduler.hasHadThreads() || hasUsedParallelStream;
+        return isConcurrent ? Optional.of(Code.MEMORY_MODEL) : Optional.empty();
     }
 
     @Override
@@ -118,49 +168,52 @@ public final class ThreadedNode extends SimulatedNode {
         return exceptions.lastFatal();
     }
 
+    // ---- Called by the watchdog, while the node has the turn ----
+
     @Override
     public Activity activity() {
-        if (!(runningCarrier().orElse(null) instanceof Thread carrier)) {
+        Optional<Thread> carrier = runningCarrier();
+        if (carrier.isEmpty()) {
             return null;
         }
-        boolean computes = carrier.getState() == Thread.State.RUNNABLE;
-        return new Activity(
-                stack.place(carrier.getStackTrace()).map("at "::concat).orElse("in a library"),
-                !computes,
-                processorTime.sample(computes ? Optional.of(carrier) : Optional.empty()));
+        boolean waits = carrier.get().getState() != Thread.State.RUNNABLE;
+        Optional<String> line = stack.innermostLine(carrier.get().getStackTrace());
+        String location = line.isPresent() ? "at " + line.get() : "in a library";
+        return new Activity(location, waits, processorTime.sample(waits ? Optional.empty() : carrier));
     }
 
     @Override
     public Optional<String> runningLine() {
-        return runningCarrier().flatMap(ThreadedNode::stackIfComputing).flatMap(stack::place);
+        return runningCarrier().flatMap(ThreadedNode::stackIfComputing).flatMap(stack::innermostLine);
     }
 
     @Override
     public boolean continuesLoop() {
-        return scheduler.running() instanceof Fiber fiber
-                && fiber.progress.iterations >= ThreadedMachine.ITERATIONS_PER_SLICE;
+        Fiber fiber = scheduler.running();
+        return fiber != null && fiber.progress().iterations >= ThreadedMachine.ITERATIONS_PER_SLICE;
     }
 
-    private Optional<Thread> runningCarrier() {
-        return scheduler.running() instanceof Fiber fiber ? fiber.carrier : Optional.empty();
-    }
-
-    /** A waiting thread may have a real monitor. One that is blocked by that cannot give it the turn. */
+    /**
+     * Detects that the running thread is blocked on a real monitor inside the JDK. The holder of that monitor is a
+     * waiting thread, which needs the turn to release it, but the blocked thread cannot pass the turn on.
+     */
     @Override
     public Optional<NodeFailure> deadlock() {
-        if (!(runningCarrier().orElse(null) instanceof Thread carrier) || carrier.getState() != Thread.State.BLOCKED) {
+        Optional<Thread> carrier = runningCarrier();
+        if (carrier.isEmpty() || carrier.get().getState() != Thread.State.BLOCKED) {
             return Optional.empty();
         }
-        StackTraceElement[] trace = carrier.getStackTrace();
-        return Stream.of(trace)
-                .limit(1)
-                .map(StackTraceElement::getClassName)
-                .filter(type -> RedirectTable.LOCKING.has(type) && !type.startsWith("java.util.concurrent."))
-                .map(type ->
-                        "needs a monitor inside %s while another thread has it%s"
-                                .formatted(type, stack.place(trace).map(", at "::concat).orElse("")))
-                .map(what -> new SimulationAbortedException(id(), what, null).failure())
-                .findFirst();
+        StackTraceElement[] trace = carrier.get().getStackTrace();
+        if (trace.length == 0) {
+            return Optional.empty();
+        }
+        String blockedIn = trace[0].getClassName();
+        if (!RedirectTable.LOCKING.has(blockedIn) || blockedIn.startsWith("java.util.concurrent.")) {
+            return Optional.empty();
+        }
+        String location = stack.innermostLine(trace).map(line -> ", at " + line).orElse("");
+        String what = "needs a monitor inside %s while another thread has it%s".formatted(blockedIn, location);
+        return Optional.of(refusal(what));
     }
 
     @Override
@@ -168,74 +221,103 @@ public final class ThreadedNode extends SimulatedNode {
         return "in virtual time, a thread cannot wait for a lock inside the JDK";
     }
 
-    // ---- the program's side ----
+    /** Returns the virtual thread that has the turn, or empty if the simulator has it. */
+    private Optional<Thread> runningCarrier() {
+        Fiber fiber = scheduler.running();
+        return fiber == null ? Optional.empty() : fiber.carrier;
+    }
 
-    /** The node whose thread this is; null on a thread of the bench. Every hook asks, so this allocates nothing. */
+    // ---- Called by the program's threads ----
+
+    /** Returns the node of the calling thread, or null for a thread of the bench. This hot path allocates nothing. */
     public static ThreadedNode current() {
-        int slot = (int) Thread.currentThread().threadId() & RECENT.length - 1;
-        if (RECENT[slot] instanceof ThreadedNode recent && recent.hasCurrentThread()) {
-            return recent;
+        int slot = (int) Thread.currentThread().threadId() & (CACHE_SLOTS - 1);
+        ThreadedNode cached = CURRENT_CACHE[slot];
+        if (cached != null && cached.isCallersTurn()) {
+            return cached;
         }
+
         ThreadedNode node = CURRENT.get();
         if (node != null) {
             node.checkThread();
-            RECENT[slot] = node.scheduler.hasStopped() ? null : node;
+            CURRENT_CACHE[slot] = node.scheduler.hasStopped() ? null : node;
         }
         return node;
     }
 
-    /** Like {@link #current}, but also null while what the thread does is no part of the node's work. */
+    /** Like {@link #current}, but also null while the thread is {@linkplain #isOutsideSimulation outside}. */
     public static ThreadedNode active() {
         ThreadedNode node = current();
-        return node == null || node.suspensions > 0 ? null : node;
+        return node == null || node.isOutsideSimulation() ? null : node;
     }
 
-    /** Reflection, or code of the JDK, can start a real thread. */
+    /** Aborts the simulation if the caller is a real thread, which reflection or code of the JDK can start. */
     void checkThread() {
-        if (!hasCurrentThread()) {
+        if (!isCallersTurn()) {
             throw scheduler.refuseAndUnwind("runs on a thread that the simulator has not started");
         }
     }
 
-    private boolean hasCurrentThread() {
-        return runningCarrier().orElse(null) == Thread.currentThread();
+    private boolean isCallersTurn() {
+        Optional<Thread> carrier = runningCarrier();
+        return carrier.isPresent() && carrier.get() == Thread.currentThread();
     }
 
-    public boolean follows(Rule rule) {
-        return stack.program().rules().contains(rule);
+    /**
+     * Whether the running thread executes rewritten code that is no part of the node's work, so that hooks must have no
+     * effect. That happens while the bench reads the node's collections, and while a shared class is initialized.
+     */
+    boolean isOutsideSimulation() {
+        return outsideSimulationDepth > 0;
     }
 
-    public String id() {
-        return around.id();
-    }
-
-    public long now() {
-        return clock.now();
-    }
-
-    public long seed() {
-        return around.random().seed();
-    }
-
-    Optional<Message> nextMessage() {
-        return Optional.ofNullable(poll()).map(Arrival::message);
-    }
-
-    void attributeTo(Fiber fiber) {
-        outsideSimulation(() -> switchTo(fiber.cause, fiber.task));
-    }
-
-    /** Runs code of the bench that may read the node's collections, which are rewritten code. */
-    void outsideSimulation(Runnable action) {
-        suspensions++;
+    /** Runs code of the bench that may read the node's collections, whose methods are rewritten code. */
+    void runOutsideSimulation(Runnable action) {
+        outsideSimulationDepth++;
         try {
             action.run();
         } finally {
-            suspensions--;
+            outsideSimulationDepth--;
         }
     }
 
-    /** Runs a thread of the program, on its carrier. */
+    /**
+     * Notes that the running thread enters a static initializer.
+     *
+     * @param isShared whether all nodes share the class. Which node initializes such a class depends on earlier runs,
+     *     so the initializer runs outside the simulation
+     */
+    public void beginInitializer(boolean isShared) {
+        scheduler.running().initializerDepth++;
+        if (isShared) {
+            outsideSimulationDepth++;
+        }
+    }
+
+    /** Undoes {@link #beginInitializer}. */
+    public void endInitializer(boolean isShared) {
+        scheduler.running().initializerDepth--;
+        if (isShared) {
+            outsideSimulationDepth--;
+        }
+    }
+
+    /** Notes that the program would use several threads in a real JVM, even if it starts none itself. */
+    public void noteParallelStream() {
+        hasUsedParallelStream = true;
+    }
+
+    /** Removes and returns the next message that has arrived, if there is one. */
+    Optional<Message> takeNextMessage() {
+        return Optional.ofNullable(poll()).map(Arrival::message);
+    }
+
+    /** Attributes what the node does from now on to this thread's cause and task. */
+    void attributeTo(Fiber fiber) {
+        runOutsideSimulation(() -> switchTo(fiber.cause, fiber.task));
+    }
+
+    /** Runs a thread of the program from its start to its end. The thread's carrier calls this. */
     void runThread(Fiber fiber) {
         CURRENT.set(this);
         Thread.currentThread().setContextClassLoader(fiber.thread.getContextClassLoader());
@@ -254,39 +336,49 @@ public final class ThreadedNode extends SimulatedNode {
 
     private void runMain() {
         NodeConsole.connectLog(streams::log);
+        ThreadedProgram.Command command = program.command();
         try {
-            MainMethod.run(
-                    Class.forName(command.mainClass(), true, process.loader),
-                    command.args(),
-                    instance -> main = Optional.of(instance));
+            Class<?> mainClass = Class.forName(command.mainClass(), /* initialize= */ true, process.loader);
+            MainMethod.run(mainClass, command.args(), instance -> mainObject = Optional.of(instance));
         } catch (Throwable e) {
-            Throwable cause = e instanceof ExceptionInInitializerError && e.getCause() != null ? e.getCause() : e;
-            failureOfMain = Optional.of(cause + stack.at(cause));
+            boolean isWrapped = e instanceof ExceptionInInitializerError && e.getCause() != null;
+            Throwable cause = isWrapped ? e.getCause() : e;
+            failureOfMain = Optional.of(cause + stack.locationSuffix(cause));
             uncaught(scheduler.running().thread, e);
         }
     }
 
+    /** Handles an exception that ends a thread as a JVM does: with the thread's handler, the default one, or stderr. */
     private void uncaught(Thread thread, Throwable exception) {
-        Thread.UncaughtExceptionHandler own = thread.getUncaughtExceptionHandler();
+        Thread.UncaughtExceptionHandler handler = thread.getUncaughtExceptionHandler();
         exceptions.uncaught(exception);
         if (scheduler.hasStopped()) {
             return;
-        } else if (own.getClass() != ThreadGroup.class) {
-            own.uncaughtException(thread, exception);
-        } else if (process.uncaughtHandler.isPresent()) {
-            process.uncaughtHandler.get().uncaughtException(thread, exception);
+        }
+
+        boolean hasOwnHandler = handler.getClass() != ThreadGroup.class; // without one, a thread returns its group
+        if (hasOwnHandler) {
+            handler.uncaughtException(thread, exception);
+        } else if (process.defaultExceptionHandler().isPresent()) {
+            process.defaultExceptionHandler().get().uncaughtException(thread, exception);
         } else {
             exceptions.print(thread, exception);
         }
     }
 
-    void endWithLastThread() {
-        end(failureOfMain.isPresent() ? 1 : 0, failureOfMain);
+    /** Exits as a JVM does when its last non-daemon thread ends: with status 1 if main has thrown, and otherwise 0. */
+    void exitAfterLastThread() {
+        exitWith(failureOfMain.isPresent() ? 1 : 0, failureOfMain);
     }
 
-    public void end(int status, Optional<String> cause) {
+    /**
+     * Ends the node's simulated process, unless it has already stopped.
+     *
+     * @param cause describes the exception that has caused the exit, if there is one
+     */
+    public void exitWith(int status, Optional<String> cause) {
         if (!scheduler.hasStopped()) {
-            crash(status, streams.hasSpoken(), cause);
+            crash(status, streams.hasSentMessage(), cause);
             scheduler.stop();
         }
     }

@@ -18,25 +18,48 @@ import bench.program.java.HelperClasses;
 import bench.rules.Rule;
 
 /**
- * A Java program that reads stdin, as a factory of nodes in the bench's JVM. Each class is rewritten once. Each node
- * loads it for itself, unless no class has static state: then the JVM has to warm them up only once.
+ * Loads an ordinary Java program, which reads its messages from stdin, and creates in-process nodes that run it.
+ *
+ * <p>Each class is rewritten only once. Each node then loads the rewritten classes with a class loader of its own, so
+ * that it has its own static fields. If no class has static state, all nodes share one loader, and the JVM has to
+ * compile the classes only once.
  */
 public final class ThreadedProgram implements NodeFactory {
-    private static final Pattern CONFIGURATION = Pattern.compile("[^/]*\\.(xml|properties|json|ya?ml)");
+    /** Matches the name of a configuration file without a folder, such as {@code log4j2.xml}. */
+    private static final Pattern CONFIGURATION_FILE = Pattern.compile("[^/]*\\.(xml|properties|json|ya?ml)");
+
+    /** Matches an option with an absolute path for a logger, such as {@code -Dlog4j.configurationFile=/etc/a.xml}. */
+    private static final Pattern LOGGING_OPTION = Pattern.compile("-D.*log.*=(file:)?/.*");
 
     private final Command command;
     private final Set<Rule> rules;
     private final StallStrategy.Factory stalls;
-    private final URLClassLoader files;
+
+    /** Finds the original class files and the resources on the class path. It loads no classes. */
+    private final URLClassLoader resources;
+
     private final SharedLibraries libraries;
     private final RewrittenClasses classes;
+
+    /** The index of the jar or folder on the class path that has the main class. */
     private final int mainEntry;
-    private final Map<String, Boolean> isOwn = new ConcurrentHashMap<>();
+
+    /** For each class that rewriting has met so far, whether it is the program's own and not a library's. */
+    private final Map<String, Boolean> isOwnByName = new ConcurrentHashMap<>();
+
+    /** The loader that all nodes share. Empty if a class has static state. */
     private final Optional<ClassLoader> commonLoader;
+
     private final LeftoverFiles leftovers = new LeftoverFiles();
     private volatile Optional<String> logConfiguration;
 
-    /** What {@code java} would be given, and the folder in which it would start. */
+    /**
+     * How the program would be started as a process.
+     *
+     * @param args the arguments of the main method
+     * @param options the options of the JVM
+     * @param folder the working directory
+     */
     public record Command(
             List<Path> classpath,
             String mainClass,
@@ -45,69 +68,97 @@ public final class ThreadedProgram implements NodeFactory {
             Map<String, String> environment,
             Path folder) {}
 
-    /** @param rules those of all its runs, because they decide how classes are rewritten */
+    /**
+     * Prepares a program for any number of runs.
+     *
+     * @param rules the rules of the simulator's version. All runs must have the same, because rewriting depends on them
+     * @param stalls decides where the threads of each node stall
+     */
     public ThreadedProgram(Command command, Set<Rule> rules, StallStrategy.Factory stalls) {
-        this(
-                command,
-                rules,
-                stalls,
-                ClassOrigin.PROGRAM,
-                command.classpath().stream()
-                        .noneMatch(entry -> ClassFiles.hasStatics(entry, name -> !RedirectTable.SHARED.has(name))));
+        this(command, rules, stalls, ClassOrigin.PROGRAM, !hasStaticState(command.classpath()));
     }
 
     private ThreadedProgram(
-            Command command, Set<Rule> rules, StallStrategy.Factory stalls, ClassOrigin own, boolean isStateless) {
+            Command command,
+            Set<Rule> rules,
+            StallStrategy.Factory stalls,
+            ClassOrigin originOfOwnClasses,
+            boolean sharesLoader) {
         this.command = command;
         this.rules = rules;
-        this.logConfiguration =
-                command.options().words().stream()
-                        .filter(word -> word.matches("-D.*log.*=(file:)?/.*"))
-                        .map(word -> word.replaceFirst(".*/", ""))
-                        .filter(CONFIGURATION.asMatchPredicate())
-                        .findFirst();
         this.stalls = stalls;
-        this.files =
-                new URLClassLoader(
-                        command.classpath().stream().map(Script::url).toArray(URL[]::new),
-                        ClassLoader.getPlatformClassLoader());
+        this.logConfiguration = logConfigurationIn(command.options());
+
+        URL[] classpath = command.classpath().stream().map(Script::url).toArray(URL[]::new);
+        this.resources = new URLClassLoader(classpath, ClassLoader.getPlatformClassLoader());
         this.libraries = SharedLibraries.of(command.classpath());
-        ThreadRewriter rewriter = new ThreadRewriter(new ClassHierarchy(files), rules, this::hasOwnClass);
-        this.classes =
-                new RewrittenClasses(
-                        files.getURLs(),
-                        (name, bytes, _) ->
-                                rewriter.rewrite(name, bytes, hasOwnClass(name) ? own : ClassOrigin.LIBRARY));
+        this.classes = new RewrittenClasses(resources.getURLs(), newRewriter(originOfOwnClasses));
         this.mainEntry = classes.entryOf(command.mainClass()).orElse(0);
-        this.commonLoader = isStateless ? Optional.of(new Loader()) : Optional.empty();
+        this.commonLoader = sharesLoader ? Optional.of(new Loader()) : Optional.empty();
     }
 
-    /** The program's own classes lie beside its main class, or in a folder. */
-    private boolean hasOwnClass(String name) {
-        return isOwn.computeIfAbsent(
-                name,
-                _ ->
-                        !RedirectTable.LIBRARY.has(name)
-                                && !HelperClasses.contains(name)
-                                && classes.entryOf(name).orElse(null) instanceof Integer entry
-                                && (entry == mainEntry || Files.isDirectory(command.classpath().get(entry))));
+    /** Whether any class has static state, apart from those of the libraries that all nodes share anyway. */
+    private static boolean hasStaticState(List<Path> classpath) {
+        Predicate<String> isLoadedPerNode = className -> !RedirectTable.SHARED.has(className);
+        return classpath.stream().anyMatch(entry -> ClassFiles.hasStatics(entry, isLoadedPerNode));
+    }
+
+    /** Returns the name of the file with which an option of the JVM configures a logging library, if one does. */
+    private static Optional<String> logConfigurationIn(JavaOptions options) {
+        return options.words().stream()
+                .filter(LOGGING_OPTION.asMatchPredicate())
+                .map(option -> option.substring(option.lastIndexOf('/') + 1))
+                .filter(CONFIGURATION_FILE.asMatchPredicate())
+                .findFirst();
+    }
+
+    private RewrittenClasses.Rewriter newRewriter(ClassOrigin originOfOwnClasses) {
+        ThreadRewriter rewriter = new ThreadRewriter(new ClassHierarchy(resources), rules, this::classifyAsOwn);
+        return (className, classFile, _) -> {
+            ClassOrigin origin = classifyAsOwn(className) ? originOfOwnClasses : ClassOrigin.LIBRARY;
+            return rewriter.rewrite(className, classFile, origin);
+        };
+    }
+
+    /** Returns whether a class is the program's own, and remembers the answer for {@link #isOwnClass}. */
+    private boolean classifyAsOwn(String className) {
+        return isOwnByName.computeIfAbsent(className, this::looksLikeOwnClass);
+    }
+
+    /** Whether a class is in the main class's jar or in a folder, and belongs to no known library or to the helper. */
+    private boolean looksLikeOwnClass(String className) {
+        if (RedirectTable.LIBRARY.has(className) || HelperClasses.contains(className)) {
+            return false;
+        }
+        Optional<Integer> entry = classes.entryOf(className);
+        if (entry.isEmpty()) {
+            return false;
+        }
+        int index = entry.get();
+        return index == mainEntry || Files.isDirectory(command.classpath().get(index));
+    }
+
+    /** Whether a class that has already been loaded is the program's own, and not a library's. */
+    boolean isOwnClass(String className) {
+        return isOwnByName.getOrDefault(className, false);
     }
 
     @Override
-    public SimulatedNode create(NodeContext around) {
-        return new ThreadedNode(this, around, stalls);
+    public SimulatedNode create(NodeContext context) {
+        return new ThreadedNode(this, context, stalls);
     }
 
-    public NodeFactory stallingAt(StallStrategy.Factory places) {
+    /** Returns a factory for nodes of this program whose threads stall as another strategy decides. */
+    public NodeFactory stallingAt(StallStrategy.Factory otherStalls) {
         return new NodeFactory() {
             @Override
-            public SimulatedNode create(NodeContext around) {
-                return new ThreadedNode(ThreadedProgram.this, around, places);
+            public SimulatedNode create(NodeContext context) {
+                return new ThreadedNode(ThreadedProgram.this, context, otherStalls);
             }
 
             @Override
             public NodeFactory reportingLines() {
-                return ThreadedProgram.this.reportingLines().stallingAt(places);
+                return ThreadedProgram.this.reportingLines().stallingAt(otherStalls);
             }
         };
     }
@@ -126,25 +177,21 @@ public final class ThreadedProgram implements NodeFactory {
         return command;
     }
 
-    /** How many classes a node loads for itself, as far as the runs until now show. */
+    /** Returns how many classes each node loads for itself, as far as the runs until now show. */
     public int classesPerNode() {
         return commonLoader.isPresent() ? 0 : classes.size();
-    }
-
-    /** Whether a class that has been loaded is the program's own, and not that of a library. */
-    boolean isOwn(String name) {
-        return isOwn.getOrDefault(name, false);
     }
 
     Set<Rule> rules() {
         return rules;
     }
 
+    /** Makes the shared libraries forget the classes of a node that has ended. */
     void clearLibraryCaches() {
         libraries.clearCaches();
     }
 
-    /** The file that configures a logging library, as far as a property or a resource that a node has read shows. */
+    /** Returns the name of a logging library's configuration file, if an option names one or a node has read one. */
     Optional<String> logConfiguration() {
         return logConfiguration;
     }
@@ -153,12 +200,12 @@ public final class ThreadedProgram implements NodeFactory {
         return commonLoader.orElseGet(Loader::new);
     }
 
-    /** It opens no jar of its own, so it needs no closing. */
+    /** Defines the rewritten classes for a node. It opens no jar itself, so it does not have to be closed. */
     private final class Loader extends StaticStateLoader {
 
         private Loader() {
             super(new URL[0], libraries);
-            setPackageAssertionStatus(null, command.options().checkScript());
+            setPackageAssertionStatus(/* packageName= */ null, command.options().checkScript()); // the unnamed package
             setDefaultAssertionStatus(command.options().checkLibraries());
         }
 
@@ -169,13 +216,14 @@ public final class ThreadedProgram implements NodeFactory {
 
         @Override
         public boolean isOwn(Class<?> type) {
-            return ThreadedProgram.this.isOwn(type.getName());
+            return isOwnClass(type.getName());
         }
 
+        /** Finds a resource, and remembers its name if it looks like the configuration of a logging library. */
         @Override
         public URL findResource(String name) {
-            URL found = files.findResource(name);
-            if (found != null && name.contains("log") && CONFIGURATION.matcher(name).matches()) {
+            URL found = resources.findResource(name);
+            if (found != null && name.contains("log") && CONFIGURATION_FILE.matcher(name).matches()) {
                 logConfiguration = Optional.of(name);
             }
             return found;
@@ -183,15 +231,19 @@ public final class ThreadedProgram implements NodeFactory {
 
         @Override
         public Enumeration<URL> findResources(String name) throws IOException {
-            return files.findResources(name);
+            return resources.findResources(name);
         }
 
         @Override
         public InputStream getResourceAsStream(String name) {
+            URL resource = getResource(name);
+            if (resource == null) {
+                return null;
+            }
             try {
-                return getResource(name) instanceof URL file ? UncachedUrls.connect(file).getInputStream() : null;
+                return UncachedUrls.connect(resource).getInputStream();
             } catch (IOException e) {
-                return null; // as the JDK specifies
+                return null; // as ClassLoader specifies
             }
         }
     }

@@ -9,63 +9,88 @@ import bench.node.threads.ThreadProgress;
 import bench.node.threads.ThreadedNode;
 
 /**
- * Chooses where threads stall. It is inspired by probabilistic concurrency testing (PCT; Burckhardt et al., ASPLOS
- * 2010), but injects delays in place of priorities, and so lacks PCT's guarantee. PCT spreads a few change points
- * evenly over the k steps of an execution. At each, the running thread falls behind the others. So the number of stalls
- * does not grow with the program, and each step has its chance.
+ * Chooses where threads stall, by spreading a few stalls evenly over the work for each message or timer.
  *
- * <p>Here, an execution is a thread's {@link ThreadProgress} between two waits, and k is the length of the longest so
- * far. The other thread of a race may still wait for its request, so a thread falls behind by stalling for some virtual
- * time. Each choice is a hash of the site and the time, and so mostly stays when shrinking removes other requests.
+ * <p>It is inspired by probabilistic concurrency testing (PCT; Burckhardt et al., ASPLOS 2010). PCT spreads a few
+ * <em>change points</em> evenly over the k steps of an execution. At each change point, the running thread falls behind
+ * the others. So the number of stalls does not grow with the program, and every step has a chance.
+ *
+ * <p>Here, a <em>step</em> is a pass of a stall site, an <em>execution</em> is what a thread does between two waits
+ * (see {@link ThreadProgress}), and k is the length of the longest execution so far. A thread falls behind by stalling
+ * for some virtual time, because the other thread of a race may still be waiting for its request. PCT lowers a priority
+ * instead, so its guarantee does not hold here.
+ *
+ * <p>Each choice is a hash of the site and the time, so it mostly stays the same when shrinking removes other requests.
+ * Each node draws one value from each list of constants. Released seeds depend on all of them.
  */
 final class PctStrategy implements StallStrategy {
-    /** The mean number of change points in the work for a message. A run draws one. */
-    private static final List<Integer> CHANGE_POINTS = List.of(2, 3, 4);
+    /** The choices for the mean number of change points in the work for a message. */
+    private static final List<Integer> MESSAGE_CHANGE_POINTS = List.of(2, 3, 4);
 
-    /** The estimate of k before any work has ended. A handler that only parses and replies takes about this many. */
-    private static final int MIN_STEPS = 32;
+    /** The first estimate of k for a message. A handler that only parses and replies takes about this many steps. */
+    private static final int MIN_MESSAGE_STEPS = 32;
 
-    /** Many races lie between two critical sections, where a thread may make only one step. */
-    private static final double WEIGHT_AFTER_UNLOCK = 8;
+    /** The mean number of change points in the work for a timer. */
+    private static final int TIMER_CHANGE_POINTS = 1;
 
-    /** A race in lazy initialization has one chance in a run. So one site in this many stalls on its first use. */
-    private static final List<Integer> FIRST_USE_SPARSENESS = List.of(2, 3, 16);
-
-    /** The usual stalls of a run are up to this long. Requests of a burst come about half a millisecond apart. */
-    private static final List<Long> SHORT_NANOS = List.of(1_000_000L, 2_000_000L, 3_000_000L);
-
-    /** A timer and a request rarely come at the same time, so the stall in which one waits for the other is long. */
-    private static final long LONG_NANOS = 20_000_000;
-
-    /** Of the stalls for a message, one in this many lasts until the node's next timer has run. */
-    private static final int TIMER_SPARSENESS = 3;
+    /** The first estimate of k for a timer. */
+    private static final int MIN_TIMER_STEPS = 1;
 
     /**
-     * The points are drawn again after this time, and shrinking rarely moves a request as far. Some runs keep theirs,
-     * because a race that only loses a reply must repeat before it fails a run.
+     * The first step after the release of a lock counts this many times. Many races lie between two critical sections,
+     * where a thread may make only one step.
+     */
+    private static final double WEIGHT_AFTER_UNLOCK = 8;
+
+    /**
+     * The choices for n, where one site in n stalls at its first use. A race in lazy initialization has only that one
+     * chance in a run.
+     */
+    private static final List<Integer> FIRST_USE_ODDS = List.of(2, 3, 16);
+
+    /** The choices for the limit of a usual stall. The requests of a burst come about half a millisecond apart. */
+    private static final List<Long> SHORT_STALL_NANOS = List.of(1_000_000L, 2_000_000L, 3_000_000L);
+
+    /** The limit of a stall in which a timer waits for a request, or the reverse. The two rarely come together. */
+    private static final long LONG_STALL_NANOS = 20_000_000;
+
+    /** One in this many stalls for a message lasts until the node's next timer has run. */
+    private static final int UNTIL_TIMER_ODDS = 3;
+
+    /**
+     * The choices for the length of an epoch. Executions that begin in the same epoch get the same change points, and
+     * shrinking rarely moves a request as far as 4 ms. With an endless epoch, a node keeps its change points, because a
+     * race that only loses a reply must repeat before it fails a run.
      */
     private static final List<Long> EPOCH_NANOS = List.of(4_000_000L, 4_000_000L, Long.MAX_VALUE);
 
-    /** Threads that come to a site this far apart stall for different times, so that either may go on first. */
-    private static final long MOMENT_NANOS = 100_000;
+    /** Threads that come to a site this far apart stall for different times, so that either may continue first. */
+    private static final long LENGTH_INTERVAL_NANOS = 100_000;
 
     private final ThreadedNode node;
     private final long seed;
-    private final int firstUseSparseness;
-    private final long shortNanos;
+    private final int firstUseOdds;
+    private final long shortStallNanos;
     private final long epochNanos;
-    private final Executions ofMessages;
-    private final Executions ofTimers = new Executions(1, 1);
+
+    // Messages and timers have separate accounts, or else the timers would use up all the time for stalls.
+    private final Account messages;
+    private final Account timers = new Account(TIMER_CHANGE_POINTS, MIN_TIMER_STEPS);
+
+    /** For each site that stalls at its first use, when that use was. */
     private final Map<Integer, Long> firstUseNanos = new HashMap<>();
 
-    /** Timers have an account of their own, or they would use up the time. Each delays a node by about 20 ms. */
-    private static final class Executions {
+    /** The statistics and the budget for one kind of execution. Each budget can delay the node by about 20 ms. */
+    private static final class Account {
         private final int changePoints;
-        private final TimeShare share = new TimeShare(LONG_NANOS);
-        private double maxSteps;
-        private long stalls;
+        private final StallBudget budget = new StallBudget(LONG_STALL_NANOS);
 
-        private Executions(int changePoints, double minSteps) {
+        /** The estimate of k: the most weighted steps in one execution so far. */
+        private double maxSteps;
+
+        private long stallCount;
+
+        private Account(int changePoints, double minSteps) {
             this.changePoints = changePoints;
             this.maxSteps = minSteps;
         }
@@ -75,9 +100,9 @@ final class PctStrategy implements StallStrategy {
         RandomGenerator random = new SplittableRandom(SplitMix.mix(node.seed()));
         this.node = node;
         this.seed = random.nextLong();
-        this.ofMessages = new Executions(draw(CHANGE_POINTS, random), MIN_STEPS);
-        this.firstUseSparseness = draw(FIRST_USE_SPARSENESS, random);
-        this.shortNanos = draw(SHORT_NANOS, random);
+        this.messages = new Account(draw(MESSAGE_CHANGE_POINTS, random), MIN_MESSAGE_STEPS);
+        this.firstUseOdds = draw(FIRST_USE_ODDS, random);
+        this.shortStallNanos = draw(SHORT_STALL_NANOS, random);
         this.epochNanos = draw(EPOCH_NANOS, random);
     }
 
@@ -87,62 +112,100 @@ final class PctStrategy implements StallStrategy {
 
     @Override
     public long nanosBefore(Fiber fiber, int site) {
-        Executions kind = kindOf(fiber);
-        if (kind == ofTimers && kind.stalls >= node.streams.messagesRead()) {
-            return 0; // the node is idle
+        Account account = accountOf(fiber);
+        boolean isTimer = account == timers;
+        if (isTimer && timers.stallCount >= node.streams.messagesRead()) {
+            return 0; // timers get one stall per message, so that an idle node soon stops stalling
         }
-        // Maelstrom sends nothing else until all nodes have answered init.
-        if (!isChangePoint(fiber, site, kind) || !node.streams.hasSpoken()) {
+
+        int pass = fiber.progress().countPass(site);
+        double weight = countStep(fiber, pass, account);
+        boolean stallsForFirstUse = pass == 1 && recordAndCheckFirstUse(site);
+        if (!stallsForFirstUse && !isChangePoint(fiber, site, pass, weight, account)) {
             return 0;
         }
-        long chance = hash(site, node.now() / MOMENT_NANOS);
-        long nanos = kind == ofTimers ? LONG_NANOS - chance % (LONG_NANOS / 2) : lengthForMessage(fiber, chance);
-        return kind.share.allows(node.now(), nanos) ? nanos : 0;
-    }
-
-    /** The nth pass of a loop counts as 1/n of a step, or a long loop would get all change points. */
-    private boolean isChangePoint(Fiber fiber, int site, Executions kind) {
-        ThreadProgress progress = fiber.progress;
-        int pass = progress.countPass(site);
-        double weight = (progress.hasJustUnlocked ? WEIGHT_AFTER_UNLOCK : 1) / pass;
-        progress.hasJustUnlocked = false;
-        progress.steps += weight;
-        if (fiber.cause != Cause.START) {
-            kind.maxSteps = Math.max(kind.maxSteps, progress.steps);
+        if (!node.streams.hasSentMessage()) {
+            return 0; // a stall is useless before the reply to init, because Maelstrom sends nothing else until then
         }
-        double probability = kind.changePoints * weight / kind.maxSteps;
-        return pass == 1 && stallsAtFirstUse(site)
-                || SplitMix.mix(hash(site, progress.beginNanos / epochNanos) - pass) < probability * Long.MAX_VALUE;
+
+        long lengthHash = hash(site, node.now() / LENGTH_INTERVAL_NANOS);
+        long nanos = isTimer ? lengthForTimer(lengthHash) : lengthForMessage(fiber, lengthHash);
+        return account.budget.allows(node.now(), nanos) ? nanos : 0;
     }
 
-    /** As when a JVM loads a class, this also holds up the threads that come just after the first. */
-    private boolean stallsAtFirstUse(int site) {
-        return SplitMix.mix(seed + site) % firstUseSparseness == 0
-                && node.now() - firstUseNanos.computeIfAbsent(site, _ -> node.now()) <= shortNanos;
+    @Override
+    public void begins(Fiber fiber, long nanos) {
+        Account account = accountOf(fiber);
+        account.budget.charge(node.now(), nanos);
+        account.stallCount++;
     }
 
-    /** No request comes in while the reader of stdin stalls, so that is useful only if another thread is due. */
-    private long lengthForMessage(Fiber fiber, long chance) {
-        long nanos = 1 + chance / TIMER_SPARSENESS % shortNanos;
-        long untilOther = Math.max(0, node.scheduler.nextTurnNanos() - node.now());
-        boolean isOtherDue = untilOther <= LONG_NANOS - nanos && !node.scheduler.hasStalled();
+    /**
+     * Adds a step to the thread's execution, updates the estimate of k, and returns the step's weight. The nth pass of
+     * a site counts as 1/n of a step, or else a long loop would get all the change points.
+     */
+    private static double countStep(Fiber fiber, int pass, Account account) {
+        ThreadProgress progress = fiber.progress();
+        boolean followsUnlock = progress.takeJustUnlocked();
+        double weight = (followsUnlock ? WEIGHT_AFTER_UNLOCK : 1) / pass;
+        double steps = progress.addWeightedStep(weight);
+        if (fiber.cause() != Cause.START) { // the start of the node is not the work for a message
+            account.maxSteps = Math.max(account.maxSteps, steps);
+        }
+        return weight;
+    }
+
+    /** Whether a step is a change point. Its chance is proportional to its weight. */
+    private boolean isChangePoint(Fiber fiber, int site, int pass, double weight, Account account) {
+        double probability = account.changePoints * weight / account.maxSteps;
+        long epoch = fiber.progress().beginNanos / epochNanos;
+        long uniform = SplitMix.mix(hash(site, epoch) - pass); // between 0 and Long.MAX_VALUE
+        return uniform < probability * Long.MAX_VALUE;
+    }
+
+    /**
+     * Returns whether this site stalls at its first use, and that use is now or was just now. As when a JVM loads a
+     * class, the threads that come right after the first one are held up, too.
+     */
+    private boolean recordAndCheckFirstUse(int site) {
+        boolean isSelected = SplitMix.mix(seed + site) % firstUseOdds == 0;
+        if (!isSelected) {
+            return false;
+        }
+        long firstNanos = firstUseNanos.computeIfAbsent(site, _ -> node.now());
+        return node.now() - firstNanos <= shortStallNanos;
+    }
+
+    /** Returns the length of a stall in a timer's work: between half and all of a long stall. */
+    private static long lengthForTimer(long lengthHash) {
+        return LONG_STALL_NANOS - lengthHash % (LONG_STALL_NANOS / 2);
+    }
+
+    /**
+     * Returns the length of a stall in the work for a message, or 0 if a stall would be useless. Most stalls are short.
+     * Some are extended until another thread, usually that of a timer, has had its turn.
+     */
+    private long lengthForMessage(Fiber fiber, long lengthHash) {
+        // The remainder and the quotient of the hash serve as two independent random numbers.
+        boolean wantsExtension = lengthHash % UNTIL_TIMER_ODDS == 0;
+        long shortNanos = 1 + (lengthHash / UNTIL_TIMER_ODDS) % shortStallNanos;
+
+        long nanosUntilOtherThread = Math.max(0, node.scheduler.nextTurnNanos() - node.now());
+        boolean fitsInLongStall = nanosUntilOtherThread <= LONG_STALL_NANOS - shortNanos;
+        boolean canExtend = fitsInLongStall && !node.scheduler.hasStalledThread();
+
         if (node.streams.isReader(fiber)) {
-            return isOtherDue ? untilOther + nanos : 0;
+            // No request comes in while the reader of stdin stalls, so only an extended stall lets another thread run.
+            return canExtend ? nanosUntilOtherThread + shortNanos : 0;
         }
-        return isOtherDue && chance % TIMER_SPARSENESS == 0 ? untilOther + nanos : nanos;
+        return canExtend && wantsExtension ? nanosUntilOtherThread + shortNanos : shortNanos;
     }
 
     private long hash(int site, long time) {
         return SplitMix.mix(SplitMix.mix(seed + site) + time);
     }
 
-    private Executions kindOf(Fiber fiber) {
-        return fiber.cause == Cause.TIMER ? ofTimers : ofMessages;
-    }
-
-    @Override
-    public void begins(Fiber fiber, long nanos) {
-        kindOf(fiber).share.charge(node.now(), nanos);
-        kindOf(fiber).stalls++;
+    private Account accountOf(Fiber fiber) {
+        return fiber.cause() == Cause.TIMER ? timers : messages;
     }
 }

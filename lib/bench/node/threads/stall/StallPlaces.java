@@ -6,72 +6,108 @@ import bench.node.threads.StallStrategy;
 import bench.node.threads.ThreadedNode;
 import bench.rules.Rule;
 
-/** The choices of where the threads of a run may stall. A line is named as in {@code Node.java:12}. */
+/**
+ * Selects the {@link StallStrategy} for a run: the seed may choose where threads stall, or the user or the shrinker may
+ * name the places. Except for {@link #inThreads}, the strategies stall only in a run under stress.
+ */
 public final class StallPlaces {
-    /** The seed chooses them. */
-    public static final StallStrategy.Factory DRAWN = underStress(StallPlaces::drawn);
+    /** Lets the seed choose the stalls. This is the default. */
+    public static final StallStrategy.Factory DRAWN = onlyUnderStress(StallPlaces::seeded);
 
-    /** Each stall of a thread that is slow everywhere. A cold JVM takes this long to load a few classes. */
+    private static final StallStrategy NO_STALLS = (_, _) -> 0;
+
+    /** The length of each stall of a slow thread. A cold JVM takes this long to load a few classes. */
     private static final long SLOW_THREAD_NANOS = 20_000_000;
 
     private StallPlaces() {}
 
-    /** The seed chooses them, and the listener gets each stall. */
+    /** Lets the seed choose the stalls, like {@link #DRAWN}, and reports each stall to the listener. */
     public static StallStrategy.Factory watched(Consumer<ExactStall> listener) {
-        return underStress(node -> drawnOnLines(node, _ -> true, listener));
+        Predicate<String> anyLine = _ -> true;
+        return onlyUnderStress(node -> new SeededOnLines(node, anyLine, listener));
     }
 
-    /** At every place, but only the threads with these numbers. That needs no stress. */
-    public static StallStrategy.Factory inThreads(IntPredicate numbers) {
-        return (_, _) ->
-                (fiber, site) ->
-                        numbers.test(fiber.number) && fiber.progress.countPass(site) == 1 ? SLOW_THREAD_NANOS : 0;
+    /**
+     * Makes the threads with the given numbers slow, with or without stress. Between two waits, such a thread stalls
+     * once at each site that it passes.
+     */
+    public static StallStrategy.Factory inThreads(IntPredicate isSlowThread) {
+        StallStrategy strategy =
+                (fiber, site) -> {
+                    if (!isSlowThread.test(fiber.number)) {
+                        return 0;
+                    }
+                    int pass = fiber.progress().countPass(site);
+                    return pass == 1 ? SLOW_THREAD_NANOS : 0;
+                };
+        return (_, _) -> strategy;
     }
 
-    /** What the values of {@code --stall-at} ask for. Either all of them are exact stalls, or all are lines. */
+    /**
+     * Stalls as the values of {@code --stall-at} ask. Either all values are {@linkplain ExactStall exact stalls}, which
+     * are repeated as they are, or all are lines such as {@code Node.java:12}, on which the seed chooses the stalls.
+     */
     public static StallStrategy.Factory of(List<String> values) {
-        Map<ExactStall.Step, Long> exact =
+        Map<ExactStall.Step, Long> nanosByStep =
                 values.stream()
                         .flatMap(value -> ExactStall.parse(value).stream())
                         .collect(Collectors.toMap(ExactStall::step, ExactStall::nanos, Math::max));
-        if (!exact.isEmpty()) {
-            return underStress(node -> {
-                StepCounter steps = new StepCounter(node);
-                return (fiber, site) -> steps.count(fiber, site).map(exact::get).orElse(0L);
-            });
+        if (nanosByStep.isEmpty()) {
+            return onlyUnderStress(node -> onLines(node, values));
         }
-        return underStress(node ->
-                node.follows(Rule.STALL_ANYWHERE)
-                        ? drawnOnLines(node, values::contains, _ -> {})
-                        : new FixedSitesStrategy(node, values));
+        return onlyUnderStress(node -> atExactSteps(node, nanosByStep));
     }
 
-    private static StallStrategy.Factory underStress(Function<ThreadedNode, StallStrategy> strategy) {
-        return (node, isStressed) -> isStressed ? strategy.apply(node) : (_, _) -> 0;
+    private static StallStrategy.Factory onlyUnderStress(Function<ThreadedNode, StallStrategy> newStrategy) {
+        return (node, isStressed) -> isStressed ? newStrategy.apply(node) : NO_STALLS;
     }
 
-    private static StallStrategy drawn(ThreadedNode node) {
+    /** Returns the strategy by which the simulator's version lets the seed choose among all sites. */
+    private static StallStrategy seeded(ThreadedNode node) {
         return node.follows(Rule.STALL_ANYWHERE) ? new PctStrategy(node) : new FixedSitesStrategy(node, List.of());
     }
 
-    /** Lets the seed choose among the steps on some lines, and reports its stalls. */
-    private static StallStrategy drawnOnLines(ThreadedNode node, Predicate<String> lines, Consumer<ExactStall> report) {
-        StallStrategy drawn = drawn(node);
+    private static StallStrategy onLines(ThreadedNode node, List<String> lines) {
+        if (!node.follows(Rule.STALL_ANYWHERE)) {
+            return new FixedSitesStrategy(node, lines);
+        }
+        Consumer<ExactStall> noListener = _ -> {};
+        return new SeededOnLines(node, lines::contains, noListener);
+    }
+
+    private static StallStrategy atExactSteps(ThreadedNode node, Map<ExactStall.Step, Long> nanosByStep) {
         StepCounter steps = new StepCounter(node);
-        return new StallStrategy() {
-            private Optional<ExactStall.Step> last = Optional.empty();
+        return (fiber, site) -> steps.count(fiber, site).map(nanosByStep::get).orElse(0L);
+    }
 
-            @Override
-            public long nanosBefore(Fiber fiber, int site) {
-                last = steps.count(fiber, site);
-                return lines.test(last.map(ExactStall.Step::line).orElse("")) ? drawn.nanosBefore(fiber, site) : 0;
-            }
+    /** Lets the seed choose among the steps on some source lines, and reports each stall to a listener. */
+    private static final class SeededOnLines implements StallStrategy {
+        private final StallStrategy seeded;
+        private final StepCounter steps;
+        private final Predicate<String> isAllowedLine;
+        private final Consumer<ExactStall> listener;
 
-            @Override
-            public void begins(Fiber fiber, long nanos) {
-                drawn.begins(fiber, nanos);
-                last.ifPresent(step -> report.accept(new ExactStall(step, nanos)));
-            }
-        };
+        /** The step that was last asked about. Empty if its stack had no line of the program. */
+        private Optional<ExactStall.Step> lastStep = Optional.empty();
+
+        SeededOnLines(ThreadedNode node, Predicate<String> isAllowedLine, Consumer<ExactStall> listener) {
+            this.seeded = seeded(node);
+            this.steps = new StepCounter(node);
+            this.isAllowedLine = isAllowedLine;
+            this.listener = listener;
+        }
+
+        @Override
+        public long nanosBefore(Fiber fiber, int site) {
+            lastStep = steps.count(fiber, site);
+            String line = lastStep.map(ExactStall.Step::line).orElse("");
+            return isAllowedLine.test(line) ? seeded.nanosBefore(fiber, site) : 0;
+        }
+
+        @Override
+        public void begins(Fiber fiber, long nanos) {
+            seeded.begins(fiber, nanos);
+            lastStep.ifPresent(step -> listener.accept(new ExactStall(step, nanos)));
+        }
     }
 }

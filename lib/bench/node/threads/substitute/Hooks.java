@@ -2,141 +2,184 @@ package bench.node.threads.substitute;
 
 import module java.base;
 import bench.node.threads.RedirectTable;
-import bench.node.threads.ThreadObserver;
 import bench.node.threads.ThreadedNode;
 import bench.node.threads.rewrite.SharedLibraries;
 
 /**
- * What {@code HookInserter} makes rewritten code call. Most of these do nothing outside the simulation, as while the
- * bench reads a node's collections, or a class that all nodes share is initialized.
+ * The calls that rewriting inserts into a program, and into the copy of the JDK, to tell the simulator what the code is
+ * doing. Each hook passes the event on to the node of the calling thread.
+ *
+ * <p>Rewritten code also runs outside the simulation: when the bench reads a node's collections, and when a class that
+ * all nodes share is initialized. There is no {@linkplain ThreadedNode#active active} node then, and most hooks do
+ * nothing.
  */
 public final class Hooks {
 
     private Hooks() {}
 
+    // ---- Monitors and stalls ----
+
+    /** Replaces the instruction {@code monitorenter}, and the start of a synchronized method. */
     public static void enter(Object monitor) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
             node.monitors.enter(Objects.requireNonNull(monitor));
         }
     }
 
+    /** Replaces the instruction {@code monitorexit}, and the end of a synchronized method. */
     public static void leave(Object monitor) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
             node.monitors.leave(monitor);
         }
     }
 
+    /** Called at each place where the simulator may hold the thread up. The number identifies the place. */
     public static void mayStall(int site) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
             node.machine.mayStall(site);
         }
     }
 
-    /** Which node initializes a shared class depends on earlier runs, so that must have no effect on it. */
-    public static void beginInitializer(boolean isShared) {
-        countInitializer(1, isShared);
-    }
-
-    public static void endInitializer(boolean isShared) {
-        countInitializer(-1, isShared);
-    }
-
-    private static void countInitializer(int step, boolean isShared) {
-        if (ThreadedNode.current() instanceof ThreadedNode node) {
-            node.scheduler.running().initializers += step;
-            node.suspensions += isShared ? step : 0;
-        }
-    }
-
-    public static void unsupported(String call) {
-        if (ThreadedNode.current() instanceof ThreadedNode node) {
-            throw node.scheduler.refuse("uses " + call);
-        }
-    }
-
-    /** Reflection reaches the JDK's own method, and not its substitute or its copy. */
-    public static void reflects(Executable target) {
-        reflects(
-                target.getDeclaringClass().getName(),
-                target instanceof Method ? target.getName() : ConstantDescs.INIT_NAME);
-    }
-
-    public static void reflects(Method target, Object receiver) {
-        reflects(InheritedMethods.reachedBy(target, receiver));
-    }
-
-    /** The call of a handle does not show its target, so it counts when it is looked up. */
-    public static void reflects(MethodHandle handle) {
-        if (handle.describeConstable().orElse(null) instanceof DirectMethodHandleDesc target) {
-            reflects(target.owner().packageName() + "." + target.owner().displayName(), target.methodName());
-        }
-    }
-
-    private static void reflects(String owner, String method) {
-        String call = owner + "#" + method;
-        if (RedirectTable.UNSUPPORTED.has(call) || RedirectTable.UNSUPPORTED_BY_REFLECTION.has(call)) {
-            unsupported(owner.substring(owner.lastIndexOf('.') + 1) + " by reflection");
-        }
-    }
-
+    /** Called with the result of a method such as {@code tryLock}. After false or 0, the thread may be busy-waiting. */
     public static void polled(int result) {
         if (result == 0) {
             ThreadSubstitutes.onSpinWait();
         }
     }
 
+    /** Called with the result of a method such as {@code Queue.poll}. After null, the thread may be busy-waiting. */
     public static void polled(Object result) {
         if (result == null) {
             ThreadSubstitutes.onSpinWait();
         }
     }
 
+    // ---- Static state ----
+
+    /** Called when a static initializer begins. The argument says whether all nodes share its class. */
+    public static void beginInitializer(boolean isShared) {
+        if (ThreadedNode.current() instanceof ThreadedNode node) {
+            node.beginInitializer(isShared);
+        }
+    }
+
+    /** Called when a static initializer returns or throws. */
+    public static void endInitializer(boolean isShared) {
+        if (ThreadedNode.current() instanceof ThreadedNode node) {
+            node.endInitializer(isShared);
+        }
+    }
+
+    /** Called when the constructor of a cache in a shared JSON library ends. */
     public static void createdCache(Object cache) {
         if (cache.getClass().getClassLoader() instanceof SharedLibraries libraries) {
             libraries.registerIfStatic(cache);
         }
     }
 
+    /** Returns the node's own instance in place of a singleton that all nodes would share, such as the common pool. */
     public static Object perNode(Object shared) {
-        return ThreadedNode.active() instanceof ThreadedNode node ? node.process.ownCopyOf(shared) : shared;
+        return ThreadedNode.active() instanceof ThreadedNode node ? node.process.ownInstanceOf(shared) : shared;
     }
 
+    // ---- What needs a real process ----
+
+    /**
+     * Aborts the simulation, because the program uses something that cannot be simulated in-process.
+     *
+     * @param feature what the program uses, such as {@code System.loadLibrary}
+     */
+    public static void unsupported(String feature) {
+        if (ThreadedNode.current() instanceof ThreadedNode node) {
+            throw node.scheduler.refuse("uses " + feature);
+        }
+    }
+
+    /** Called before {@code Constructor.newInstance}. */
+    public static void reflects(Executable target) {
+        String name = target instanceof Method ? target.getName() : ConstantDescs.INIT_NAME;
+        refuseIfNeedsRewriting(target.getDeclaringClass().getName(), name);
+    }
+
+    /** Called before {@code Method.invoke}. */
+    public static void reflects(Method target, Object receiver) {
+        reflects(InheritedMethods.reachedBy(target, receiver));
+    }
+
+    /** Called when a method handle has been looked up. A later call of the handle would not show its target. */
+    public static void reflects(MethodHandle handle) {
+        Optional<MethodHandleDesc> description = handle.describeConstable();
+        if (description.isPresent() && description.get() instanceof DirectMethodHandleDesc target) {
+            String className = target.owner().packageName() + "." + target.owner().displayName();
+            refuseIfNeedsRewriting(className, target.methodName());
+        }
+    }
+
+    /**
+     * Aborts the simulation if a member is unsupported, or works only when rewriting can redirect its call. Reflection
+     * reaches the JDK's own member, and not its substitute or its copy.
+     */
+    private static void refuseIfNeedsRewriting(String className, String memberName) {
+        String member = className + "#" + memberName;
+        if (RedirectTable.UNSUPPORTED.has(member) || RedirectTable.UNSUPPORTED_BY_REFLECTION.has(member)) {
+            String simpleName = className.substring(className.lastIndexOf('.') + 1);
+            unsupported(simpleName + " by reflection");
+        }
+    }
+
+    // ---- What the explanation of a failure needs to know ----
+
+    /** Called when work is put into a queue, such as that of an executor. */
     public static void handOver(Object work) {
-        observe(observer -> observer.handOver(work, false));
+        if (ThreadedNode.active() instanceof ThreadedNode node) {
+            node.observer.handsOver(work);
+        }
     }
 
+    /** Called when work is put into the queue of a timer or a scheduled executor. */
     public static void schedule(Object work) {
-        observe(observer -> observer.handOver(work, true));
+        if (ThreadedNode.active() instanceof ThreadedNode node) {
+            node.observer.schedules(work);
+        }
     }
 
+    /** Called when a thread has taken work from a queue. */
     public static void takeOver(Object work) {
-        observe(observer -> observer.takeOver(work));
+        if (ThreadedNode.active() instanceof ThreadedNode node) {
+            node.observer.takesOver(work);
+        }
     }
 
+    /** Called when a lock such as ReentrantLock is taken, and, with null as the owner, when it is released. */
     public static void setOwner(Object lock, Thread owner) {
-        observe(observer -> observer.setHeld(lock, owner != null));
+        if (ThreadedNode.active() instanceof ThreadedNode node) {
+            if (owner != null) {
+                node.observer.locked(lock);
+            } else {
+                node.observer.unlocked(lock);
+            }
+        }
     }
 
+    /** Called in a replay when a constructor of the program ends. */
     public static void constructed(Object object) {
-        observe(observer -> observer.constructed(object));
+        if (ThreadedNode.active() instanceof ThreadedNode node) {
+            node.observer.constructed(object);
+        }
     }
 
+    /** Called when a future stores the exception that has ended its task. */
     public static void keep(Throwable exception) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
             node.exceptions.keptInFuture(exception);
         }
     }
 
+    /** Called at the start of each catch block of the program. */
     public static void caught(Throwable exception) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
             node.exceptions.caught(exception);
-            node.machine.retry();
-        }
-    }
-
-    private static void observe(Consumer<ThreadObserver> report) {
-        if (ThreadedNode.active() instanceof ThreadedNode node) {
-            report.accept(node.observer);
+            node.machine.countCaughtException();
         }
     }
 }

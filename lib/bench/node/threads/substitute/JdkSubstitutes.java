@@ -3,55 +3,72 @@ package bench.node.threads.substitute;
 import module java.base;
 import bench.node.jvm.rewrite.TimeSubstitutes;
 import bench.node.threads.Fiber;
+import bench.node.threads.Fiber.WaitReason;
 import bench.node.threads.NodeThread;
 import bench.node.threads.Scheduler;
-import bench.node.threads.SplitMix;
 import bench.node.threads.ThreadedNode;
 
 /**
- * What the {@code JdkCopy} calls in place of the JDK's internals, which are closed to it. The receiver of such a call
- * is the first parameter, and always null.
+ * Replaces the JDK's internal methods for the simulator's copy of {@code java.util.concurrent}. The copy lies outside
+ * the module {@code java.base}, and so cannot call the real ones. Most important are {@link #park} and {@link #unpark}:
+ * through them, every lock, queue and future waits in virtual time.
+ *
+ * <p>Each method has the name of the one that it replaces. If that is an instance method, the first parameter is its
+ * receiver. The receiver is always null, because the copy cannot get hold of the JDK's internal objects.
  */
 public final class JdkSubstitutes {
 
-    /** Extended in place of ThreadContainer, which only serves thread dumps. */
+    /** Replaces {@code jdk.internal.vm.ThreadContainer} as a superclass. That class only serves thread dumps. */
     public static class Container {
         protected Container(boolean isShared) {}
     }
 
-    /** Implemented in place of an interface by which the JDK reaches into its own pool. */
+    /** Replaces {@code JavaUtilConcurrentFJPAccess}, the interface by which the JDK reaches into ForkJoinPool. */
     public interface Access {}
 
     private JdkSubstitutes() {}
 
-    /** @param time milliseconds since 1970 if it is absolute, and otherwise nanoseconds, or 0 for no limit */
+    // ---- Unsafe ----
+
+    /**
+     * Blocks the running thread until it is unparked or interrupted, or until the time has come.
+     *
+     * @param time if absolute, a deadline in milliseconds since 1970; otherwise a timeout in nanoseconds, or 0 for none
+     */
     public static void park(Object unsafe, boolean isAbsolute, long time) {
         ThreadedNode node = ThreadedNode.current();
         Fiber fiber = node.scheduler.running();
-        boolean hasLimit = isAbsolute || time != 0;
+        boolean hasTimeout = isAbsolute || time != 0;
         long nanos = isAbsolute ? TimeUnit.MILLISECONDS.toNanos(time - TimeSubstitutes.currentTimeMillis()) : time;
-        if (!fiber.hasPermit && !fiber.isInterrupted && (nanos > 0 || !hasLimit)) {
-            node.scheduler.await(Fiber.Reason.PARK, hasLimit ? node.machine.after(nanos) : Scheduler.NEVER);
+
+        boolean hasExpired = hasTimeout && nanos <= 0;
+        if (!fiber.hasPermit() && !fiber.isInterrupted() && !hasExpired) {
+            long deadlineNanos = hasTimeout ? node.machine.deadlineAfter(nanos) : Scheduler.NEVER;
+            node.scheduler.await(WaitReason.PARK, deadlineNanos);
         }
-        fiber.hasPermit = false;
+        fiber.setPermit(false);
     }
 
+    /** Wakes a parked thread. If the thread is not parked, its next {@link #park} returns at once. */
     public static void unpark(Object unsafe, Object thread) {
-        if (thread instanceof NodeThread own && ThreadedNode.active() instanceof ThreadedNode node) {
-            own.fiber.hasPermit = true;
-            if (own.fiber.waitsFor(Fiber.Reason.PARK)) {
-                node.scheduler.wake(own.fiber);
+        if (thread instanceof NodeThread simulated && ThreadedNode.active() instanceof ThreadedNode node) {
+            Fiber fiber = Fiber.of(simulated);
+            fiber.setPermit(true);
+            if (fiber.waitsFor(WaitReason.PARK)) {
+                node.scheduler.wake(fiber);
             }
         }
     }
 
+    // ---- JavaLangAccess and SharedThreadContainer. The simulator runs virtual and platform threads alike. ----
+
     public static void parkVirtualThread(Object access) {
-        park(access, false, 0);
+        park(access, /* isAbsolute= */ false, /* time= */ 0);
     }
 
     public static void parkVirtualThread(Object access, long nanos) {
         if (nanos > 0) {
-            park(access, false, nanos);
+            park(access, /* isAbsolute= */ false, nanos);
         }
     }
 
@@ -71,18 +88,21 @@ public final class JdkSubstitutes {
         thread.start();
     }
 
+    // ---- ThreadLocalRandom. A probe is a hash per thread, which picks a work queue or a counter cell. ----
+
     public static int getProbe() {
-        return ThreadedNode.current().scheduler.running().probe;
+        return ThreadedNode.current().scheduler.running().probe();
     }
 
     public static int advanceProbe(int probe) {
-        ThreadedNode.current().scheduler.running().probe = (int) SplitMix.mix(probe) | 1;
-        return getProbe();
+        return ThreadedNode.current().scheduler.running().advanceProbe(probe);
     }
 
     public static int nextSecondarySeed() {
-        return ThreadedNode.current().process.secondarySeeds.nextInt();
+        return ThreadedNode.current().process.nextSecondarySeed();
     }
+
+    // ---- MhUtil ----
 
     public static VarHandle findVarHandle(MethodHandles.Lookup lookup, String name, Class<?> type)
             throws ReflectiveOperationException {
@@ -93,6 +113,8 @@ public final class JdkSubstitutes {
             throws ReflectiveOperationException {
         return lookup.findVarHandle(owner, name, type);
     }
+
+    // ---- ArraysSupport ----
 
     public static int newLength(int length, int minGrowth, int preferredGrowth) {
         return Math.addExact(length, Math.max(minGrowth, preferredGrowth));

@@ -1,49 +1,59 @@
 package bench.node.threads.substitute;
 
 import module java.base;
-import bench.node.threads.CallStack;
 import bench.node.threads.Fiber;
 import bench.node.threads.ThreadedNode;
 import bench.rules.Rule;
 
 /**
- * Runs a parallel stream on one thread, and not on the JDK's real ones. A JVM may do the same, unless an element waits:
- * another thread would then take the next. A receiver is the first parameter.
+ * Makes a parallel stream run on the calling thread alone, because the simulator does not control the JDK's real pool.
+ *
+ * <p>A real JVM may also process all elements on one thread, so this is a legal schedule, as long as no element waits.
+ * If one waits, a real JVM would let another thread take the next element. So these methods also note that a thread is
+ * inside a parallel stream, and the scheduler refuses such a wait.
  */
 public final class ParallelStreams {
 
     private ParallelStreams() {}
 
+    /** Called before each terminal operation of a stream, under {@link Rule#EXACT_FALLBACK}. Makes it sequential. */
     public static void evaluates(BaseStream<?, ?> stream) {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
             Fiber fiber = node.scheduler.running();
-            if (!fiber.isInParallelStream() && stream.isParallel()) {
-                fiber.streamsAroundParallel = OptionalInt.of(CallStack.streams());
+            if (!fiber.isInParallelStream() && stream.isParallel()) { // only the outermost one is tracked
+                fiber.beginParallelStream();
             }
         }
         stream.sequential();
     }
 
+    /** Replaces {@code stream.parallel()}. */
     public static BaseStream<?, ?> parallel(BaseStream<?, ?> stream) {
         ThreadedNode node = ThreadedNode.current();
-        node.hasUsedParallelStream = true;
+        node.noteParallelStream();
         if (node.follows(Rule.EXACT_FALLBACK)) {
-            return stream.parallel();
+            return stream.parallel(); // until evaluates() is called
         }
-        node.scheduler.running().streamsAroundParallel = OptionalInt.of(0); // any stream passes for this one
+        // In older versions, the stream stays sequential, and nothing reports which stream is evaluated.
+        node.scheduler.running().assumeParallelStream();
         return stream;
     }
 
+    /** Replaces {@code collection.parallelStream()}. */
     public static BaseStream<?, ?> parallelStream(Collection<?> collection) {
         return parallel(collection.stream());
     }
 
+    /** Replaces {@link StreamSupport#stream(Spliterator, boolean)}. */
     public static BaseStream<?, ?> stream(Spliterator<?> source, boolean isParallel) {
-        return isParallel ? parallel(StreamSupport.stream(source, false)) : StreamSupport.stream(source, false);
+        Stream<?> stream = StreamSupport.stream(source, /* parallel= */ false);
+        return isParallel ? parallel(stream) : stream;
     }
 
-    public static BaseStream<?, ?> stream(Supplier<Spliterator<Object>> source, int traits, boolean isParallel) {
-        Stream<Object> stream = StreamSupport.stream(source, traits, false);
+    /** Replaces {@link StreamSupport#stream(Supplier, int, boolean)}. */
+    public static BaseStream<?, ?> stream(
+            Supplier<Spliterator<Object>> source, int characteristics, boolean isParallel) {
+        Stream<?> stream = StreamSupport.stream(source, characteristics, /* parallel= */ false);
         return isParallel ? parallel(stream) : stream;
     }
 }

@@ -3,7 +3,14 @@ package bench.node.threads.substitute;
 import module java.base;
 import bench.node.threads.ThreadedNode;
 
-/** The node's own stream in place of {@code new FileOutputStream(FileDescriptor.out)}, and likewise in and err. */
+/**
+ * Gives a program its node's standard streams where it opens them by file descriptor. Rewritten code calls
+ * {@link #out()} in place of {@code new FileOutputStream(FileDescriptor.out)}, and likewise for stdin and stderr.
+ *
+ * <p>The program expects a {@link FileInputStream} or a {@link FileOutputStream}, so the results are subclasses of
+ * those. They have no open file behind them, and forward their calls to the node's streams. A {@link FileChannel}
+ * cannot be forwarded like that, so a program that asks for one has to run as a process.
+ */
 public final class StandardFiles {
 
     private StandardFiles() {}
@@ -24,7 +31,7 @@ public final class StandardFiles {
         private final InputStream source;
 
         private Input(InputStream source) {
-            super(new FileDescriptor());
+            super(new FileDescriptor()); // an invalid descriptor, which is never used
             this.source = source;
         }
 
@@ -73,7 +80,7 @@ public final class StandardFiles {
         private final OutputStream target;
 
         private Output(OutputStream target) {
-            super(new FileDescriptor());
+            super(new FileDescriptor()); // an invalid descriptor, which is never used
             this.target = target;
         }
 

@@ -6,61 +6,86 @@ import bench.node.threads.ThreadedNode;
 import bench.rules.Rule;
 
 /**
- * Simulates the monitors that streams and a StringBuffer take themselves. These classes cannot be copied, because the
- * JDK passes them around. So a call first waits for the simulated monitor, and turns its arguments into text. The JDK
- * then holds the real monitor only while no code of the program runs.
+ * Simulates the monitors that output streams and {@code StringBuffer} take inside the JDK. For example, while one
+ * thread is in a {@code synchronized (System.out)} block, another thread's {@code println} must wait.
+ *
+ * <p>These classes cannot be copied and rewritten like {@code java.util.concurrent}, because the real JDK passes their
+ * instances around. So rewritten code does two things before it calls them. It turns the arguments into text, with
+ * {@link #text} or {@link #formatted}, and it waits for the simulated monitor, with {@link #await}. The JDK then holds
+ * the real monitor only while no code of the program runs, so no thread can be switched out with it.
  */
 public final class StreamMonitors {
 
     private StreamMonitors() {}
 
-    /** For code of the JDK that prints on the stderr of the bench, from where the text gets into the node's log. */
+    /** Waits until no other thread holds the monitor that the methods of this stream or buffer take. */
+    public static void await(Object stream) {
+        ThreadedNode node = simulatingNode();
+        if (node == null) {
+            return;
+        }
+        if (stream instanceof PrintWriter writer) {
+            node.monitors.awaitFree(node.process.existingLockOf(writer));
+        } else if (locksItself(stream)) {
+            node.monitors.awaitFree(stream);
+        }
+    }
+
+    /**
+     * Waits for the monitor of the node's {@code System.err}. This is for calls such as {@code printStackTrace()}. They
+     * print on the bench's stderr, from where the text gets into the node's log.
+     */
     public static void awaitStderr() {
         NodeStreams.awaitStderr();
     }
 
-    /** Returns when no other thread has the monitor that a call of this object takes. */
-    public static void await(Object stream) {
-        if (node() instanceof ThreadedNode node) {
-            if (stream instanceof PrintWriter) {
-                node.monitors.awaitFree(node.process.writerLocks.get(stream));
-            } else if (stream instanceof PrintStream
-                    || stream instanceof BufferedOutputStream
-                    || stream instanceof ByteArrayOutputStream
-                    || stream instanceof StringBuffer) {
-                node.monitors.awaitFree(stream);
-            }
-        }
-    }
-
-    /** A StringBuffer calls {@code toString} with its monitor, and {@code print} does so before it takes that. */
+    /**
+     * Converts the argument of a method such as {@code print} or {@code append} to a string. As in the JDK, a
+     * StringBuffer calls {@code toString} while it holds its monitor, whereas {@code print} does so before it takes the
+     * monitor. For any other receiver, returns the value unchanged.
+     */
     public static Object text(Object stream, Object value) {
-        if (node() != null && stream instanceof StringBuffer) {
+        if (simulatingNode() != null && stream instanceof StringBuffer) {
             return holding(stream, () -> String.valueOf(value));
         }
         return isSimulatedPrinter(stream) ? String.valueOf(value) : value;
     }
 
+    /** Calls {@link #formatted(Object, Locale, String, Object[])} with the default locale. */
     public static String formatted(Object stream, String format, Object[] args) {
         return formatted(stream, Locale.getDefault(Locale.Category.FORMAT), format, args);
     }
 
-    /** Returns a format that gives the same text without looking at the arguments. */
+    /**
+     * Formats the arguments of {@code printf} ahead of the call, under the stream's simulated monitor. Returns a new
+     * format string that prints the same text without looking at the arguments.
+     */
     public static String formatted(Object stream, Locale locale, String format, Object[] args) {
         if (!isSimulatedPrinter(stream)) {
             return format;
         }
-        Object monitor = stream instanceof PrintWriter writer ? node().process.lockOf(writer) : stream;
-        return holding(monitor, () -> String.format(locale, format, args)).replace("%", "%%");
+        Object monitor = stream instanceof PrintWriter writer ? simulatingNode().process.lockOf(writer) : stream;
+        String text = holding(monitor, () -> String.format(locale, format, args));
+        return text.replace("%", "%%");
     }
 
-    /** A subclass may do anything else with its arguments. */
+    /** Whether the methods of this object take the object's own monitor. */
+    private static boolean locksItself(Object stream) {
+        return stream instanceof PrintStream
+                || stream instanceof BufferedOutputStream
+                || stream instanceof ByteArrayOutputStream
+                || stream instanceof StringBuffer;
+    }
+
+    /** Whether arguments may be converted early for this stream. Not for a subclass, which may need the originals. */
     private static boolean isSimulatedPrinter(Object stream) {
-        return node() != null
-                && stream != null
-                && (stream.getClass() == PrintStream.class || stream.getClass() == PrintWriter.class);
+        if (simulatingNode() == null || stream == null) {
+            return false;
+        }
+        return stream.getClass() == PrintStream.class || stream.getClass() == PrintWriter.class;
     }
 
+    /** Computes a text while the running thread holds a simulated monitor. */
     private static String holding(Object monitor, Supplier<String> text) {
         Hooks.enter(monitor);
         try {
@@ -70,8 +95,8 @@ public final class StreamMonitors {
         }
     }
 
-    /** Null where these monitors are not simulated. */
-    private static ThreadedNode node() {
+    /** Returns the active node, or null if there is none, or if its version does not simulate these monitors. */
+    private static ThreadedNode simulatingNode() {
         ThreadedNode node = ThreadedNode.active();
         return node != null && node.follows(Rule.SIMULATE_JDK_MONITORS) ? node : null;
     }

@@ -9,13 +9,24 @@ import bench.node.threads.rewrite.JdkCopy;
 import java.lang.management.RuntimeMXBean;
 import java.util.logging.Logger;
 
-/** What a program asks of its process, answered for the current node. A receiver is the first parameter. */
+/**
+ * Replaces the methods by which a program uses its process: the standard streams, the environment, {@code exit}, and
+ * the system class loader. All nodes share the bench's JVM, so these methods answer for the caller's node instead.
+ *
+ * <p>Each public method has the name and the contract of the JDK's method or static field that it replaces. The
+ * receiver of an instance method is the first parameter, so {@code runtime.exit(1)} becomes {@code exit(runtime, 1)}.
+ */
 public final class SystemSubstitutes {
-    /** The sizes of pools follow from it, so it must be the same on each machine. */
+    /** The number of processors that a node sees. The sizes of pools depend on it, so it is the same everywhere. */
     private static final int PROCESSORS = 4;
 
-    private static final int STATUS_MASK = 0xFF;
+    /** On Unix, only the low 8 bits of an exit status reach the parent process. */
+    private static final int EXIT_STATUS_MASK = 0xFF;
+
+    /** Matches the start of a URL for a file, an entry of a jar file, or a resource of the JDK. */
     private static final Pattern LOCAL_URL = Pattern.compile("(jar:)?file:|jrt:");
+
+    /** Matches the start of a URL with a relative file name, such as {@code file:config.xml}. */
     private static final Pattern RELATIVE_URL = Pattern.compile("(jar:)?file:[^/]");
 
     private SystemSubstitutes() {}
@@ -24,29 +35,33 @@ public final class SystemSubstitutes {
         return ThreadedNode.current().streams;
     }
 
+    // ---- The standard streams of System ----
+
     public static InputStream in() {
-        return streams().in;
+        return streams().in();
     }
 
     public static PrintStream out() {
-        return streams().out;
+        return streams().out();
     }
 
     public static PrintStream err() {
-        return streams().err;
+        return streams().err();
     }
 
     public static void setIn(InputStream in) {
-        streams().in = in;
+        streams().setIn(in);
     }
 
     public static void setOut(PrintStream out) {
-        streams().out = out;
+        streams().setOut(out);
     }
 
     public static void setErr(PrintStream err) {
-        streams().err = err;
+        streams().setErr(err);
     }
+
+    // ---- java.lang.IO ----
 
     public static void println() {
         StreamMonitors.await(out());
@@ -62,6 +77,7 @@ public final class SystemSubstitutes {
         out().flush();
     }
 
+    /** Converts a value to text, and then waits until no other thread holds the monitor of {@code System.out}. */
     private static Object whenPrintable(Object value) {
         Object text = StreamMonitors.text(out(), value);
         StreamMonitors.await(out());
@@ -70,7 +86,7 @@ public final class SystemSubstitutes {
 
     public static String readln() {
         try {
-            return streams().lines.get().readLine();
+            return streams().lineReader().readLine();
         } catch (IOException e) {
             throw new IOError(e); // as the JDK specifies
         }
@@ -81,9 +97,11 @@ public final class SystemSubstitutes {
         return readln();
     }
 
+    // ---- The process ----
+
     public static void exit(int status) {
         ThreadedNode node = ThreadedNode.current();
-        node.end(status & STATUS_MASK, Optional.empty());
+        node.exitWith(status & EXIT_STATUS_MASK, Optional.empty());
         throw node.scheduler.halt();
     }
 
@@ -100,24 +118,28 @@ public final class SystemSubstitutes {
     }
 
     public static long pid(ProcessHandle process) {
-        return process.equals(ProcessHandle.current()) ? ThreadedNode.current().process.pid : process.pid();
+        boolean isOwnProcess = process.equals(ProcessHandle.current());
+        return isOwnProcess ? ThreadedNode.current().process.pid : process.pid();
     }
 
     public static List<String> getInputArguments(RuntimeMXBean runtime) {
-        return ThreadedNode.current().stack.program().command().options().words();
+        return ThreadedNode.current().program.command().options().words();
     }
 
+    /** Replaces the static field {@code Logger.global}. */
     public static Logger global() {
         return LoggingSubstitutes.getGlobal();
     }
 
     public static Map<String, String> getenv() {
-        return ThreadedNode.current().process.environment.get();
+        return ThreadedNode.current().process.environment();
     }
 
     public static String getenv(String name) {
         return ThreadedNode.current().process.variable(name);
     }
+
+    // ---- Classes and resources ----
 
     public static ClassLoader getSystemClassLoader() {
         return ThreadedNode.active() instanceof ThreadedNode node ? node.process.loader : JdkCopy.INSTANCE;
@@ -135,7 +157,7 @@ public final class SystemSubstitutes {
         return getSystemClassLoader().getResourceAsStream(name);
     }
 
-    /** Libraries read their configuration in this way. */
+    /** Opens a URL if it is local, which is how libraries read their configuration. Other URLs need a process. */
     public static URLConnection openConnection(URL url) throws IOException {
         if (!LOCAL_URL.matcher(url.toString()).lookingAt()) {
             Hooks.unsupported("a connection by " + url.getProtocol());
@@ -149,11 +171,17 @@ public final class SystemSubstitutes {
         return openConnection(url).getInputStream();
     }
 
-    /** The garbage collector would run the action at any time, on a real thread. It may as well never do so. */
+    // ---- Cleaner ----
+
+    /**
+     * Registers an action that runs only if the program calls {@code clean()}. The JDK would also run it on a real
+     * thread, at some time after the owner has become unreachable. It promises no such time, so never is correct, too.
+     */
     public static Cleaner.Cleanable register(Cleaner cleaner, Object owner, Runnable action) {
         AtomicBoolean isDone = new AtomicBoolean();
         return () -> {
-            if (!isDone.getAndSet(true)) {
+            boolean wasDone = isDone.getAndSet(true);
+            if (!wasDone) {
                 action.run();
             }
         };

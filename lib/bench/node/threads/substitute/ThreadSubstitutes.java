@@ -2,13 +2,20 @@ package bench.node.threads.substitute;
 
 import module java.base;
 import bench.node.threads.Fiber;
+import bench.node.threads.Fiber.WaitReason;
 import bench.node.threads.NodeThread;
 import bench.node.threads.Scheduler;
 import bench.node.threads.ThreadedNode;
 
-/** The static and final methods of threads and monitors, on the current node. A receiver is the first parameter. */
+/**
+ * Replaces the methods for threads and monitors that {@link NodeThread} cannot override, because they are static or
+ * final, or belong to another class. They act on the simulated threads of the caller's node.
+ *
+ * <p>Each public method has the name and the contract of the JDK's method that it replaces. The receiver of an instance
+ * method is the first parameter, so {@code thread.join(100)} becomes {@code ThreadSubstitutes.join(thread, 100)}.
+ */
 public final class ThreadSubstitutes {
-    /** What the JDK names a thread, with a number that counts those of all nodes. */
+    /** Matches the name that the JDK gives an unnamed thread. Its number counts the threads of all nodes. */
     private static final Pattern DEFAULT_NAME = Pattern.compile("Thread-\\d+");
 
     private ThreadSubstitutes() {}
@@ -17,15 +24,19 @@ public final class ThreadSubstitutes {
         return ThreadedNode.current();
     }
 
+    /** Returns the simulator's state of a thread. Aborts the simulation if the thread is a real one. */
     private static Fiber fiberOf(Thread thread) {
-        if (thread instanceof NodeThread own) {
-            return own.fiber;
+        if (thread instanceof NodeThread simulated) {
+            return Fiber.of(simulated);
         }
         throw node().scheduler.refuse("uses a " + thread.getClass().getSimpleName() + " that the JDK has made");
     }
 
+    // ---- The state of a thread ----
+
     public static Thread currentThread() {
-        return node() instanceof ThreadedNode node ? node.scheduler.running().thread : Thread.currentThread();
+        ThreadedNode node = node();
+        return node == null ? Thread.currentThread() : node.scheduler.running().thread;
     }
 
     public static boolean interrupted() {
@@ -37,36 +48,49 @@ public final class ThreadSubstitutes {
     }
 
     public static boolean isVirtual(Thread thread) {
-        return thread instanceof NodeThread own && own.actsAsVirtual;
+        return thread instanceof NodeThread simulated && Fiber.of(simulated).isVirtual();
     }
 
     public static void setDaemon(Thread thread, boolean isDaemon) {
         if (isVirtual(thread) && !isDaemon) {
             throw new IllegalArgumentException("a virtual thread is always a daemon");
-        } else if (isAlive(thread)) {
+        }
+        if (isAlive(thread)) {
             throw new IllegalThreadStateException();
         }
         thread.setDaemon(isDaemon);
     }
 
+    public static Thread.UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() {
+        return node().process.defaultExceptionHandler().orElse(null);
+    }
+
+    public static void setDefaultUncaughtExceptionHandler(Thread.UncaughtExceptionHandler handler) {
+        node().process.setDefaultExceptionHandler(handler);
+    }
+
+    // ---- Busy waiting ----
+
     public static void yield() {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.machine.giveWay();
+            node.machine.yieldProcessor();
         }
     }
 
     public static void onSpinWait() {
         if (ThreadedNode.active() instanceof ThreadedNode node) {
-            node.machine.poll();
+            node.machine.countPoll();
         }
     }
 
+    // ---- Joining ----
+
     public static void join(Thread thread) throws InterruptedException {
-        join(thread, 0);
+        join(thread, /* millis= */ 0);
     }
 
     public static void join(Thread thread, long millis) throws InterruptedException {
-        join(thread, millis, 0);
+        join(thread, millis, /* nanos= */ 0);
     }
 
     public static void join(Thread thread, long millis, int nanos) throws InterruptedException {
@@ -74,7 +98,7 @@ public final class ThreadSubstitutes {
     }
 
     public static boolean join(Thread thread, Duration duration) throws InterruptedException {
-        if (fiberOf(thread).state == Thread.State.NEW) {
+        if (!fiberOf(thread).isStarted()) {
             throw new IllegalThreadStateException("Thread not started");
         }
         timedJoin(TimeUnit.NANOSECONDS, thread, TimeUnit.NANOSECONDS.convert(duration));
@@ -83,41 +107,48 @@ public final class ThreadSubstitutes {
 
     public static void timedJoin(TimeUnit unit, Thread thread, long timeout) throws InterruptedException {
         if (timeout > 0) {
-            joinUntil(fiberOf(thread), node().machine.after(unit.toNanos(timeout)));
+            joinUntil(fiberOf(thread), node().machine.deadlineAfter(unit.toNanos(timeout)));
         }
     }
 
-    private static void joinUntil(Fiber other, long deadlineNanos) throws InterruptedException {
-        Fiber self = node().scheduler.running();
-        if (holdsLock(other.thread) && !other.thread.actsAsVirtual) { // the JDK's join releases this monitor
-            while (other.isAlive() && node().now() < deadlineNanos) {
-                node().monitors.await(other.thread, deadlineNanos);
+    /** Blocks the running thread until the target has ended, or until the deadline. */
+    private static void joinUntil(Fiber target, long deadlineNanos) throws InterruptedException {
+        ThreadedNode node = node();
+        // The JDK joins a platform thread by waiting on its monitor, which releases the monitor if the caller holds it.
+        boolean releasesMonitor = holdsLock(target.thread) && !target.isVirtual();
+        if (releasesMonitor) {
+            while (target.isAlive() && node.now() < deadlineNanos) {
+                node.monitors.await(target.thread, deadlineNanos);
             }
-        } else if (other.isAlive()) {
-            self.checkInterrupt();
-            other.joiners.add(self);
-            node().scheduler.await(Fiber.Reason.JOIN, deadlineNanos);
-            other.joiners.remove(self);
-            self.checkInterrupt();
+        } else if (target.isAlive()) {
+            Fiber caller = node.scheduler.running();
+            caller.checkInterrupt();
+            target.addJoiner(caller);
+            node.scheduler.await(WaitReason.JOIN, deadlineNanos);
+            target.removeJoiner(caller);
+            caller.checkInterrupt();
         }
     }
 
-    /** No time at all means no deadline. */
+    /** Converts the timeout of {@code join} or {@code wait} to a deadline. As in the JDK, zero means no timeout. */
     private static long deadline(long millis, int nanos) {
         if (millis < 0 || nanos < 0) {
             throw new IllegalArgumentException("timeout value is negative");
         }
-        return millis == 0 && nanos == 0
-                ? Scheduler.NEVER
-                : node().machine.after(TimeUnit.MILLISECONDS.toNanos(millis)) + nanos;
+        if (millis == 0 && nanos == 0) {
+            return Scheduler.NEVER;
+        }
+        return node().machine.deadlineAfter(TimeUnit.MILLISECONDS.toNanos(millis)) + nanos;
     }
 
+    // ---- Monitors ----
+
     public static void wait(Object monitor) throws InterruptedException {
-        wait(monitor, 0, 0);
+        wait(monitor, /* millis= */ 0, /* nanos= */ 0);
     }
 
     public static void wait(Object monitor, long millis) throws InterruptedException {
-        wait(monitor, millis, 0);
+        wait(monitor, millis, /* nanos= */ 0);
     }
 
     public static void wait(Object monitor, long millis, int nanos) throws InterruptedException {
@@ -126,21 +157,23 @@ public final class ThreadSubstitutes {
 
     public static void timedWait(TimeUnit unit, Object monitor, long timeout) throws InterruptedException {
         if (timeout > 0) {
-            node().monitors.await(monitor, node().machine.after(unit.toNanos(timeout)));
+            node().monitors.await(monitor, node().machine.deadlineAfter(unit.toNanos(timeout)));
         }
     }
 
     public static void notify(Object monitor) {
-        node().monitors.signal(monitor, 1);
+        node().monitors.signal(monitor, /* maxThreads= */ 1);
     }
 
     public static void notifyAll(Object monitor) {
-        node().monitors.signal(monitor, Integer.MAX_VALUE);
+        node().monitors.signal(monitor, /* maxThreads= */ Integer.MAX_VALUE);
     }
 
     public static boolean holdsLock(Object monitor) {
         return node().monitors.isHeld(Objects.requireNonNull(monitor));
     }
+
+    // ---- Thread.Builder ----
 
     public static Thread startVirtualThread(Runnable task) {
         return start(Thread.ofVirtual(), task);
@@ -153,42 +186,37 @@ public final class ThreadSubstitutes {
     }
 
     public static Thread unstarted(Thread.Builder builder, Runnable task) {
-        return like(builder.unstarted(task), task, Optional.ofNullable(node().process.daemonBuilders.get(builder)));
+        return newThreadLike(builder.unstarted(task), task, node().process.daemonSettingOf(builder));
     }
 
     public static ThreadFactory factory(Thread.Builder builder) {
-        ThreadFactory real = builder.factory();
-        Optional<Boolean> isDaemon = Optional.ofNullable(node().process.daemonBuilders.get(builder));
-        return task -> like(real.newThread(task), task, isDaemon);
+        ThreadFactory realFactory = builder.factory();
+        Optional<Boolean> daemonSetting = node().process.daemonSettingOf(builder);
+        return task -> newThreadLike(realFactory.newThread(task), task, daemonSetting);
     }
 
     public static Thread.Builder daemon(Thread.Builder builder) {
-        return daemon(builder, true);
+        return daemon(builder, /* isDaemon= */ true);
     }
 
     public static Thread.Builder daemon(Thread.Builder builder, boolean isDaemon) {
-        node().process.daemonBuilders.put(builder, isDaemon);
+        node().process.setDaemonSetting(builder, isDaemon);
         return builder;
     }
 
-    /** A builder shows its settings only in a thread that it has made. */
-    private static Thread like(Thread model, Runnable task, Optional<Boolean> isDaemon) {
-        NodeThread thread =
-                DEFAULT_NAME.matcher(model.getName()).matches()
-                        ? new NodeThread(task)
-                        : new NodeThread(task, model.getName());
-        thread.actsAsVirtual = model.isVirtual();
-        thread.setDaemon(model.isVirtual() || isDaemon.orElse(thread.isDaemon()));
+    /**
+     * Creates a simulated thread with the settings of a builder. A builder has no getters, so the settings are read
+     * from a real thread that it has made, and that is never started.
+     *
+     * @param daemonSetting what the builder was told; if empty, the new thread inherits the flag from the running one
+     */
+    private static Thread newThreadLike(Thread model, Runnable task, Optional<Boolean> daemonSetting) {
+        boolean isUnnamed = DEFAULT_NAME.matcher(model.getName()).matches();
+        NodeThread thread = isUnnamed ? new NodeThread(task) : new NodeThread(task, model.getName());
+        Fiber.of(thread).setVirtual(model.isVirtual());
+        thread.setDaemon(model.isVirtual() || daemonSetting.orElse(thread.isDaemon()));
         thread.setPriority(model.getPriority());
         thread.setUncaughtExceptionHandler(model.getUncaughtExceptionHandler());
         return thread;
-    }
-
-    public static Thread.UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() {
-        return node().process.uncaughtHandler.orElse(null);
-    }
-
-    public static void setDefaultUncaughtExceptionHandler(Thread.UncaughtExceptionHandler handler) {
-        node().process.uncaughtHandler = Optional.ofNullable(handler);
     }
 }

@@ -5,25 +5,46 @@ import bench.node.threads.NodeThread;
 import bench.node.threads.ThreadedNode;
 
 /**
- * The JDK's internal Unsafe, by reflection, so that the bench's JVM needs no option for it. Nothing has to be atomic,
- * because one thread of a node runs at a time. An offset is the index of an element, or the number of a field.
+ * Replaces {@code jdk.internal.misc.Unsafe} for the simulator's copy of {@code java.util.concurrent}. It uses
+ * reflection, so the bench's JVM needs no option that opens the JDK's internals. Nothing here has to be atomic, because
+ * only one thread of a node runs at a time.
+ *
+ * <p>Each public method has the name of the one that it replaces. Its first parameter is the receiver, which is always
+ * null. Unsafe addresses a variable by an owner and an offset. Here, these mean one of three things:
+ *
+ * <ul>
+ *   <li>If the owner is an array, the offset is the index of an element.
+ *   <li>If the offset is {@link #STATIC_FIELD_OFFSET}, the owner is a counter that stands for a static field.
+ *   <li>Otherwise, the offset is an index into {@link #FIELDS}.
+ * </ul>
  */
 public final class UnsafeSubstitutes {
+    private static final long STATIC_FIELD_OFFSET = -1;
+
+    /** The instance fields whose offsets have been asked for. All nodes share this list. */
     private static final List<Field> FIELDS = new CopyOnWriteArrayList<>();
 
     private UnsafeSubstitutes() {}
 
+    // ---- Offsets ----
+
     public static synchronized long objectFieldOffset(Object unsafe, Class<?> type, String name) {
+        // The fields of Thread are closed to reflection, so NodeThread has its own with the same names.
+        Class<?> declaringClass = type == Thread.class ? NodeThread.class : type;
         try {
-            FIELDS.add((type == Thread.class ? NodeThread.class : type).getDeclaredField(name));
-            FIELDS.getLast().setAccessible(true);
+            Field field = declaringClass.getDeclaredField(name);
+            FIELDS.add(field);
+            field.setAccessible(true);
             return FIELDS.size() - 1;
         } catch (NoSuchFieldException | InaccessibleObjectException e) {
             throw ThreadedNode.current().scheduler.refuse("uses the field " + type.getSimpleName() + "." + name);
         }
     }
 
-    /** The only such field counts pools. Each node gets its own counter. */
+    /**
+     * Returns the owner for a static field. The only static field that the JDK accesses in this way is the int that
+     * numbers the pools. So the owner is a counter, of which each node gets its own instance.
+     */
     public static Object staticFieldBase(Object unsafe, Field field) {
         if (field.getType() != int.class) {
             throw ThreadedNode.current().scheduler.refuse("uses the field " + field.getName());
@@ -32,9 +53,10 @@ public final class UnsafeSubstitutes {
     }
 
     public static long staticFieldOffset(Object unsafe, Field field) {
-        return -1;
+        return STATIC_FIELD_OFFSET;
     }
 
+    /** Returns 0. Callers compute an offset as base + index * scale, so with a scale of 1, that is the index. */
     public static long arrayBaseOffset(Object unsafe, Class<?> type) {
         return 0;
     }
@@ -43,11 +65,17 @@ public final class UnsafeSubstitutes {
         return 1;
     }
 
+    // ---- References. The methods for int and long also use these, with boxed values. ----
+
     public static Object getReference(Object unsafe, Object owner, long offset) {
         try {
-            return owner instanceof Object[] array
-                    ? array[(int) offset]
-                    : offset < 0 ? ((AtomicInteger) Hooks.perNode(owner)).get() : FIELDS.get((int) offset).get(owner);
+            if (owner instanceof Object[] array) {
+                return array[(int) offset];
+            }
+            if (offset == STATIC_FIELD_OFFSET) {
+                return counterOfNode(owner).get();
+            }
+            return FIELDS.get((int) offset).get(owner);
         } catch (IllegalAccessException e) {
             throw new IllegalStateException(e);
         }
@@ -57,8 +85,8 @@ public final class UnsafeSubstitutes {
         try {
             if (owner instanceof Object[] array) {
                 array[(int) offset] = value;
-            } else if (offset < 0) {
-                ((AtomicInteger) Hooks.perNode(owner)).set((int) value);
+            } else if (offset == STATIC_FIELD_OFFSET) {
+                counterOfNode(owner).set((int) value);
             } else {
                 FIELDS.get((int) offset).set(owner, value);
             }
@@ -67,25 +95,33 @@ public final class UnsafeSubstitutes {
         }
     }
 
-    /** Returns the old value. */
+    private static AtomicInteger counterOfNode(Object staticFieldBase) {
+        return (AtomicInteger) Hooks.perNode(staticFieldBase);
+    }
+
+    /** Applies a function to a variable, and returns the variable's old value. */
     @SuppressWarnings("unchecked") // the caller knows the type of its field
     private static <T> T update(Object owner, long offset, UnaryOperator<T> change) {
-        T old = (T) getReference(null, owner, offset);
-        putReference(null, owner, offset, change.apply(old));
+        T old = (T) getReference(/* unsafe= */ null, owner, offset);
+        putReference(/* unsafe= */ null, owner, offset, change.apply(old));
         return old;
     }
 
-    public static boolean compareAndSetReference(Object unsafe, Object owner, long offset, Object from, Object to) {
-        return compareAndExchangeReference(unsafe, owner, offset, from, to) == from;
+    public static boolean compareAndSetReference(
+            Object unsafe, Object owner, long offset, Object expected, Object value) {
+        return compareAndExchangeReference(unsafe, owner, offset, expected, value) == expected;
     }
 
-    public static Object compareAndExchangeReference(Object unsafe, Object owner, long offset, Object from, Object to) {
-        return update(owner, offset, (Object old) -> old == from ? to : old);
+    public static Object compareAndExchangeReference(
+            Object unsafe, Object owner, long offset, Object expected, Object value) {
+        return update(owner, offset, (Object old) -> old == expected ? value : old);
     }
 
     public static Object getAndSetReference(Object unsafe, Object owner, long offset, Object value) {
         return update(owner, offset, _ -> value);
     }
+
+    // ---- int ----
 
     public static int getInt(Object unsafe, Object owner, long offset) {
         return (int) getReference(unsafe, owner, offset);
@@ -95,12 +131,12 @@ public final class UnsafeSubstitutes {
         putReference(unsafe, owner, offset, value);
     }
 
-    public static boolean compareAndSetInt(Object unsafe, Object owner, long offset, int from, int to) {
-        return compareAndExchangeInt(unsafe, owner, offset, from, to) == from;
+    public static boolean compareAndSetInt(Object unsafe, Object owner, long offset, int expected, int value) {
+        return compareAndExchangeInt(unsafe, owner, offset, expected, value) == expected;
     }
 
-    public static int compareAndExchangeInt(Object unsafe, Object owner, long offset, int from, int to) {
-        return update(owner, offset, (Integer old) -> old == from ? to : old);
+    public static int compareAndExchangeInt(Object unsafe, Object owner, long offset, int expected, int value) {
+        return update(owner, offset, (Integer old) -> old == expected ? value : old);
     }
 
     public static int getAndSetInt(Object unsafe, Object owner, long offset, int value) {
@@ -119,6 +155,8 @@ public final class UnsafeSubstitutes {
         return update(owner, offset, (Integer old) -> old & value);
     }
 
+    // ---- long ----
+
     public static long getLong(Object unsafe, Object owner, long offset) {
         return (long) getReference(unsafe, owner, offset);
     }
@@ -127,12 +165,12 @@ public final class UnsafeSubstitutes {
         putReference(unsafe, owner, offset, value);
     }
 
-    public static boolean compareAndSetLong(Object unsafe, Object owner, long offset, long from, long to) {
-        return compareAndExchangeLong(unsafe, owner, offset, from, to) == from;
+    public static boolean compareAndSetLong(Object unsafe, Object owner, long offset, long expected, long value) {
+        return compareAndExchangeLong(unsafe, owner, offset, expected, value) == expected;
     }
 
-    public static long compareAndExchangeLong(Object unsafe, Object owner, long offset, long from, long to) {
-        return update(owner, offset, (Long old) -> old == from ? to : old);
+    public static long compareAndExchangeLong(Object unsafe, Object owner, long offset, long expected, long value) {
+        return update(owner, offset, (Long old) -> old == expected ? value : old);
     }
 
     public static long getAndSetLong(Object unsafe, Object owner, long offset, long value) {
