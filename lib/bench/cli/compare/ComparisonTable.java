@@ -12,8 +12,11 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * What Maelstrom and the bench say about many nodes, as a table in Markdown. Each comparison is written to a file as a
- * line of JSON as soon as it is made, so that a long list can be done in pieces.
+ * Collects the results of {@code maelstrom compare}, and prints them as a Markdown table. Each row is a {@link
+ * Comparison}: how upstream Maelstrom and the bench have judged the same node.
+ *
+ * <p>Each comparison is appended to a file as a line of JSON as soon as it is made. So a long list of nodes can be
+ * interrupted, and resumed later.
  */
 public final class ComparisonTable {
 
@@ -33,135 +36,162 @@ public final class ComparisonTable {
                     "max ms");
 
     private final Optional<Path> file;
-    private final List<Comparison> all = new ArrayList<>();
-    private String endOfLast;
+    private final List<Comparison> comparisons = new ArrayList<>();
 
-    /** Reads what the file has, which need not exist. Without a file, comparisons are kept in memory only. */
+    /** Whether the file's last line lacks its line break, which must then be written before the next comparison. */
+    private boolean lacksFinalNewline;
+
+    /**
+     * Creates a table with the comparisons that the file already has.
+     *
+     * @param file need not exist yet. Without a file, comparisons are only kept in memory
+     */
     public ComparisonTable(Optional<Path> file) throws IOException {
         this.file = file;
-        String text =
-                file.isPresent() && Files.exists(file.get())
-                        ? LenientText.decodeUtf8(file.get(), Files.readAllBytes(file.get()))
-                        : "";
+        if (file.isPresent() && Files.exists(file.get())) {
+            load(file.get());
+        }
+    }
+
+    private void load(Path path) throws IOException {
+        String text = LenientText.decodeUtf8(path, Files.readAllBytes(path));
         List<String> lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             if (!lines.get(i).isBlank()) {
-                all.add(read(lines.get(i), i + 1));
+                comparisons.add(parse(lines.get(i), path, i + 1));
             }
         }
-        endOfLast = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
+        lacksFinalNewline = !text.isEmpty() && !text.endsWith("\n");
     }
 
-    private Comparison read(String line, int number) {
+    private static Comparison parse(String line, Path path, int lineNumber) {
         try {
             JsonNode json = JSON.readTree(LenientText.plain(line));
-            Version.check(file.orElseThrow(), json.path(Version.FIELD).asLong(0));
+            Version.check(path, json.path(Version.FIELD).asLong(0));
             if (json.isObject()) {
                 return JSON.treeToValue(json, Comparison.class);
             }
         } catch (JacksonException e) {
-            // told below
+            // Reported below, in the same words as valid JSON that is not an object.
         }
-        throw new LenientText.Unreadable(file.orElseThrow(), number, "it is not a comparison: " + Tally.shown(line));
+        throw new LenientText.Unreadable(path, lineNumber, "it is not a comparison: " + Tally.shown(line));
     }
 
     public List<Comparison> all() {
-        return all;
+        return comparisons;
     }
 
+    /** Whether this node has already been compared with these test options. */
     public boolean has(String node, String options) {
-        return all.stream().anyMatch(each -> each.node().equals(node) && each.options().equals(options));
+        return comparisons.stream()
+                .anyMatch(comparison -> comparison.node().equals(node) && comparison.options().equals(options));
     }
 
+    /** Adds a comparison, and appends it to the file, if there is one. */
     public void add(Comparison comparison) throws IOException {
-        all.add(comparison);
-        if (file.isPresent()) {
-            ObjectNode line = JSON.valueToTree(comparison);
-            Files.writeString(
-                    file.get(),
-                    endOfLast + line.put(Version.FIELD, Version.FILES) + "\n",
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.APPEND);
-            endOfLast = "";
+        comparisons.add(comparison);
+        if (file.isEmpty()) {
+            return;
         }
+        ObjectNode json = JSON.valueToTree(comparison);
+        json.put(Version.FIELD, Version.FILES);
+        String text = (lacksFinalNewline ? "\n" : "") + json + "\n";
+        Files.writeString(file.get(), text, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        lacksFinalNewline = false;
     }
 
+    /** Returns a line of progress for one comparison: its disagreements, or else upstream Maelstrom's verdict. */
     public static String line(Comparison comparison) {
         List<String> disagreements = comparison.disagreements();
         if (!disagreements.isEmpty()) {
             return "✗ " + comparison.node() + ": " + String.join("; ", disagreements);
         }
-        return (comparison.hasRun() ? "✓ " : "– ") + comparison.node() + ": " + comparison.judge();
+        String mark = comparison.hasRun() ? "✓ " : "– ";
+        return mark + comparison.node() + ": " + comparison.judge();
     }
 
-    /** Prints the table, the disagreements first, and last what could not be compared. */
+    /** Prints a list of the disagreements, the table, and a summary. */
     public void print(PrintStream out) {
-        List<Comparison> disputed = those(comparison -> !comparison.isAgreed());
+        List<Comparison> disputed = comparisons.stream().filter(comparison -> !comparison.isAgreed()).toList();
+        for (Comparison comparison : disputed) {
+            for (String disagreement : comparison.disagreements()) {
+                out.println("- " + comparison.node() + ": " + disagreement);
+            }
+        }
         if (!disputed.isEmpty()) {
-            disputed.forEach(comparison ->
-                    comparison.disagreements().forEach(line -> out.println("- " + comparison.node() + ": " + line)));
             out.println();
         }
-        out.println(row(COLUMNS.stream()));
-        out.println(row(COLUMNS.stream().map(_ -> "---")));
-        all.stream()
-                .sorted(Comparator.comparing(Comparison::isAgreed).thenComparing(each -> !each.hasRun()))
-                .forEach(comparison -> out.println(row(cells(comparison))));
+
+        out.println(markdownRow(COLUMNS));
+        out.println(markdownRow(Collections.nCopies(COLUMNS.size(), "---")));
+        for (Comparison comparison : inTableOrder()) {
+            out.println(markdownRow(cells(comparison)));
+        }
+
         out.println("\n" + summary(disputed.size()));
     }
 
-    private static Stream<String> cells(Comparison comparison) {
-        Comparison.Judgement sameHistory = comparison.sameHistory();
-        return Stream.of(
+    /** Returns the disagreements first, then the agreements, and last the tests that Maelstrom could not run. */
+    private List<Comparison> inTableOrder() {
+        Comparator<Comparison> disputedFirst = Comparator.comparing(Comparison::isAgreed);
+        return comparisons.stream().sorted(disputedFirst.thenComparing(comparison -> !comparison.hasRun())).toList();
+    }
+
+    /** Returns one cell for each of the {@link #COLUMNS}. */
+    private static List<String> cells(Comparison comparison) {
+        return List.of(
                 comparison.node(),
                 "`" + comparison.options() + "`",
                 comparison.judge().toString(),
-                sameHistory == null ? "" : sameHistory.toString(),
+                Objects.toString(comparison.sameHistory(), ""),
                 comparison.engine(),
                 Comparison.verdicts(comparison.runs()),
                 Comparison.verdicts(comparison.replays()),
                 comparison.beyond(),
-                pair(comparison, Figures::msgsPerOp),
-                pair(comparison, Figures::medianMillis),
-                pair(comparison, Figures::maxMillis));
+                bothValues(comparison, Figures::msgsPerOp),
+                bothValues(comparison, Figures::medianMillis),
+                bothValues(comparison, Figures::maxMillis));
     }
 
-    /** Maelstrom's figure, and the median of the bench's. */
-    private static String pair(Comparison comparison, Function<Figures, Double> figure) {
-        Double theirs = figure.apply(comparison.judge().figures());
-        Double ours = comparison.median(figure);
-        return theirs == null || ours == null ? "" : Figures.digits(theirs) + ", " + Figures.digits(ours);
+    /** Returns Maelstrom's value of a metric and the median of the bench's values, or "" if either is missing. */
+    private static String bothValues(Comparison comparison, Function<Figures, Double> metric) {
+        Double upstream = metric.apply(comparison.judge().figures());
+        Double bench = comparison.median(metric);
+        if (upstream == null || bench == null) {
+            return "";
+        }
+        return Figures.digits(upstream) + ", " + Figures.digits(bench);
     }
 
-    private static String row(Stream<String> cells) {
-        return "|" + cells.map(cell -> cell.isEmpty() ? " |" : " " + cell + " |").collect(Collectors.joining());
+    private static String markdownRow(List<String> cells) {
+        StringBuilder row = new StringBuilder("|");
+        for (String cell : cells) {
+            row.append(cell.isEmpty() ? " |" : " " + cell + " |");
+        }
+        return row.toString();
     }
 
     private String summary(int disputed) {
-        int compared = those(Comparison::hasRun).size();
-        String unrun = compared == all.size() ? "" : "; Maelstrom cannot run " + (all.size() - compared) + " more";
-        return "%s compared, %s%s. Dates: %s. Load average during Maelstrom's runs: %s."
-                .formatted(
-                        Nouns.count(compared, "node"),
-                        Nouns.count(disputed, "disagreement"),
-                        unrun,
-                        range(all.stream().map(Comparison::date).sorted()),
-                        range(
-                                all.stream()
-                                        .map(Comparison::load)
-                                        .filter(load -> load >= 0)
-                                        .sorted()
-                                        .map(Figures::digits)));
+        long compared = comparisons.stream().filter(Comparison::hasRun).count();
+        long refused = comparisons.size() - compared;
+        String counts = Nouns.count(compared, "node") + " compared, " + Nouns.count(disputed, "disagreement");
+        if (refused > 0) {
+            counts += "; Maelstrom cannot run " + refused + " more";
+        }
+
+        Stream<String> dates = comparisons.stream().map(Comparison::date).sorted();
+        Stream<Double> knownLoads = comparisons.stream().map(Comparison::load).filter(load -> load >= 0).sorted();
+        return "%s. Dates: %s. Load average during Maelstrom's runs: %s."
+                .formatted(counts, range(dates), range(knownLoads.map(Figures::digits)));
     }
 
+    /** Returns "first to last" for sorted values, the value itself if all are equal, and "unknown" for no values. */
     private static String range(Stream<String> sorted) {
-        List<String> range = sorted.distinct().toList();
-        return range.isEmpty()
-                ? "unknown"
-                : range.size() == 1 ? range.getFirst() : range.getFirst() + " to " + range.getLast();
-    }
-
-    private List<Comparison> those(Predicate<Comparison> which) {
-        return all.stream().filter(which).toList();
+        List<String> values = sorted.distinct().toList();
+        return switch (values.size()) {
+            case 0 -> "unknown";
+            case 1 -> values.getFirst();
+            default -> values.getFirst() + " to " + values.getLast();
+        };
     }
 }
