@@ -6,45 +6,59 @@ import bench.course.Lesson;
 import bench.course.ProgressFiles;
 import bench.report.explain.Explanation;
 
-/** Prints the advice for a failure, and the hints of a level one at a time. */
+/** Prints help for somebody who is stuck at a level: advice on the last failure, hints, and where to read more. */
 public record HintPrinter(Context context) {
 
+    /** The columns by which a hint is indented below its title. */
+    private static final int INDENT = 2;
+
+    /** Prints the advice for the failure of the last run: its hint, or its explanation if it has no hint. */
     public void advice(Explanation failure) {
-        print("The last run: " + failure.title(), failure.hint().isEmpty() ? failure.lines() : failure.hint());
+        List<String> advice = failure.hint().isEmpty() ? failure.lines() : failure.hint();
+        printSection("The last run: " + failure.title(), advice);
     }
 
-    /** Prints the next hint, and records that in the folder's progress. After the last one, prints all. */
+    /**
+     * Prints the first hint that the user has not seen, and records it as seen. If the user has seen all hints, prints
+     * all of them again.
+     */
     public void next(Lesson lesson, ProgressFiles progress) {
-        String level = lesson.level();
-        int shown = progress.read().hints().getOrDefault(lesson.name(), 0);
         List<String> hints = lesson.hints();
-        if (shown < hints.size()) {
-            print(
-                    "Hint %d of %d for %s, %s:".formatted(shown + 1, hints.size(), level, lesson.title()),
-                    hints.subList(shown, shown + 1));
-            progress.update(before -> before.withHint(lesson.name(), shown + 1));
+        int seen = progress.read().hints().getOrDefault(lesson.name(), 0);
+        int number = seen + 1;
+
+        if (seen < hints.size()) {
+            String title = "Hint %d of %d for %s, %s:".formatted(number, hints.size(), lesson.level(), lesson.title());
+            printSection(title, hints.subList(seen, number));
+            progress.update(before -> before.withHint(lesson.name(), number));
         } else {
-            print(
-                    "All hints for %s, %s:".formatted(level, lesson.title()),
-                    hints.stream().map(hint -> "- " + hint.indent(2).strip()).toList());
+            List<String> bullets = hints.stream().map(hint -> "- " + hint.indent(2).strip()).toList();
+            printSection("All hints for %s, %s:".formatted(lesson.level(), lesson.title()), bullets);
         }
-        if (shown + 1 >= hints.size()) {
+
+        boolean hasSeenAll = number >= hints.size();
+        if (hasSeenAll) {
             pointToGuide(lesson);
         }
     }
 
+    /** Prints the path of the guide's chapter for a level. */
     public void pointToGuide(Lesson lesson) {
         context.out().println("Guide       " + context.shown(context.home().resolve(lesson.chapter())));
     }
 
+    /** Prints where to find this project's own solution of a level. */
     public void pointToSolution(Lesson lesson) {
         context.out().println("There are no more hints. For our solution, press s in maelstrom watch, or read");
         context.out().println("  " + context.shown(context.home().resolve(lesson.solution().script())));
     }
 
-    private void print(String title, List<String> texts) {
-        context.out().println(context.out().fitted(title, 2));
-        texts.forEach(text -> context.out().println(context.out().paragraph(text.indent(2).stripTrailing(), 2)));
+    private void printSection(String title, List<String> paragraphs) {
+        context.out().println(context.out().fitted(title, INDENT));
+        for (String paragraph : paragraphs) {
+            String indented = paragraph.indent(INDENT).stripTrailing();
+            context.out().println(context.out().paragraph(indented, INDENT));
+        }
         context.out().println();
     }
 }

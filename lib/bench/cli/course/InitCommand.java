@@ -13,7 +13,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code maelstrom init}: makes the folder in which a participant of a workshop solves the levels. */
+/** {@code maelstrom init}: creates the folder in which a participant of a workshop solves the levels. */
 @Command(
         name = "init",
         description = {
@@ -22,9 +22,10 @@ import picocli.CommandLine.Parameters;
         })
 public final class InitCommand extends Subcommand {
 
+    /** The languages that have starters, each named by its file extension. */
     private static final List<String> LANGUAGES = List.of("java", "go", "py", "js");
 
-    /** The languages whose nodes this system can test. */
+    /** The languages whose nodes this system can test. Picocli lists them in the help and in shell completion. */
     static final class Offered extends ArrayList<String> {
         Offered() {
             super(Capability.OTHER_LANGUAGES.isAvailable() ? LANGUAGES : List.of("java"));
@@ -43,40 +44,59 @@ public final class InitCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        require(
-                LANGUAGES.contains(language),
-                "--language " + language + ": there are starters in " + String.join(", ", new Offered()));
-        if (!language.equals("java")) {
-            require(Capability.OTHER_LANGUAGES, "--language " + language);
-        }
-        if (Files.exists(folder)) {
-            require(Files.isDirectory(folder), context().shown(folder) + " is a file, not a folder");
-            require(
-                    !Files.isSameFile(folder, context().home()),
-                    "That folder holds the solutions. Name a new one, as in: maelstrom init ~/glomers");
-        }
+        checkLanguage();
+        checkFolder();
+
         WorkshopFolder workshop = new WorkshopFolder(context(), folder, language);
         try {
             workshop.write();
         } catch (IOException e) {
             throw new IOException(context().shown(folder) + " cannot be written: " + Store.reason(e), e);
         }
+
+        printHowToBegin(workshop.keptFiles());
+        return ExitCode.OK;
+    }
+
+    private void checkLanguage() {
+        String option = "--language " + language;
+        require(LANGUAGES.contains(language), option + ": there are starters in " + String.join(", ", new Offered()));
+        if (!language.equals("java")) {
+            require(Capability.OTHER_LANGUAGES, option);
+        }
+    }
+
+    /** Refuses a path that is a file, or that is this project's own folder. */
+    private void checkFolder() throws IOException {
+        if (!Files.exists(folder)) {
+            return;
+        }
+        require(Files.isDirectory(folder), context().shown(folder) + " is a file, not a folder");
+        require(
+                !Files.isSameFile(folder, context().home()),
+                "That folder holds the solutions. Name a new one, as in: maelstrom init ~/glomers");
+    }
+
+    private void printHowToBegin(int keptFiles) throws IOException {
         PrintStream out = context().out();
-        if (workshop.keptFiles() > 0) {
-            out.println("Files that already existed, and were left as they are: " + workshop.keptFiles());
+        if (keptFiles > 0) {
+            out.println("Files that already existed, and were left as they are: " + keptFiles);
         }
         out.println("The workshop folder is ready. Open it in your editor, and begin with:\n");
         if (!Files.isSameFile(folder, context().absoluteFolder())) {
             out.println("  " + UserShell.CURRENT.changeFolder(folder.toString()));
         }
-        out.println("  " + UserShell.CURRENT.program(launcher()) + " watch");
-        return ExitCode.OK;
+        out.println("  " + UserShell.CURRENT.program(benchCommand()) + " watch");
     }
 
-    /** How to start this bench from another folder. The PATH may lack it, or lead to upstream Maelstrom. */
-    private String launcher() throws IOException {
-        Path own = Platform.launcher(context().home().toRealPath(), "maelstrom");
+    /**
+     * Returns the command that starts this bench from any folder. That is the launcher's full path if the PATH has no
+     * {@code maelstrom}, or has another one, such as upstream Maelstrom.
+     */
+    private String benchCommand() throws IOException {
+        Path launcher = Platform.launcher(context().home().toRealPath(), "maelstrom");
         Optional<Path> onPath = context().onPath("maelstrom");
-        return onPath.isPresent() && Files.isSameFile(onPath.get(), own) ? "maelstrom" : own.toString();
+        boolean isLauncherOnPath = onPath.isPresent() && Files.isSameFile(onPath.get(), launcher);
+        return isLauncherOnPath ? "maelstrom" : launcher.toString();
     }
 }

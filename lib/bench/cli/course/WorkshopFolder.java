@@ -12,16 +12,32 @@ import bench.history.format.Json;
 import bench.testkit.ReportOnFailure;
 import org.junit.jupiter.api.extension.Extension;
 
-/** Writes the files that a participant's folder lacks: starters, statements, and what Java and its IDEs need. */
+/**
+ * Fills the folder of a workshop participant, for {@code maelstrom init}. The folder gets a starter (the skeleton of a
+ * node) for each challenge, the statement of each level, and for Java the helper library and settings for IDEs.
+ *
+ * <p>Existing files are left alone, so {@code init} can safely run again. Only the IDEs' copies of the bench's jars are
+ * brought up to date.
+ */
 public final class WorkshopFolder {
 
     private static final String TEMPLATES = "bench/cli/course/starters/";
+
+    /** The file by which other commands recognize a workshop folder. */
     private static final String MARKER = ".maelstrom-workshop";
+
+    /** The library that the Java starters use. It has this path both in this project and in a workshop folder. */
     private static final String HELPER = "lib/Maelstrom.java";
+
+    /** Without this line, an editor takes the six Go programs for one package that declares everything six times. */
+    private static final String GO_HEADER = "//go:build ignore\n\n";
 
     private final Context context;
     private final Path folder;
+
+    /** The language of the starters, as a file extension such as {@code py}. */
     private final String extension;
+
     private int keptFiles;
 
     private interface FileCreator {
@@ -34,23 +50,22 @@ public final class WorkshopFolder {
         this.extension = extension;
     }
 
-    /** Whether {@code init} has made this folder. */
+    /** Whether {@code maelstrom init} has created this folder. */
     public static boolean isMarked(Path folder) {
         return Files.exists(folder.resolve(MARKER));
     }
 
-    /** How many files {@link #write} has left alone because they existed. */
+    /** Returns how many files {@link #write} has left alone because they already existed. */
     int keptFiles() {
         return keptFiles;
     }
 
+    /** Creates the folder if necessary, and writes the files that it lacks. */
     void write() throws IOException {
         Files.createDirectories(folder);
         addStarters();
-        for (Catalogue.Challenge challenge : Catalogue.levels()) {
-            Lesson lesson = Lesson.of(challenge.level());
-            addText("levels/" + lesson.level() + ".txt", lesson.heading() + "\n\n" + lesson.statement() + "\n");
-        }
+        addStatements();
+
         String readme = template("readme.md.txt").replace("{extension}", extension);
         if (extension.equals("java")) {
             addJavaFiles();
@@ -61,48 +76,73 @@ public final class WorkshopFolder {
         addText(MARKER, "This file marks a folder that maelstrom init has made.\n");
     }
 
+    /** Adds one starter for each script. Several challenges share a script, as all those on broadcast do. */
     private void addStarters() throws IOException {
         Path helper = folder.toRealPath().resolve(HELPER);
-        // Without this line, an editor takes the six programs for one package that declares everything six times.
-        String header = extension.equals("go") ? "//go:build ignore\n\n" : "";
+        String header = extension.equals("go") ? GO_HEADER : "";
         Set<String> scripts = new HashSet<>();
         for (Catalogue.Challenge challenge : Catalogue.challenges()) {
-            if (scripts.add(challenge.script())) {
+            boolean isNewScript = scripts.add(challenge.script());
+            if (isNewScript) {
                 WorkloadPage page = WorkloadPage.of(challenge.workload()).orElseThrow();
-                add(
-                        challenge.script().replace(".java", "." + extension),
-                        file -> new NewCommand.Starter(file, page, helper).write(header));
+                String name = challenge.script().replace(".java", "." + extension);
+                addIfMissing(name, file -> new NewCommand.Starter(file, page, helper).write(header));
             }
+        }
+    }
+
+    private void addStatements() throws IOException {
+        for (Catalogue.Challenge challenge : Catalogue.levels()) {
+            Lesson lesson = Lesson.of(challenge.level());
+            addText("levels/" + lesson.level() + ".txt", lesson.heading() + "\n\n" + lesson.statement() + "\n");
         }
     }
 
     private void addJavaFiles() throws IOException {
         addCopy(HELPER, context.home().resolve(HELPER));
         addText("tests/BroadcastTest.java", template("BroadcastTest.java.txt"));
-        addText(
-                ".vscode/settings.json",
-                template("vscode_settings.json")
-                        .replace("{version}", Integer.toString(Runtime.version().feature()))
-                        .replace("{jdk}", Json.write(System.getProperty("java.home"))));
+
+        addText(".vscode/settings.json", vsCodeSettings());
         addText(".editorconfig", template("editorconfig.txt"));
         addText(".idea/modules.xml", template("idea_modules.xml"));
         addText(".idea/workshop.iml", template("idea_workshop.xml"));
-        // The IDEs get copies, because the cache deletes a build of the bench when a newer one replaces it.
+
+        updateJarsForIdes();
+        addIfMissing(".ide/jars/report-on-failure.jar", WorkshopFolder::writeJUnitSettings);
+    }
+
+    /** Returns settings that point VS Code to the JDK on which the bench runs. */
+    private static String vsCodeSettings() {
+        return template("vscode_settings.json")
+                .replace("{version}", Integer.toString(Runtime.version().feature()))
+                .replace("{jdk}", Json.write(System.getProperty("java.home")));
+    }
+
+    /**
+     * Copies the bench and its libraries into the folder, and replaces copies from earlier versions. The IDEs cannot
+     * use the originals, because the cache deletes a build of the bench when a newer build replaces it.
+     */
+    private void updateJarsForIdes() throws IOException {
         Path build = context.installation().build().orElseThrow();
-        Path jars = Files.createDirectories(folder.resolve(".ide/jars"));
-        for (Path jar :
-                Stream.concat(Stream.of(build.resolve("bench.jar")), FileTree.children(build.resolve("lib")))
-                        .filter(jar -> !jar.endsWith("helper.jar"))
-                        .toList()) {
-            Path copy = jars.resolve(jar.getFileName());
-            if (Files.notExists(copy) || Files.mismatch(jar, copy) >= 0) { // init renews those of earlier versions
+        Path target = Files.createDirectories(folder.resolve(".ide/jars"));
+
+        List<Path> jars = new ArrayList<>();
+        jars.add(build.resolve("bench.jar"));
+        jars.addAll(FileTree.children(build.resolve("lib")).filter(jar -> !jar.endsWith("helper.jar")).toList());
+
+        for (Path jar : jars) {
+            Path copy = target.resolve(jar.getFileName());
+            boolean isMissingOrStale = Files.notExists(copy) || Files.mismatch(jar, copy) >= 0;
+            if (isMissingOrStale) {
                 AtomicFile.write(copy, Files.readAllBytes(jar));
             }
         }
-        add(".ide/jars/report-on-failure.jar", WorkshopFolder::writeJUnitSettings);
     }
 
-    /** Lets any JUnit launcher add the trace and the report to a failure. */
+    /**
+     * Writes a jar that registers {@link ReportOnFailure} with JUnit. With this jar on the class path, any JUnit
+     * launcher adds the trace and the report to a failing test.
+     */
     private static void writeJUnitSettings(Path jar) throws IOException {
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
             out.putNextEntry(new ZipEntry("junit-platform.properties"));
@@ -117,14 +157,14 @@ public final class WorkshopFolder {
     }
 
     private void addText(String name, String text) throws IOException {
-        add(name, file -> AtomicFile.create(file, text));
+        addIfMissing(name, file -> AtomicFile.create(file, text));
     }
 
     private void addCopy(String name, Path source) throws IOException {
-        add(name, file -> AtomicFile.write(file, Files.readAllBytes(source)));
+        addIfMissing(name, file -> AtomicFile.write(file, Files.readAllBytes(source)));
     }
 
-    private void add(String name, FileCreator creator) throws IOException {
+    private void addIfMissing(String name, FileCreator creator) throws IOException {
         Path file = folder.resolve(name);
         if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
             keptFiles++;

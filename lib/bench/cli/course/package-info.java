@@ -1,2 +1,2 @@
-/** The commands {@code init}, {@code hint} and {@code new}. */
+/** The commands for somebody who works through the levels: {@code init}, {@code new} and {@code hint}. */
 package bench.cli.course;
