@@ -3,10 +3,13 @@ package bench.cli.help;
 import module java.base;
 import bench.base.os.Capability;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine;
 
-/** The sections in which {@code maelstrom --help} lists the commands. */
+/**
+ * The sections in which {@code maelstrom --help} lists the commands. Each has a title and the names of its commands.
+ */
 public enum CommandGroup {
     LEARN("Learn", "init", "watch", "new", "hint", "help", "docs"),
     TEST("Test", "challenge", "test", "junit", "scorecard", "soak", "seeds"),
@@ -14,7 +17,9 @@ public enum CommandGroup {
     UPSTREAM("Upstream Maelstrom", "install", "build", "compare"),
     SET_UP("Set up", "prefetch", "version", "completion", "package");
 
-    /** Room for the longest name, between two blanks on each side. */
+    private static final int NAME_INDENT = 2;
+
+    /** The width of the first column: the longest name, {@code completion}, with two spaces on each side. */
     private static final int NAME_COLUMNS = 14;
 
     private final String title;
@@ -25,50 +30,60 @@ public enum CommandGroup {
         this.commands = List.of(commands);
     }
 
-    /** Replaces the flat list in the help of a command line that has all subcommands. */
+    /**
+     * Replaces picocli's flat list of commands with these sections.
+     *
+     * @param root the command {@code maelstrom}, with all its subcommands added
+     */
     public static void install(CommandLine root) {
-        root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        root.getHelpSectionMap()
-                .put(
-                        UsageMessageSpec.SECTION_KEY_COMMAND_LIST,
-                        help ->
-                                help.subcommands().isEmpty()
-                                        ? ""
-                                        : Stream.of(values())
-                                                        .map(group -> group.render(help))
-                                                        .collect(Collectors.joining())
-                                                + refused());
+        Map<String, IHelpSectionRenderer> sections = root.getHelpSectionMap();
+        sections.remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        sections.put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, CommandGroup::renderAll);
     }
 
-    private static boolean worksHere(String command) {
-        return Capability.refusalOfCommand(command).isEmpty();
-    }
-
-    /** A line with the commands that do not work on this system, if there are any. */
-    private static String refused() {
-        List<String> names =
-                Stream.of(values()).flatMap(group -> group.commands.stream()).filter(name -> !worksHere(name)).toList();
-        return names.isEmpty()
-                ? ""
-                : "\nNot on this system (see lib/docs/install.md): " + String.join(", ", names) + "\n";
-    }
-
-    private String render(Help help) {
-        List<String> names = commands.stream().filter(CommandGroup::worksHere).toList();
-        if (names.isEmpty()) {
+    private static String renderAll(Help help) {
+        if (help.subcommands().isEmpty()) {
             return "";
         }
-        Help.TextTable table =
-                Help.TextTable.forColumns(
-                        help.colorScheme(),
-                        new Help.Column(NAME_COLUMNS, 2, Help.Column.Overflow.SPAN),
-                        new Help.Column(
-                                help.commandSpec().usageMessage().width() - NAME_COLUMNS,
-                                0,
-                                Help.Column.Overflow.WRAP));
-        for (String name : names) {
-            table.addRowValues(name, help.subcommands().get(name).commandSpec().usageMessage().description()[0]);
+        StringBuilder text = new StringBuilder();
+        for (CommandGroup group : values()) {
+            text.append(group.render(help));
+        }
+        return text + renderUnsupported();
+    }
+
+    /** Returns this section, with the first line of each command's description, or "" if no command is supported. */
+    private String render(Help help) {
+        List<String> supported = commands.stream().filter(CommandGroup::isSupported).toList();
+        if (supported.isEmpty()) {
+            return "";
+        }
+
+        int descriptionColumns = help.commandSpec().usageMessage().width() - NAME_COLUMNS;
+        Help.Column nameColumn = new Help.Column(NAME_COLUMNS, NAME_INDENT, Help.Column.Overflow.SPAN);
+        Help.Column descriptionColumn = new Help.Column(descriptionColumns, 0, Help.Column.Overflow.WRAP);
+        Help.TextTable table = Help.TextTable.forColumns(help.colorScheme(), nameColumn, descriptionColumn);
+        for (String name : supported) {
+            String[] description = help.subcommands().get(name).commandSpec().usageMessage().description();
+            table.addRowValues(name, description[0]);
         }
         return "\n" + title + ":\n" + table;
+    }
+
+    /** Returns a line with the commands that do not work on this operating system, or "" if all of them work. */
+    private static String renderUnsupported() {
+        List<String> unsupported =
+                Stream.of(values())
+                        .flatMap(group -> group.commands.stream())
+                        .filter(name -> !isSupported(name))
+                        .toList();
+        if (unsupported.isEmpty()) {
+            return "";
+        }
+        return "\nNot on this system (see lib/docs/install.md): " + String.join(", ", unsupported) + "\n";
+    }
+
+    private static boolean isSupported(String command) {
+        return Capability.refusalOfCommand(command).isEmpty();
     }
 }

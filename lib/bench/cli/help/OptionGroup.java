@@ -8,7 +8,13 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine;
 
-/** The sections in which the help of the commands that run a test lists the options, after the ten main ones. */
+/**
+ * The sections in which the help of {@code test}, {@code why} and {@code challenge} lists the options. Each has a title
+ * and the names of its options.
+ *
+ * <p>The help begins with the command's ten main options, which are all that a learner needs. These sections follow
+ * with the remaining options.
+ */
 public enum OptionGroup {
     NODES(
             "Nodes",
@@ -88,7 +94,7 @@ public enum OptionGroup {
             "--leave-db-running",
             "--logging-json");
 
-    private static final List<String> OF_TEST =
+    private static final List<String> MAIN_OPTIONS_OF_TEST =
             List.of(
                     "--bin",
                     "--workload",
@@ -101,28 +107,25 @@ public enum OptionGroup {
                     "--log-stderr",
                     "--open");
 
-    /** What a learner needs, by command. A level already chooses the nodes, the load and the faults. */
-    private static final Map<String, List<String>> MAIN_OPTIONS =
-            Map.of(
-                    "test",
-                    OF_TEST,
-                    "why",
-                    OF_TEST,
-                    "challenge",
-                    List.of(
-                            "--watch",
-                            "--log-stderr",
-                            "--log-net-send",
-                            "--open",
-                            "--once",
-                            "--seed",
-                            "--search-seed",
-                            "--other-runs",
-                            "--engine",
-                            "--debug"));
+    /** These differ from those of {@code test}, because a level already chooses the nodes, the load and the faults. */
+    private static final List<String> MAIN_OPTIONS_OF_CHALLENGE =
+            List.of(
+                    "--watch",
+                    "--log-stderr",
+                    "--log-net-send",
+                    "--open",
+                    "--once",
+                    "--seed",
+                    "--search-seed",
+                    "--other-runs",
+                    "--engine",
+                    "--debug");
+
+    private static final Map<String, List<String>> MAIN_OPTIONS_BY_COMMAND =
+            Map.of("test", MAIN_OPTIONS_OF_TEST, "why", MAIN_OPTIONS_OF_TEST, "challenge", MAIN_OPTIONS_OF_CHALLENGE);
 
     private static final String LEGEND =
-            "+ marks what upstream Maelstrom lacks, and (sim) or (live) what needs that " + "engine.";
+            "+ marks what upstream Maelstrom lacks, and (sim) or (live) what needs that engine.";
 
     private final String title;
     private final List<String> options;
@@ -133,60 +136,63 @@ public enum OptionGroup {
     }
 
     /**
-     * Replaces the flat list of options in those subcommands that have main options.
+     * Replaces picocli's flat list of options in the subcommands that have main options.
      *
-     * @param isBrief whether to list only the main options, each with the first line of its help
+     * @param isBrief whether to list only the main options, each with the first line of its description
      */
     public static void install(CommandLine root, boolean isBrief) {
-        root.getSubcommands()
-                .forEach((name, command) -> {
-                    if (MAIN_OPTIONS.containsKey(name)) {
-                        Map<String, IHelpSectionRenderer> sections = new HashMap<>(command.getHelpSectionMap());
-                        sections.put(
-                                UsageMessageSpec.SECTION_KEY_OPTION_LIST,
-                                help ->
-                                        isBrief
-                                                ? brief(help, MAIN_OPTIONS.get(name))
-                                                : full(help, MAIN_OPTIONS.get(name)));
-                        command.setHelpSectionMap(sections);
-                    }
-                });
+        for (Map.Entry<String, CommandLine> subcommand : root.getSubcommands().entrySet()) {
+            List<String> mainOptions = MAIN_OPTIONS_BY_COMMAND.get(subcommand.getKey());
+            if (mainOptions != null) {
+                replaceOptionList(
+                        subcommand.getValue(),
+                        help -> isBrief ? renderBrief(help, mainOptions) : renderFull(help, mainOptions));
+            }
+        }
     }
 
-    private static String brief(Help help, List<String> main) {
-        List<OptionSpec> options =
-                named(help, main).stream()
-                        .map(option ->
-                                option.toBuilder()
-                                        .description(option.description()[0].lines().findFirst().orElseThrow())
-                                        .build())
-                        .toList();
-        return section(help, "Main options", options)
-                + legend(help, "For all options: maelstrom " + help.commandSpec().name() + " --help");
+    private static void replaceOptionList(CommandLine command, IHelpSectionRenderer renderer) {
+        Map<String, IHelpSectionRenderer> sections = new HashMap<>(command.getHelpSectionMap());
+        sections.put(UsageMessageSpec.SECTION_KEY_OPTION_LIST, renderer);
+        command.setHelpSectionMap(sections);
     }
 
-    private static String full(Help help, List<String> main) {
-        StringBuilder text = new StringBuilder(section(help, "Main options", named(help, main)));
-        text.append(legend(help, "For other terms: maelstrom help terms"));
+    private static String renderBrief(Help help, List<String> mainOptions) {
+        List<OptionSpec> shortened = findOptions(help, mainOptions).stream().map(OptionGroup::withFirstLine).toList();
+        String pointer = "For all options: maelstrom " + help.commandSpec().name() + " --help";
+        return renderSection(help, "Main options", shortened) + renderLegend(help, pointer);
+    }
+
+    /** Returns a copy of an option that has only the first line of its description. */
+    private static OptionSpec withFirstLine(OptionSpec option) {
+        String firstLine = option.description()[0].lines().findFirst().orElseThrow();
+        return option.toBuilder().description(firstLine).build();
+    }
+
+    private static String renderFull(Help help, List<String> mainOptions) {
+        StringBuilder text = new StringBuilder();
+        text.append(renderSection(help, "Main options", findOptions(help, mainOptions)));
+        text.append(renderLegend(help, "For other terms: maelstrom help terms"));
         for (OptionGroup group : values()) {
-            List<String> others = group.options.stream().filter(name -> !main.contains(name)).toList();
-            text.append(section(help, group.title, named(help, others)));
+            List<String> remaining = group.options.stream().filter(name -> !mainOptions.contains(name)).toList();
+            text.append(renderSection(help, group.title, findOptions(help, remaining)));
         }
         return text.toString();
     }
 
-    private static String legend(Help help, String more) {
+    /** Returns the legend, followed by a sentence that says where to read more. */
+    private static String renderLegend(Help help, String pointer) {
         int width = help.commandSpec().usageMessage().width();
-        return "\n" + LineWrapper.wrap(LEGEND + " " + more, 0, width) + "\n";
+        return "\n" + LineWrapper.wrap(LEGEND + " " + pointer, 0, width) + "\n";
     }
 
-    private static List<OptionSpec> named(Help help, List<String> names) {
-        return names.stream().map(help.commandSpec()::findOption).toList();
-    }
-
-    private static String section(Help help, String title, List<OptionSpec> options) {
+    private static String renderSection(Help help, String title, List<OptionSpec> options) {
         Help.Layout layout = help.createDefaultLayout(options, List.of(), help.colorScheme());
         layout.addOptions(options, help.parameterLabelRenderer());
         return "\n" + title + ":\n" + layout;
+    }
+
+    private static List<OptionSpec> findOptions(Help help, List<String> names) {
+        return names.stream().map(help.commandSpec()::findOption).toList();
     }
 }
