@@ -12,6 +12,7 @@ import bench.program.java.TestScript;
 import bench.testkit.ReportOnFailure;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import picocli.CommandLine.Command;
@@ -32,45 +33,60 @@ public final class JUnitCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        require(
-                script.toString().endsWith(".java") && Files.isRegularFile(script),
-                context().shown(script) + ": there is no such .java file");
+        boolean isJavaFile = script.toString().endsWith(".java") && Files.isRegularFile(script);
+        require(isJavaFile, context().shown(script) + ": there is no such .java file");
         if (debug && !context().isDebugged()) {
-            return new DebugLauncher(cli.context).run(typed().startingWith("junit"), script);
+            return new DebugLauncher(context()).run(typed().startingWith("junit"), script);
         }
+
         OutcomePrinter printer;
-        try (TemporaryFolder classes = TemporaryFolder.create("junit-");
-                URLClassLoader loader = loader(TestScript.compile(context(), script, classes.path()))) {
-            printer = new OutcomePrinter(context().out(), classes.path());
-            runTests(classes.path(), loader, printer);
+        try (TemporaryFolder classes = TemporaryFolder.create("junit-")) {
+            List<Path> classpath = TestScript.compile(context(), script, classes.path());
+            try (URLClassLoader loader = loaderWithAssertions(classpath)) {
+                printer = new OutcomePrinter(context().out(), classes.path());
+                runTests(classes.path(), loader, printer);
+            }
         }
+
         require(printer.hasOutcomes(), context().shown(script) + ": there is no method with @Test");
         printer.printTotals();
-        return (printer.hasFailures() ? Status.INVALID : Status.VALID).status();
+        Status verdict = printer.hasFailures() ? Status.INVALID : Status.VALID;
+        return verdict.status();
     }
 
-    private static URLClassLoader loader(List<Path> classpath) {
+    /** Returns a class loader for the user's tests, with Java's {@code assert} statements enabled. */
+    private static URLClassLoader loaderWithAssertions(List<Path> classpath) {
         URL[] urls = classpath.stream().map(Script::url).toArray(URL[]::new);
         URLClassLoader loader = new URLClassLoader(urls, JUnitCommand.class.getClassLoader());
         loader.setDefaultAssertionStatus(true);
         return loader;
     }
 
+    /** Runs all tests in a folder of compiled classes. */
     private static void runTests(Path classes, ClassLoader loader, OutcomePrinter printer) throws IOException {
+        registerReportOnFailure(classes);
+
+        // JUnit finds tests and extensions through the context class loader.
+        Thread thread = Thread.currentThread();
+        ClassLoader previousLoader = thread.getContextClassLoader();
+        thread.setContextClassLoader(loader);
+        try {
+            LauncherFactory.create().execute(allTestsIn(classes), printer);
+        } finally {
+            thread.setContextClassLoader(previousLoader);
+        }
+    }
+
+    /** Declares {@link ReportOnFailure} as a service, so that JUnit adds the trace and the report to each failure. */
+    private static void registerReportOnFailure(Path classes) throws IOException {
         Path services = Files.createDirectories(classes.resolve("META-INF/services"));
         Files.writeString(services.resolve(Extension.class.getName()), ReportOnFailure.class.getName());
-        ClassLoader before = Thread.currentThread().getContextClassLoader();
-        Thread.currentThread().setContextClassLoader(loader); // JUnit finds tests and extensions through it
-        try {
-            LauncherFactory.create()
-                    .execute(
-                            LauncherDiscoveryRequestBuilder.request()
-                                    .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
-                                    .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
-                                    .build(),
-                            printer);
-        } finally {
-            Thread.currentThread().setContextClassLoader(before);
-        }
+    }
+
+    private static LauncherDiscoveryRequest allTestsIn(Path classes) {
+        return LauncherDiscoveryRequestBuilder.request()
+                .selectors(DiscoverySelectors.selectClasspathRoots(Set.of(classes)))
+                .configurationParameter("junit.jupiter.extensions.autodetection.enabled", "true")
+                .build();
     }
 }

@@ -6,86 +6,108 @@ import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
-/** Prints a line for each JUnit test, and for a failure its reason and its lines in the user's files. */
+/**
+ * Prints the outcomes of a user's JUnit tests: a line for each test, and the totals. A failing test also gets its
+ * message, and the stack frames that are in the user's own files.
+ */
 final class OutcomePrinter implements TestExecutionListener {
 
+    /** The columns by which the details of a failure are indented. */
     private static final int INDENT = 4;
 
-    /** Enough for a test and its helper methods. An endless recursion has a thousand. */
+    /** Enough frames for a test and its helper methods. An endless recursion would print a thousand. */
     private static final int MAX_FRAMES = 5;
 
-    /** A long failure leaves room for this many lines, besides its report and the totals. */
-    private static final int FEW_OUTCOMES = 3;
+    /**
+     * Even a long failure leaves room on the screen for this many later outcomes, besides its report and the totals.
+     */
+    private static final int SPARE_ROWS = 3;
 
     private final PrintStream out;
-    private final Path classes;
+    private final Path testClasses;
     private int passed;
     private int failed;
     private int skipped;
 
-    /** What was printed for the last failure, and how many other outcomes have followed it. */
+    /** The text that was printed for the most recent failure. */
     private String lastFailure = "";
 
-    private int laterOutcomes;
+    private int outcomesSinceLastFailure;
 
-    /** @param classes the folder of the user's compiled tests */
-    OutcomePrinter(PrintStream out, Path classes) {
+    /** @param testClasses the folder of the user's compiled tests */
+    OutcomePrinter(PrintStream out, Path testClasses) {
         this.out = out;
-        this.classes = classes;
+        this.testClasses = testClasses;
     }
 
     @Override
     public void executionSkipped(TestIdentifier test, String reason) {
         skipped++;
-        laterOutcomes++;
+        outcomesSinceLastFailure++;
         out.println("- " + test.getDisplayName() + " was skipped: " + reason);
     }
 
+    /**
+     * JUnit also calls this for containers, such as test classes. A container is printed only if it did not succeed.
+     */
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (result.getStatus() == TestExecutionResult.Status.FAILED) {
             failed++;
             lastFailure = "✗ " + test.getDisplayName() + "\n" + result.getThrowable().map(this::describe).orElse("");
-            laterOutcomes = 0;
+            outcomesSinceLastFailure = 0;
             out.print(lastFailure);
         } else if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
             executionSkipped(test, result.getThrowable().map(Throwable::getMessage).orElse("aborted"));
         } else if (test.isTest()) {
             passed++;
-            laterOutcomes++;
+            outcomesSinceLastFailure++;
             out.println("✓ " + test.getDisplayName());
         }
     }
 
+    /** Returns the message and the user's frames of an exception, of its cause, and of its suppressed exceptions. */
     private String describe(Throwable failure) {
-        boolean explainsItself =
-                failure.getMessage() != null
-                        && (failure instanceof AssertionError || failure.getClass().getName().startsWith("bench."));
-        StringBuilder text =
-                new StringBuilder((explainsItself ? failure.getMessage() : failure.toString()).indent(INDENT));
-        Stream.of(failure.getStackTrace())
-                .filter(this::isInTests)
-                .limit(MAX_FRAMES)
-                .forEach(frame ->
-                        text.append(("at " + frame.getFileName() + ":" + frame.getLineNumber()).indent(INDENT)));
-        Stream.concat(Stream.ofNullable(failure.getCause()), Stream.of(failure.getSuppressed()))
-                .map(this::describe)
-                .forEach(text::append);
+        StringBuilder text = new StringBuilder(headline(failure).indent(INDENT));
+
+        List<StackTraceElement> frames =
+                Stream.of(failure.getStackTrace()).filter(this::isInUsersFiles).limit(MAX_FRAMES).toList();
+        for (StackTraceElement frame : frames) {
+            String place = "at " + frame.getFileName() + ":" + frame.getLineNumber();
+            text.append(place.indent(INDENT));
+        }
+
+        if (failure.getCause() != null) {
+            text.append(describe(failure.getCause()));
+        }
+        for (Throwable suppressed : failure.getSuppressed()) {
+            text.append(describe(suppressed));
+        }
         return text.toString();
     }
 
-    private boolean isInTests(StackTraceElement frame) {
-        return Files.exists(classes.resolve(frame.getClassName().replace('.', '/') + ".class"));
+    /** Returns the class and the message of an exception. The class is left out if the message explains itself. */
+    private static String headline(Throwable failure) {
+        boolean isFromBench = failure.getClass().getName().startsWith("bench.");
+        boolean explainsItself = failure.getMessage() != null && (failure instanceof AssertionError || isFromBench);
+        return explainsItself ? failure.getMessage() : failure.toString();
     }
 
-    /** Ends with the last failure again, if the tests after it have pushed it off the screen. */
+    private boolean isInUsersFiles(StackTraceElement frame) {
+        return Files.exists(testClasses.resolve(frame.getClassName().replace('.', '/') + ".class"));
+    }
+
+    /** Prints the totals. Before them, repeats the last failure if later tests have pushed it off the screen. */
     void printTotals() {
-        if (failed > 0
-                && laterOutcomes > FEW_OUTCOMES
-                && lastFailure.lines().count() + laterOutcomes > LastScreen.ROWS + FEW_OUTCOMES) {
+        if (failed > 0 && hasLastFailureScrolledAway()) {
             out.print("\n" + lastFailure);
         }
         out.println(passed + " passed, " + failed + " failed" + (skipped == 0 ? "" : ", " + skipped + " skipped"));
+    }
+
+    private boolean hasLastFailureScrolledAway() {
+        long rows = lastFailure.lines().count() + outcomesSinceLastFailure;
+        return outcomesSinceLastFailure > SPARE_ROWS && rows > LastScreen.ROWS + SPARE_ROWS;
     }
 
     boolean hasOutcomes() {
