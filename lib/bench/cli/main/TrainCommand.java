@@ -9,39 +9,54 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 
 /**
- * The training run from which {@code AotArchiveBuilder} makes the start-up archive. The JVM archives only what a run
- * has used, so this briefly tests each kind of solution, and a node that fails. The verdicts do not matter: somebody
- * may be in the middle of editing a script.
+ * The internal command {@code train}: the training run from which {@code AotArchiveBuilder} builds the archive that
+ * makes the bench's JVM start faster.
+ *
+ * <p>The JVM archives only what the training run has used. So this command briefly tests each kind of solution, and a
+ * node that fails. It ignores the verdicts, because somebody may be in the middle of editing a script.
  */
 @Command(name = "train")
 public final class TrainCommand extends Subcommand {
 
-    /** The level, the script, and options that make its test short. */
-    private static final List<String> TESTS =
+    /**
+     * One test of the training run.
+     *
+     * @param script  relative to the project's folder
+     * @param options further options, which make the test short
+     */
+    private record TrainingTest(String level, String script, List<String> options) {}
+
+    private static final List<TrainingTest> TESTS =
             List.of(
-                    "1 echo.java",
-                    "2 unique_ids.java --time-limit 1",
-                    "3d broadcast.java --time-limit 5",
-                    "4 counter.java --time-limit 2",
-                    "5c kafka.java --time-limit 2",
-                    "6c txn.java --time-limit 2",
-                    "3c lib/examples/flooding.java");
+                    new TrainingTest("1", "echo.java", List.of()),
+                    new TrainingTest("2", "unique_ids.java", List.of("--time-limit", "1")),
+                    new TrainingTest("3d", "broadcast.java", List.of("--time-limit", "5")),
+                    new TrainingTest("4", "counter.java", List.of("--time-limit", "2")),
+                    new TrainingTest("5c", "kafka.java", List.of("--time-limit", "2")),
+                    new TrainingTest("6c", "txn.java", List.of("--time-limit", "2")),
+                    new TrainingTest("3c", "lib/examples/flooding.java", List.of()));
+
+    /** Gives each test a short search on the simulator, with a fixed seed. */
+    private static final List<String> COMMON_OPTIONS =
+            List.of("--engine", "sim", "--search-seed", "1", "--other-runs", "2");
 
     @Override
     public Integer call() {
-        prepareNodes();
-        for (String test : TESTS) {
-            List<String> words = new ArrayList<>(List.of(test.split(" ")));
-            words.set(1, context().home().resolve(words.get(1)).toString());
-            words.addFirst("challenge");
-            words.addAll(List.of("--engine", "sim", "--search-seed", "1", "--other-runs", "2"));
-            Cli.run(context(), CommandLauncher.PROCESSES, words.toArray(String[]::new));
+        buildNodeArchive();
+        for (TrainingTest test : TESTS) {
+            String script = context().home().resolve(test.script()).toString();
+            List<String> arguments = new ArrayList<>(List.of("challenge", test.level(), script));
+            arguments.addAll(test.options());
+            arguments.addAll(COMMON_OPTIONS);
+            Cli.run(context(), CommandLauncher.PROCESSES, arguments.toArray(String[]::new));
         }
         return ExitCode.OK;
     }
 
-    /** Makes the nodes' own start-up archive, with which each later test tries its script as a process. */
-    private void prepareNodes() {
+    /**
+     * Builds the nodes' own start-up archive. Each later test uses it when it tries its script as a separate process.
+     */
+    private void buildNodeArchive() {
         try {
             Builder builder = cli.engines.builder();
             builder.preparedCommand(builder.build(context().home().resolve("echo.java")));

@@ -40,96 +40,137 @@ import bench.verify.UserFacingError;
 import bench.verify.plan.TestPlan;
 import bench.verify.steps.Investigation;
 
-/** The process behind a {@link Worker}: runs the jobs on stdin until it ends. A failure of the bench ends it, too. */
+/**
+ * The main loop of a worker process, which runs tests for another command of the bench, such as {@code watch} or {@code
+ * test --seeds}. The parent's side of the connection is {@link bench.search.pool.Worker}.
+ *
+ * <p>Jobs arrive on stdin as {@link WorkerMessage}s, and their output and answers leave on stdout. One thread reads
+ * stdin, so that it can cancel the current job at any time. The main thread runs the jobs one by one, and warms up the
+ * JVM while there is no job. The process ends when stdin ends, or when a job hits a bug in the bench.
+ */
 public final class WorkerServer {
 
-    /** A save often follows a result at once, and would have to cancel a warm-up first. */
-    private static final long IDLE_MILLIS = 300;
+    /**
+     * How long to wait for a job before a round of warm-up begins. In {@code watch}, the next save often follows a
+     * result at once, and its job would first have to cancel the warm-up.
+     */
+    private static final long IDLE_MILLIS_BEFORE_WARM_UP = 300;
 
-    private final Context process;
+    /** The last element of the queue of jobs. It is never run. */
+    private static final FutureTask<String> END_OF_INPUT = new FutureTask<>(() -> "");
+
+    /** Has the process's real stdin and stdout, which carry the protocol. Each job gets a context of its own. */
+    private final Context processContext;
+
     private final WarmUp warmUp;
     private final HeapTrimmer heap = new HeapTrimmer();
+
+    /** The latest round of warm-up. The reader thread cancels it when a job arrives. */
     private volatile Future<?> warmUpRound = CompletableFuture.completedFuture(null);
 
-    /** An empty element stands for the end of stdin. */
-    private final BlockingQueue<Optional<FutureTask<String>>> jobs = new LinkedBlockingQueue<>();
+    /** Passes jobs from the reader thread to the main thread. Each job returns its serialized result. */
+    private final BlockingQueue<FutureTask<String>> jobs = new LinkedBlockingQueue<>();
 
-    /** Null until the first seed. All seeds use that build, even if the source is edited meanwhile. */
+    /** Null until the first {@link SeedJob}. All seeds use this one build, even if the source is edited meanwhile. */
     private LoadedProgram program;
 
+    /** A program that has been built, and the {@link Player} that simulates its runs. */
     private record LoadedProgram(TestService service, TestPlan plan, Player player) {}
 
-    public WorkerServer(Context process) {
-        this.process = process;
-        this.warmUp = new WarmUp(process);
+    /** The stream of the parent for which some output of a job is meant. */
+    private enum Channel {
+        STDOUT,
+        STDERR
     }
 
-    /** Returns the exit status. */
+    public WorkerServer(Context processContext) {
+        this.processContext = processContext;
+        this.warmUp = new WarmUp(processContext);
+    }
+
+    /** Runs jobs until stdin ends, and returns the exit status of the process. */
     public int serve() throws Throwable {
         BackgroundTask<Void> reader = BackgroundTask.start(this::readJobs);
         send(new Ready());
-        for (var job = nextJob(); job.isPresent(); job = nextJob()) {
-            job.get().run();
-            Thread.interrupted(); // a cancellation is meant for that job only
-            ShutdownHook.haltIfEnding(); // a signal has killed the nodes, so the result means nothing
+
+        for (FutureTask<String> job = awaitJob(); job != END_OF_INPUT; job = awaitJob()) {
+            job.run();
+            Thread.interrupted(); // clears the flag, because a cancellation is meant for that job only
+            ShutdownHook.haltIfEnding(); // if a signal has killed the nodes, the result means nothing
             if (AbandonedThreads.pollRunning()) {
-                send(new Spoiled());
+                send(new Spoiled()); // a node's thread is still running, so the parent must send no further job
             }
-            send(answer(job.get()));
+            send(answerTo(job));
             heap.afterJob();
         }
+
         reader.await();
         return Status.VALID.status();
     }
 
-    /** Warms up while there is none. A round that fails, as without a compiler, only leaves the JVM colder. */
-    private Optional<FutureTask<String>> nextJob() throws InterruptedException {
-        while (warmUp.nextRound().orElse(null) instanceof FutureTask<?> round) {
-            warmUpRound = round;
-            if (jobs.poll(IDLE_MILLIS, TimeUnit.MILLISECONDS) instanceof Optional<FutureTask<String>> job) {
+    /**
+     * Returns the next job, and runs rounds of warm-up while it waits. A round that fails, for example because there is
+     * no compiler, only leaves the JVM colder.
+     */
+    private FutureTask<String> awaitJob() throws InterruptedException {
+        while (true) {
+            Optional<FutureTask<Boolean>> round = warmUp.nextRound();
+            if (round.isEmpty()) {
+                return jobs.take();
+            }
+            warmUpRound = round.get();
+
+            FutureTask<String> job = jobs.poll(IDLE_MILLIS_BEFORE_WARM_UP, TimeUnit.MILLISECONDS);
+            if (job != null) {
                 return job;
             }
-            round.run();
-            Thread.interrupted();
+            round.get().run();
+            Thread.interrupted(); // clears the flag, in case a job has cancelled the round
             heap.afterJob();
         }
-        return jobs.take();
     }
 
-    private void enqueue(Optional<FutureTask<String>> job) {
-        jobs.add(job);
-        warmUpRound.cancel(true);
-    }
-
-    /** Anything that follows a job cancels it, if it still runs. */
+    /** Queues the jobs from stdin. Any message, and the end of stdin, cancels the previous job if it is unfinished. */
     private Void readJobs() throws IOException {
-        BufferedReader in = new BufferedReader(new InputStreamReader(process.in(), StandardCharsets.UTF_8));
-        Optional<FutureTask<String>> last = Optional.empty();
+        BufferedReader in = new BufferedReader(new InputStreamReader(processContext.in(), StandardCharsets.UTF_8));
+        Future<?> previousJob = CompletableFuture.completedFuture(null);
         try {
-            while (in.readLine() instanceof String line) {
-                last.ifPresent(task -> task.cancel(true));
+            for (String line = in.readLine(); line != null; line = in.readLine()) {
+                previousJob.cancel(true);
                 if (WorkerMessage.parse(line) instanceof Job job) {
-                    last = Optional.of(new FutureTask<>(() -> run(job)));
-                    enqueue(last);
+                    FutureTask<String> task = new FutureTask<>(() -> run(job));
+                    previousJob = task;
+                    enqueue(task);
                 }
             }
             return null;
         } finally {
-            last.ifPresent(task -> task.cancel(true));
-            enqueue(Optional.empty());
+            previousJob.cancel(true);
+            enqueue(END_OF_INPUT);
         }
     }
 
-    private WorkerMessage answer(Future<String> job) throws Throwable {
+    private void enqueue(FutureTask<String> job) {
+        jobs.add(job);
+        warmUpRound.cancel(true);
+    }
+
+    /**
+     * Returns the message that answers a finished job. An exception that is not meant for the user is a bug in the
+     * bench, and is thrown again.
+     */
+    private WorkerMessage answerTo(Future<String> job) throws Throwable {
         if (job.isCancelled()) {
             return new Failed(Status.BROKEN, "The test was cancelled.");
-        } else if (job.state() == Future.State.SUCCESS) {
+        }
+        if (job.state() == Future.State.SUCCESS) {
             return new Done(job.resultNow());
         }
-        UserFacingError why = UserFacingError.of(job.exceptionNow(), process).orElseThrow(job::exceptionNow);
-        return new Failed(why.status(), why.message());
+        UserFacingError error = UserFacingError.of(job.exceptionNow(), processContext).orElseThrow(job::exceptionNow);
+        return new Failed(error.status(), error.message());
     }
 
+    /** Runs a job, and returns its serialized result. */
     private String run(Job job) throws IOException, InterruptedException {
         return switch (job) {
             case WatchJob test -> {
@@ -138,75 +179,94 @@ public final class WorkerServer {
             }
             case ScreenJob test -> {
                 warmUp.expect(test.spec());
-                yield test.run(jobContext(Optional.empty()), this::send).toJson();
+                yield test.run(jobContextWithoutTerminal(), this::send).toJson();
             }
-            case ReferenceJob ours -> ours.run(jobContext(Optional.empty()));
-            case BatchTest test -> test.run(jobContext(Optional.empty()), BuildMemo.NONE, () -> {}).toJson();
+            case ReferenceJob reference -> reference.run(jobContextWithoutTerminal());
+            case BatchTest test -> test.run(jobContextWithoutTerminal(), BuildMemo.NONE, () -> {}).toJson();
             case SeedJob seed -> runSeed(seed);
             default -> throw new IllegalArgumentException("unknown job: " + job);
         };
     }
 
+    /** Simulates one run of a series. Returns its verdict, and also its folder if the job asks to store the run. */
     private String runSeed(SeedJob job) throws IOException, InterruptedException {
-        TestOptions test = job.test().options();
+        TestOptions options = job.test().options();
         if (program == null) {
-            program = load(job, test);
+            program = load(job, options);
         }
         TestService service = program.service;
-        TestPlan run = service.planOfRun(program.plan, test);
+        TestPlan plan = service.planOfRun(program.plan, options);
+
         if (job.isToBeStored()) {
-            Investigation investigation = service.investigate(run, TestListener.NONE);
-            RunReport report = investigation.store(investigation.replay(test));
+            Investigation investigation = service.investigate(plan, TestListener.NONE);
+            RunReport report = investigation.store(investigation.replay(options));
             return new SeedPool.Stored(report.folder(), report.run().reason()).toLine();
         }
-        Player player =
-                run.spec().program().equals(job.program())
-                        ? program.player
-                        : service.engines().sim().player(run.request());
+
+        // A run that fails by a race stays in-process even if the series runs as separate processes. Such a run cannot
+        // use the player of the series.
+        boolean isHostedLikeSeries = plan.spec().program().equals(job.program());
+        Player player = isHostedLikeSeries ? program.player : service.engines().sim().player(plan.request());
         LogHead log = new LogHead();
-        return Tally.of(job.run(), player.play(test, log), log, job.origin()).toLine();
+        return Tally.of(job.run(), player.play(options, log), log, job.origin()).toLine();
     }
 
-    private LoadedProgram load(SeedJob job, TestOptions test) throws IOException, InterruptedException {
-        TestService service = new TestService(jobContext(Optional.empty()));
-        TestPlan plan =
-                service.prepare(
-                        TestSpec.of(job.program().bin(), test)
-                                .withArgs(job.program().args())
-                                .withDifference(job.program().difference())
-                                .withEngine(EngineKind.SIM));
+    /** Builds the program of a series for the simulator. */
+    private LoadedProgram load(SeedJob job, TestOptions options) throws IOException, InterruptedException {
+        TestService service = new TestService(jobContextWithoutTerminal());
+        TestSpec spec =
+                TestSpec.of(job.program().bin(), options)
+                        .withArgs(job.program().args())
+                        .withDifference(job.program().difference())
+                        .withEngine(EngineKind.SIM);
+        TestPlan plan = service.prepare(spec);
         SimEngine sim = service.engines().sim();
         Player player = sim.player(plan.request());
-        String number = process.environment().get(SeedPool.WORKER_NUMBER);
-        if (number != null && !sim.sharesJvm(plan.request())) {
-            CpuAffinity.stay(Integer.parseInt(number));
+
+        // Nodes that are separate processes take turns with this worker, which is fastest on a single processor.
+        String workerNumber = processContext.environment().get(SeedPool.WORKER_NUMBER);
+        if (workerNumber != null && !sim.sharesJvm(plan.request())) {
+            CpuAffinity.stay(Integer.parseInt(workerNumber));
         }
         return new LoadedProgram(service, plan, player);
     }
 
-    /** A context whose output becomes messages. */
+    private Context jobContextWithoutTerminal() {
+        return jobContext(Optional.empty());
+    }
+
+    /**
+     * Returns a context for one job. It has no stdin, and its stdout and stderr go to the parent as messages.
+     *
+     * @param window the size of the parent's terminal; empty if the output is not formatted for a terminal
+     */
     private Context jobContext(Optional<Tty.Size> window) {
-        TerminalStream stream = TerminalStream.of(forwarding(false), window.isPresent(), process.environment());
-        TerminalStream out = window.map(stream::in).orElse(stream);
-        TerminalStream err = out.redirectedTo(forwarding(true));
+        boolean isTerminal = window.isPresent();
+        OutputStream stdout = forwardingStream(Channel.STDOUT);
+        OutputStream stderr = forwardingStream(Channel.STDERR);
+
+        TerminalStream unsized = TerminalStream.of(stdout, isTerminal, processContext.environment());
+        TerminalStream out = window.map(unsized::in).orElse(unsized);
+        TerminalStream err = out.redirectedTo(stderr);
         return new Context(
-                process.folder(),
-                process.environment(),
+                processContext.folder(),
+                processContext.environment(),
                 InputStream.nullInputStream(),
                 out,
                 err,
-                process.installation(),
-                process.processors(),
-                process.limits(),
+                processContext.installation(),
+                processContext.processors(),
+                processContext.limits(),
                 new ActivityPrinter(err));
     }
 
-    private OutputStream forwarding(boolean isStderr) {
+    /** Returns a stream that collects bytes, and sends them to the parent as one message when it is flushed. */
+    private OutputStream forwardingStream(Channel channel) {
         return new ByteArrayOutputStream() {
             @Override
             public synchronized void flush() {
                 if (size() > 0) {
-                    send(new Output(toByteArray(), isStderr));
+                    send(new Output(toByteArray(), channel == Channel.STDERR));
                     reset();
                 }
             }
@@ -214,6 +274,6 @@ public final class WorkerServer {
     }
 
     private void send(WorkerMessage message) {
-        process.out().print(message.toLine());
+        processContext.out().print(message.toLine());
     }
 }
