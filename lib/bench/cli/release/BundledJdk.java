@@ -5,18 +5,25 @@ import bench.base.os.Platform;
 import bench.program.BuildException;
 import java.util.spi.ToolProvider;
 
-/** A Java for machines that have none: a part of the JDK that runs the bench. */
+/**
+ * Builds the small JDK that {@code maelstrom package --with-java} includes for machines without Java. It is a subset of
+ * the JDK that runs the bench, made with jlink.
+ */
 public final class BundledJdk {
 
-    /** The bench needs some of them, the real Maelstrom and scripts others. The last one lets a debugger in. */
+    /**
+     * The modules to include. The bench needs some of them, and upstream Maelstrom and the scripts need the others. The
+     * last one lets a debugger attach.
+     */
     private static final List<String> MODULES =
             List.of("java.se", "jdk.compiler", "jdk.httpserver", "jdk.management", "jdk.unsupported", "jdk.jdwp.agent");
 
     /**
-     * Not compressed, because an archive of it is then smaller, and Java starts faster. The JDK may be modified, for
-     * example by a company's certificates, which then travel, too.
+     * {@code zip-0} turns compression off: the package's archive is then smaller, and Java starts faster. {@code
+     * --ignore-modified-runtime} accepts a JDK that has been changed, for example with a company's certificates. Such
+     * changes are copied, too.
      */
-    private static final List<String> OPTIONS =
+    private static final List<String> JLINK_OPTIONS =
             List.of(
                     "--strip-debug",
                     "--no-header-files",
@@ -27,34 +34,48 @@ public final class BundledJdk {
 
     private BundledJdk() {}
 
-    /** Makes it in a new folder. */
+    /**
+     * Builds the small JDK in a folder that does not exist yet.
+     *
+     * @throws BuildException if the running JDK has no jlink, or if jlink fails
+     */
     public static void link(Path folder) {
-        String jdk = "Java " + Runtime.version().feature() + " in " + System.getProperty("java.home");
-        ToolProvider jlink =
-                ToolProvider.findFirst("jlink")
-                        .orElseThrow(() ->
-                                new BuildException(
-                                        jdk + " has no jlink, which builds the small JDK: install a full JDK"));
-        StringWriter said = new StringWriter();
-        List<String> words = new ArrayList<>(OPTIONS);
-        words.addAll(List.of("--add-modules", String.join(",", MODULES), "--output", folder.toString()));
-        PrintWriter out = new PrintWriter(said);
-        if (jlink.run(out, out, words.toArray(String[]::new)) != 0) {
-            throw new BuildException(
-                    jdk
-                            + " cannot be reduced with jlink: "
-                            + said.toString()
-                                    .lines()
-                                    .filter(line -> line.startsWith("Error: "))
-                                    .findFirst()
-                                    .orElse("jlink does not say why")
-                            + " (a JDK with the folder jmods can always be used)");
+        String runningJdk = "Java " + Runtime.version().feature() + " in " + System.getProperty("java.home");
+        Optional<ToolProvider> jlink = ToolProvider.findFirst("jlink");
+        if (jlink.isEmpty()) {
+            throw new BuildException(runningJdk + " has no jlink, which builds the small JDK: install a full JDK");
+        }
+
+        List<String> arguments = new ArrayList<>(JLINK_OPTIONS);
+        arguments.addAll(List.of("--add-modules", String.join(",", MODULES), "--output", folder.toString()));
+        StringWriter output = new StringWriter();
+        PrintWriter writer = new PrintWriter(output);
+        int status = jlink.get().run(writer, writer, arguments.toArray(String[]::new));
+
+        if (status != 0) {
+            String problem = runningJdk + " cannot be reduced with jlink: " + firstError(output.toString());
+            throw new BuildException(problem + " (a JDK with the folder jmods can always be used)");
         }
     }
 
-    /** The system and processor that it runs on, such as {@code linux-x64}. */
+    private static String firstError(String jlinkOutput) {
+        return jlinkOutput
+                .lines()
+                .filter(line -> line.startsWith("Error: "))
+                .findFirst()
+                .orElse("jlink does not say why");
+    }
+
+    /** Returns the operating system and the processor on which the small JDK runs, such as {@code linux-x64}. */
     public static String platform() {
-        String system = Platform.IS_WINDOWS ? "windows" : Platform.IS_LINUX ? "linux" : "macos";
-        return system + "-" + (System.getProperty("os.arch").equals("aarch64") ? "arm64" : "x64");
+        String processor = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "x64";
+        return operatingSystem() + "-" + processor;
+    }
+
+    private static String operatingSystem() {
+        if (Platform.IS_WINDOWS) {
+            return "windows";
+        }
+        return Platform.IS_LINUX ? "linux" : "macos";
     }
 }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code maelstrom package}: everything compiled, in one archive that needs no network. */
+/** {@code maelstrom package}: packs the project and the compiled bench into one archive that works offline. */
 @Command(
         name = "package",
         description = {
@@ -21,16 +21,23 @@ import picocli.CommandLine.Option;
         })
 public final class PackageCommand extends Subcommand {
 
-    /** The project's own files. What an earlier packing has added to them is made again. */
-    private static final Pattern PARTS =
+    /** Matches the paths of the project's own files, relative to the project's folder. */
+    private static final Pattern PROJECT_FILES =
             Pattern.compile(
-                    "[^/]+\\.java|README\\.md|devbox\\.json|\\.envrc|(\\.ci|\\.github|\\.jbang|tests)/.*"
+                    // single files at the top, such as echo.java
+                    "[^/]+\\.java|README\\.md|devbox\\.json|\\.envrc"
+                            // whole folders
+                            + "|(\\.ci|\\.github|\\.jbang|tests)/.*"
+                            // lib/, without the JDK and the compiled files of an earlier package, which are made again
                             + "|lib/(?!java/|bench/(lib/|[^/]+\\.(jar|so|html)$)).*");
+
+    /** Matches the bench's jar and its libraries, relative to the folder of the bench's build. */
+    private static final Pattern BUILT_JARS = Pattern.compile("bench\\.jar|lib/[^/]+\\.jar");
 
     @Option(
             names = "--to",
             paramLabel = "FOLDER",
-            description = "The folder for the archive. Default: the current " + "folder.")
+            description = "The folder for the archive. Default: the current folder.")
     private Path target = Path.of("");
 
     @Option(
@@ -43,107 +50,124 @@ public final class PackageCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         String name = "gossip-glomers-" + Version.PROJECT;
-        Path archive =
-                Files.createDirectories(context().absoluteFolder().resolve(target))
-                        .resolve(
-                                name
-                                        + (withJava ? "-" + BundledJdk.platform() : "")
-                                        + (Platform.IS_WINDOWS ? ".zip" : ".tar.gz"));
-        try (TemporaryFolder temporary = TemporaryFolder.create("package-")) {
-            Path work = temporary.path();
-            if (withJava) {
-                BundledJdk.link(work.resolve(name).resolve("lib/java"));
-            }
-            Path bench = context().installation().build().orElseThrow();
-            copy(context().home(), work.resolve(name), PARTS);
-            copy(bench, work.resolve(name).resolve("lib/bench"), Pattern.compile("bench\\.jar|lib/[^/]+\\.jar"));
-            Report.writeTemplate(work.resolve(name).resolve("lib/bench"));
-            List<String> processors =
-                    new ShimBuild(context(), cli.engines.builder().cache())
-                            .pack(work.resolve(name).resolve("lib/bench"));
-            context()
-                    .err()
-                    .println(
-                            "Virtual time for programs without a C compiler: "
-                                    + (processors.isEmpty()
-                                            ? "none, because building it needs Linux and a C compiler"
-                                            : String.join(", ", processors)));
-            if (!(Platform.IS_WINDOWS ? zip(work, name, archive) : tar(work, name, archive))) {
-                Files.deleteIfExists(archive); // a part of it looks like the whole
+        String platform = withJava ? "-" + BundledJdk.platform() : "";
+        String extension = Platform.IS_WINDOWS ? ".zip" : ".tar.gz";
+        Path targetFolder = Files.createDirectories(context().absoluteFolder().resolve(target));
+        Path archive = targetFolder.resolve(name + platform + extension);
+
+        try (TemporaryFolder staging = TemporaryFolder.create("package-")) {
+            Path root = staging.path().resolve(name);
+            assemble(root);
+
+            int status = Platform.IS_WINDOWS ? zip(root, archive) : tar(root, archive);
+            if (status != 0) {
+                Files.deleteIfExists(archive); // a partial archive would look like a complete one
                 throw new IOException("cannot write " + archive);
             }
         }
+
         context().out().println(archive);
         return ExitCode.OK;
     }
 
-    private boolean zip(Path work, String name, Path archive) {
-        return ToolProvider.findFirst("jar")
-                        .orElseThrow()
-                        .run(
-                                context().out(),
-                                context().err(),
-                                "--create",
-                                "--no-manifest",
-                                "--file",
-                                archive.toString(),
-                                "-C",
-                                work.toString(),
-                                name)
-                == 0;
+    /** Fills the folder that becomes the top folder of the archive. */
+    private void assemble(Path root) throws IOException {
+        if (withJava) {
+            BundledJdk.link(root.resolve("lib/java"));
+        }
+
+        Path build = context().installation().build().orElseThrow();
+        Path benchFolder = root.resolve("lib/bench");
+        copyMatching(context().home(), root, PROJECT_FILES);
+        copyMatching(build, benchFolder, BUILT_JARS);
+        Report.writeTemplate(benchFolder);
+        addPreloadedLibraries(benchFolder);
     }
 
-    private boolean tar(Path work, String name, Path archive) throws IOException, InterruptedException {
-        openToAll(work.resolve(name));
-        Files.createSymbolicLink(work.resolve(name).resolve("bin"), Path.of("lib/bin"));
-        ProcessBuilder tar = context().process(List.of("tar", "-czf", archive.toString(), "-C", work.toString(), name));
-        return Children.run(tar, context().out()::writeBytes, context().err()::writeBytes) == 0;
+    /** Adds the C library that gives a program virtual time, for each processor that this machine can compile for. */
+    private void addPreloadedLibraries(Path benchFolder) throws IOException {
+        List<String> processors = new ShimBuild(context(), cli.engines.builder().cache()).pack(benchFolder);
+        String supported =
+                processors.isEmpty()
+                        ? "none, because building it needs Linux and a C compiler"
+                        : String.join(", ", processors);
+        context().err().println("Virtual time for programs without a C compiler: " + supported);
     }
 
-    /** One person unpacks it for many, and the files here may be for their owner only. */
-    private static void openToAll(Path folder) throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            for (Path file : all.toList()) {
-                Files.setPosixFilePermissions(
-                        file, PosixFilePermissions.fromString(Files.isExecutable(file) ? "rwxr-xr-x" : "rw-r--r--"));
+    /** Packs a folder into a zip file with the JDK's jar tool, and returns the tool's exit status. */
+    private int zip(Path root, Path archive) {
+        String parent = root.getParent().toString();
+        String name = root.getFileName().toString();
+        String[] arguments = {"--create", "--no-manifest", "--file", archive.toString(), "-C", parent, name};
+        ToolProvider jar = ToolProvider.findFirst("jar").orElseThrow();
+        return jar.run(context().out(), context().err(), arguments);
+    }
+
+    /** Adds Unix permissions and the link {@code bin} to a folder, packs it with tar, and returns the exit status. */
+    private int tar(Path root, Path archive) throws IOException, InterruptedException {
+        makeReadableByAll(root);
+        Files.createSymbolicLink(root.resolve("bin"), Path.of("lib/bin"));
+
+        String parent = root.getParent().toString();
+        String name = root.getFileName().toString();
+        ProcessBuilder tar = context().process(List.of("tar", "-czf", archive.toString(), "-C", parent, name));
+        return Children.run(tar, context().out()::writeBytes, context().err()::writeBytes);
+    }
+
+    /** The originals may be readable only by their owner, but one person may unpack the archive for many users. */
+    private static void makeReadableByAll(Path folder) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            for (Path file : files.toList()) {
+                String permissions = Files.isExecutable(file) ? "rwxr-xr-x" : "rw-r--r--";
+                Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
             }
         }
     }
 
-    /** The files of a clone. Others are somebody's own, and stay at home. Empty if this is no clone. */
-    private static Optional<Set<Path>> knownToGit(Path folder) throws IOException {
-        if (Files.notExists(folder.resolve(".git"))) {
-            return Optional.empty();
+    /**
+     * Copies the files whose relative paths match a pattern. From a Git clone, only tracked files are copied, because
+     * any other file is somebody's private file.
+     */
+    private static void copyMatching(Path source, Path destination, Pattern wanted) throws IOException {
+        Optional<Set<Path>> tracked = trackedByGit(source);
+        List<Path> matching;
+        try (Stream<Path> files = Files.walk(source)) {
+            matching =
+                    files.map(source::relativize)
+                            .filter(file -> wanted.matcher(Platform.portable(file)).matches())
+                            .filter(file -> Files.isRegularFile(source.resolve(file)))
+                            .toList();
         }
-        try {
-            Process git =
-                    Children.start(
-                            new ProcessBuilder("git", "-C", folder.toString(), "ls-files", "-z")
-                                    .redirectError(ProcessBuilder.Redirect.DISCARD));
-            String files = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return files.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(Stream.of(files.split("\0")).map(Path::of).collect(Collectors.toSet()));
-        } catch (IOException e) {
-            return Optional.empty(); // there is no Git here
+
+        for (Path file : matching) {
+            boolean isPrivate = tracked.isPresent() && !tracked.get().contains(file);
+            if (!isPrivate) {
+                Path copy = destination.resolve(file);
+                Files.createDirectories(copy.getParent());
+                Files.copy(source.resolve(file), copy, StandardCopyOption.COPY_ATTRIBUTES);
+            }
         }
     }
 
-    private static void copy(Path folder, Path to, Pattern wanted) throws IOException {
-        Optional<Set<Path>> known = knownToGit(folder);
-        List<Path> files;
-        try (Stream<Path> all = Files.walk(folder)) {
-            files =
-                    all.map(folder::relativize)
-                            .filter(file ->
-                                    wanted.matcher(Platform.portable(file)).matches()
-                                            && Files.isRegularFile(folder.resolve(file))
-                                            && known.map(set -> set.contains(file)).orElse(true))
-                            .toList();
+    /** Returns the relative paths that Git tracks. Returns nothing if the folder is no clone, or Git lists no file. */
+    private static Optional<Set<Path>> trackedByGit(Path folder) {
+        if (Files.notExists(folder.resolve(".git"))) {
+            return Optional.empty();
         }
-        for (Path file : files) {
-            Files.createDirectories(to.resolve(file).getParent());
-            Files.copy(folder.resolve(file), to.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
+        ProcessBuilder listFiles = new ProcessBuilder("git", "-C", folder.toString(), "ls-files", "-z");
+        listFiles.redirectError(ProcessBuilder.Redirect.DISCARD);
+
+        String listing;
+        try {
+            Process git = Children.start(listFiles);
+            listing = new String(git.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            return Optional.empty(); // Git is not installed
         }
+
+        if (listing.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(Stream.of(listing.split("\0")).map(Path::of).collect(Collectors.toSet()));
     }
 }

@@ -17,96 +17,118 @@ import bench.program.Builder;
 import bench.program.InstallException;
 import bench.verify.TestResult;
 
-/** Downloads and builds everything that a command may need later, so that all commands work offline. */
+/**
+ * Implements {@code maelstrom prefetch}: downloads and builds everything that a command may need later, so that all
+ * commands work offline.
+ */
 public record Prefetch(Builder builder, RealMaelstrom maelstrom) {
 
+    /** The seed of the run that checks this machine. It is fixed, so that every machine makes the same run. */
+    private static final long CHECK_SEED = 1;
+
     /**
-     * Prints each step. It goes on after a script that does not build, because somebody may be in the middle of writing
-     * it, and returns these scripts.
+     * Prepares the project's scripts, Go's standard library, the project's tests and upstream Maelstrom, as far as this
+     * system supports them. Prints each step.
+     *
+     * @return the scripts that did not build. They do not stop the other steps, because somebody may be editing them
      */
     public List<Path> run() throws IOException {
-        PrintStream out = builder.context().out();
-        Path home = builder.context().home();
-        boolean hasJBang = Files.isRegularFile(builder.context().jbang());
-        if (!hasJBang) {
-            out.println("JBang is not on the PATH; only scripts with further //DEPS need it");
-        }
-        List<Path> notBuilt = new ArrayList<>();
-        try (DirectoryStream<Path> scripts = Files.newDirectoryStream(home, "*.java")) {
-            for (Path script : scripts) {
-                out.println("building " + script.getFileName());
-                try {
-                    builder.preparedCommand(builder.build(script));
-                    if (hasJBang) {
-                        builder.prepare(script);
-                    }
-                } catch (BuildException e) {
-                    out.println(e.getMessage());
-                    notBuilt.add(script);
-                }
-            }
-        }
-        if (Capability.OTHER_LANGUAGES.isAvailable() && builder.context().onPath("go").isPresent()) {
-            out.println("compiling Go's standard library for virtual time");
+        Path home = context().home();
+        List<Path> notBuilt = buildScripts(home);
+
+        if (Capability.OTHER_LANGUAGES.isAvailable() && context().onPath("go").isPresent()) {
             prepareGo(home);
-            out.println("compiling it for the race detector");
             prepareRaceDetector(home);
         }
         if (Capability.PROJECT_TESTS.isAvailable()) {
-            out.println("building the tests");
+            print("building the tests");
             builder.prepare(home.resolve("tests/AllTests.java"));
         }
         if (Capability.UPSTREAM_MAELSTROM.isAvailable()) {
-            out.println("fetching Maelstrom");
             fetchMaelstrom();
         }
+
         if (!notBuilt.isEmpty()) {
-            out.println(
-                    "Not built: "
-                            + notBuilt.stream()
-                                    .map(script -> script.getFileName().toString())
-                                    .collect(Collectors.joining(", "))
-                            + " (the reason is above). All other scripts are ready.");
+            List<String> names = notBuilt.stream().map(script -> script.getFileName().toString()).toList();
+            print("Not built: " + String.join(", ", names) + " (the reason is above). All other scripts are ready.");
         }
         return notBuilt;
     }
 
-    /** Runs our solution of the first level, and says whether this machine is ready for a workshop. */
+    /**
+     * Tests the project's solution of the first level, prints whether this machine is ready, and returns the verdict.
+     */
     public Status check() throws IOException, InterruptedException {
-        Context context = builder.context();
-        Catalogue.Challenge first = Catalogue.levels().getFirst();
-        context.out().println("testing " + first.script());
-        TestResult result = ReferenceRun.of(context, Solution.of(first.level()), 1);
-        context.out()
-                .println(
-                        result.isValid()
-                                ? "This machine is ready, and needs no network from now on."
-                                : "This machine is not ready: " + String.join("\n", result.story()));
+        Catalogue.Challenge firstLevel = Catalogue.levels().getFirst();
+        print("testing " + firstLevel.script());
+
+        TestResult result = ReferenceRun.of(context(), Solution.of(firstLevel.level()), CHECK_SEED);
+        if (result.isValid()) {
+            print("This machine is ready, and needs no network from now on.");
+        } else {
+            print("This machine is not ready: " + String.join("\n", result.story()));
+        }
         return result.ending();
     }
 
-    private void fetchMaelstrom() {
-        try {
-            maelstrom.install();
-        } catch (InstallException e) {
-            builder.context().out().println(e.getMessage() + " (the engines sim and live do not need it)");
+    /** Builds each script in a folder, and returns those that did not build. */
+    private List<Path> buildScripts(Path folder) throws IOException {
+        boolean hasJBang = Files.isRegularFile(context().jbang());
+        if (!hasJBang) {
+            print("JBang is not on the PATH; only scripts with further //DEPS need it");
         }
+
+        List<Path> notBuilt = new ArrayList<>();
+        try (DirectoryStream<Path> scripts = Files.newDirectoryStream(folder, "*.java")) {
+            for (Path script : scripts) {
+                print("building " + script.getFileName());
+                try {
+                    builder.preparedCommand(builder.build(script)); // caches what makes the node start fast
+                    if (hasJBang) {
+                        builder.prepare(script); // fills JBang's own cache
+                    }
+                } catch (BuildException e) {
+                    print(e.getMessage());
+                    notBuilt.add(script);
+                }
+            }
+        }
+        return notBuilt;
     }
 
     private void prepareGo(Path folder) {
+        print("compiling Go's standard library for virtual time");
         try {
-            PatchedGoBuild.onPath(builder.context(), builder.cache()).prepare(folder);
-            new GoParser(builder.context(), builder.cache(), folder).build();
+            PatchedGoBuild.onPath(context(), builder.cache()).prepare(folder);
+            new GoParser(context(), builder.cache(), folder).build();
         } catch (GoPatchException e) {
-            builder.context().out().println("Go programs cannot use the patched runtime: " + e.getMessage());
+            print("Go programs cannot use the patched runtime: " + e.getMessage());
         }
     }
 
     private void prepareRaceDetector(Path folder) throws IOException {
+        print("compiling it for the race detector");
         try {
-            new RaceBuild(builder.context(), builder.cache()).prepare(folder);
+            new RaceBuild(context(), builder.cache()).prepare(folder);
         } catch (GoPatchException e) {
-            builder.context().out().println("Races will not be checked: " + e.getMessage());
+            print("Races will not be checked: " + e.getMessage());
         }
+    }
+
+    private void fetchMaelstrom() {
+        print("fetching Maelstrom");
+        try {
+            maelstrom.install();
+        } catch (InstallException e) {
+            print(e.getMessage() + " (the engines sim and live do not need it)");
+        }
+    }
+
+    private void print(String line) {
+        context().out().println(line);
+    }
+
+    private Context context() {
+        return builder.context();
     }
 }

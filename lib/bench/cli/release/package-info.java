@@ -1,2 +1,5 @@
-/** Preparing files for later use: {@code maelstrom build}, {@code maelstrom package} and {@code maelstrom prefetch}. */
+/**
+ * The commands that prepare files for later use: {@code build} makes an executable of a script, {@code package} packs
+ * the bench into an archive, and {@code prefetch} fills the cache for working offline.
+ */
 package bench.cli.release;
