@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code maelstrom clean}: deletes old runs, which can take hundreds of MB. */
+/** {@code maelstrom clean}: deletes old runs from {@code store/}, where they can take hundreds of MB. */
 @Command(
         name = "clean",
         description = {
@@ -22,62 +22,73 @@ import picocli.CommandLine.Option;
         })
 public final class CleanCommand extends Subcommand {
 
-    /** A run without an end that wrote something so recently may still go on. */
-    private static final Duration LONGEST_SILENCE = Duration.ofMinutes(10);
+    /** An incomplete run that has written a file within this time may still be running, and is not deleted. */
+    private static final Duration MAX_SILENCE = Duration.ofMinutes(10);
+
+    private static final double BYTES_PER_MB = 1e6;
 
     @Option(
             names = "--keep",
             paramLabel = "NUMBER",
             defaultValue = "10",
             description = "How many runs to keep. Default: ${DEFAULT-VALUE}.")
-    private int kept;
+    private int runsToKeep;
 
     @Override
     public Integer call() {
-        requireRange("--keep", kept, 0, Integer.MAX_VALUE);
-        List<StoredRun> runs =
+        requireRange("--keep", runsToKeep, 0, Integer.MAX_VALUE);
+
+        // A run that the user has renamed or moved is left alone, and is not counted.
+        List<StoredRun> newestFirst =
                 StoredRun.allIn(context().resolve("store")).stream()
                         .filter(run -> OwnedRun.isInPlace(run.folder()))
                         .toList();
-        List<Path> old = runs.stream().skip(kept).filter(CleanCommand::isOver).map(StoredRun::folder).toList();
-        List<OwnedRun> deleted =
-                old.stream()
-                        .filter(run -> !RunRetention.isBest(run))
-                        .flatMap(run -> OwnedRun.at(run).stream())
-                        .toList();
-        String oldOnes = describe(deleted.stream().map(OwnedRun::folder).toList());
-        deleted.forEach(OwnedRun::delete);
-        context().out().println("Deleted     " + oldOnes);
-        context()
-                .out()
-                .println(
-                        "Kept        " + describe(runs.stream().map(StoredRun::folder).filter(Files::exists).toList()));
-        if (deleted.size() < old.size()) {
-            context()
-                    .out()
-                    .println(
-                            "Note        that includes %s with your own files, or with a level's best result"
-                                    .formatted(Nouns.count(old.size() - deleted.size(), "old run")));
+        List<Path> oldRuns =
+                newestFirst.stream().skip(runsToKeep).filter(CleanCommand::hasEnded).map(StoredRun::folder).toList();
+        List<OwnedRun> toDelete = deletableAmong(oldRuns);
+
+        String deleted = describe(toDelete.stream().map(OwnedRun::folder).toList()); // measured while they exist
+        toDelete.forEach(OwnedRun::delete);
+
+        PrintStream out = context().out();
+        out.println("Deleted     " + deleted);
+        List<Path> remaining = newestFirst.stream().map(StoredRun::folder).filter(Files::exists).toList();
+        out.println("Kept        " + describe(remaining));
+        if (toDelete.size() < oldRuns.size()) {
+            String spared = Nouns.count(oldRuns.size() - toDelete.size(), "old run");
+            out.println("Note        that includes " + spared + " with your own files, or with a level's best result");
         }
         return ExitCode.OK;
     }
 
-    private static boolean isOver(StoredRun run) {
-        Instant silent = Instant.now().minus(LONGEST_SILENCE);
-        return run.isComplete()
-                || files(run).map(File::lastModified).map(Instant::ofEpochMilli).allMatch(silent::isAfter);
+    /** Returns the runs that are not the best run of a level, and to which the user has added no files. */
+    private static List<OwnedRun> deletableAmong(List<Path> runs) {
+        return runs.stream()
+                .filter(run -> !RunRetention.isBest(run))
+                .flatMap(run -> OwnedRun.at(run).stream())
+                .toList();
     }
 
+    /** Whether a run is complete, or has written nothing for so long that its process has probably died. */
+    private static boolean hasEnded(StoredRun run) {
+        if (run.isComplete()) {
+            return true;
+        }
+        Instant cutoff = Instant.now().minus(MAX_SILENCE);
+        return filesOf(run).stream().allMatch(file -> Instant.ofEpochMilli(file.lastModified()).isBefore(cutoff));
+    }
+
+    private static List<File> filesOf(StoredRun run) {
+        try (Stream<Path> paths = Files.walk(run.folder())) {
+            return paths.map(Path::toFile).filter(File::isFile).toList();
+        } catch (IOException | UncheckedIOException e) {
+            return List.of(); // another process is deleting the run, or another user owns it
+        }
+    }
+
+    /** Returns the number and the total size of some runs, such as {@code 3 runs, 12.5 MB}. */
     private static String describe(List<Path> runs) {
         long bytes = runs.stream().mapToLong(FileTree::size).sum();
-        return "%s, %.1f MB".formatted(Nouns.count(runs.size(), "run"), bytes / 1e6);
-    }
-
-    private static Stream<File> files(StoredRun run) {
-        try (Stream<Path> files = Files.walk(run.folder())) {
-            return files.map(Path::toFile).filter(File::isFile).toList().stream();
-        } catch (IOException | UncheckedIOException e) {
-            return Stream.of(); // somebody else deletes it, or owns it
-        }
+        return "%s, %.1f MB".formatted(Nouns.count(runs.size(), "run"), bytes / BYTES_PER_MB);
     }
 }

@@ -15,10 +15,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 
-/** {@code maelstrom runs}: the list that {@code maelstrom serve} shows, for a terminal, a spreadsheet or a script. */
+/**
+ * {@code maelstrom runs}: lists the stored runs as a table, as CSV or as JSON. It is the same list that
+ * {@code maelstrom serve} shows in a browser.
+ */
 @Command(name = "runs", description = "Lists the runs in store/ with their verdicts and metrics, newest first.")
 public final class RunsCommand extends Subcommand {
 
+    /** The headings of the columns, which are also the keys in the map of a {@link RunSummary}. */
     private static final List<String> COLUMNS =
             List.of(
                     "began",
@@ -32,7 +36,9 @@ public final class RunsCommand extends Subcommand {
                     "max",
                     "story",
                     "folder");
-    private static final String ROW = "%-19s %-7s %-15s %-20s %-6s %-10s %8s %6s %6s";
+
+    /** The format of a row of the table. It leaves out the last two columns, which only CSV and JSON have. */
+    private static final String TABLE_ROW = "%-19s %-7s %-15s %-20s %-6s %-10s %8s %6s %6s";
 
     @Option(names = "--csv", description = "Prints them as CSV.")
     private boolean csv;
@@ -42,31 +48,39 @@ public final class RunsCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        require(!csv || !json, "--csv and --json: choose one");
+        require(!(csv && json), "--csv and --json: choose one");
+
         Path store = context().absoluteFolder().resolve("store");
         List<RunSummary.Level> levels = ServeCommand.levels();
         List<Map<Keyword, Object>> runs =
                 StoredRun.allIn(store).stream().map(run -> new RunSummary(run).toMap(store, levels)).toList();
+
         if (json) {
             context().out().println(Json.print(runs));
-            return ExitCode.OK;
-        }
-        List<List<Object>> rows = new ArrayList<>(List.of(new ArrayList<>(COLUMNS)));
-        runs.forEach(run -> rows.add(new ArrayList<>(COLUMNS.stream().map(Keyword::of).map(run::get).toList())));
-        if (csv) {
-            context().out().print(Csv.write(rows));
+        } else if (csv) {
+            context().out().print(Csv.write(toRows(runs)));
         } else {
-            rows.forEach(row ->
-                    context()
-                            .out()
-                            .println(
-                                    Printable.text(ROW.formatted(row.stream().map(RunsCommand::shown).toArray()))
-                                            .stripTrailing()));
+            toRows(runs).forEach(this::printTableRow);
         }
         return ExitCode.OK;
     }
 
-    private static String shown(Object cell) {
-        return cell instanceof Double figure ? Figures.digits(figure) : Objects.toString(cell, "");
+    /** Returns the headings, and then a row for each run. A cell is null if the run has no such value. */
+    private static List<List<Object>> toRows(List<Map<Keyword, Object>> runs) {
+        List<List<Object>> rows = new ArrayList<>();
+        rows.add(new ArrayList<>(COLUMNS));
+        for (Map<Keyword, Object> run : runs) {
+            rows.add(COLUMNS.stream().map(column -> run.get(Keyword.of(column))).toList());
+        }
+        return rows;
+    }
+
+    private void printTableRow(List<Object> row) {
+        Object[] cells = row.stream().map(RunsCommand::formatCell).toArray();
+        context().out().println(Printable.text(TABLE_ROW.formatted(cells)).stripTrailing());
+    }
+
+    private static String formatCell(Object value) {
+        return value instanceof Double metric ? Figures.digits(metric) : Objects.toString(value, "");
     }
 }
