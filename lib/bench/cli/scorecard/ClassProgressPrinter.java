@@ -6,12 +6,17 @@ import bench.base.term.StatusLine.ProgressBar;
 import bench.course.discover.Submission;
 import bench.course.grade.Grade;
 
-/** Shows how many programs of a class have been graded. */
+/** Shows a progress bar on stderr while {@code scorecard} grades the programs of a whole class of students. */
 final class ClassProgressPrinter extends NotePrinter {
 
+    /** Null until the grader has found the programs. */
     private ProgressBar bar;
-    private int finished;
-    private int failures;
+
+    /** How many programs have been graded at all their levels. */
+    private int finishedPrograms;
+
+    /** How many tests have not passed. A program has one test for each of its levels. */
+    private int failedTests;
 
     ClassProgressPrinter(Context context) {
         super(context);
@@ -25,12 +30,18 @@ final class ClassProgressPrinter extends NotePrinter {
     @Override
     public void graded(Grade grade) throws IOException {
         super.graded(grade);
-        failures += grade.result().isValid() ? 0 : 1;
-        if (grade.level().equals(grade.submission().levels().getLast())) {
-            bar.update(++finished, failures);
+        if (!grade.result().isValid()) {
+            failedTests++;
+        }
+
+        boolean isLastLevelOfProgram = grade.level().equals(grade.submission().levels().getLast());
+        if (isLastLevelOfProgram) {
+            finishedPrograms++;
+            bar.update(finishedPrograms, failedTests);
         }
     }
 
+    /** Removes the progress bar from the terminal. */
     void clear() {
         bar.clear();
     }

@@ -8,11 +8,16 @@ import bench.course.grade.GradeListener;
 import bench.finding.Finding;
 import bench.report.explain.Explanation;
 
-/** Prints the notes of a grader to stderr. A program has the same fallbacks at each level, so they appear once. */
+/**
+ * Prints the notes of {@code scorecard} to stderr, so that stdout has only the grades. Subclasses add their own output.
+ *
+ * <p>The notes include <i>fallbacks</i>, which say that a program runs in a weaker or slower way than the bench
+ * prefers. A program usually has the same fallbacks at each level, so the same text is printed only once.
+ */
 class NotePrinter implements GradeListener {
 
     final Context context;
-    private final Set<String> printed = new HashSet<>();
+    private final Set<String> printedFallbacks = new HashSet<>();
 
     NotePrinter(Context context) {
         this.context = context;
@@ -25,10 +30,15 @@ class NotePrinter implements GradeListener {
 
     @Override
     public void graded(Grade grade) throws IOException {
-        List<String> notes =
-                grade.result().findings().with(Finding.Kind.FALLBACK).stream().map(Explanation::asNote).toList();
-        String text = grade.result().program() + ":\n" + String.join("\n", notes);
-        if (!notes.isEmpty() && printed.add(text)) {
+        List<Explanation> fallbacks = grade.result().findings().with(Finding.Kind.FALLBACK);
+        if (fallbacks.isEmpty()) {
+            return;
+        }
+
+        String notes = fallbacks.stream().map(Explanation::asNote).collect(Collectors.joining("\n"));
+        String text = grade.result().program() + ":\n" + notes;
+        boolean isNew = printedFallbacks.add(text);
+        if (isNew) {
             context.err().println(text);
         }
     }
