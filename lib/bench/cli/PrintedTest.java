@@ -12,40 +12,55 @@ import bench.verify.TestSpec;
 import bench.verify.plan.TestPlan;
 
 /**
- * Runs one test on the console, up to the shrunk scenario or the trace of its failure.
+ * Runs one test, and prints it on the console: its progress, its verdict, and for a failure the trace or the shrunk
+ * scenario.
  *
- * @param why       the command that explains a run of this test, without a seed
- * @param expected  the verdict that its scenario expects
- * @param isWatched whether it is part of a watch session
+ * @param whyCommand      the {@code maelstrom why} command that explains a run of this test, without a seed
+ * @param expectedVerdict the verdict that the test's scenario expects; empty if there is no such scenario
+ * @param isWatched       whether the test is part of a watch session, which prints its keys below the result
  */
 public record PrintedTest(
-        TestService service, TestSpec spec, Arguments why, Optional<String> expected, boolean isWatched) {
+        TestService service, TestSpec spec, Arguments whyCommand, Optional<String> expectedVerdict, boolean isWatched) {
 
-    /** Gets the result before shrinking, which somebody may not wait for. */
+    /** Receives the result before {@code --shrink} begins, because the user may not wait for shrinking to end. */
     public interface Publisher {
         void publish(TestResult result) throws IOException;
     }
 
-    /** @param preface is printed once the node is built */
+    /**
+     * Runs and prints the test, and returns its result.
+     *
+     * @param preface text that is printed once the node is built
+     */
     public TestResult run(String preface, Publisher publisher) throws IOException, InterruptedException {
         Context context = service.engines().context();
         TestPrinter printer = new TestPrinter(context, preface, isWatched);
         TestResult result = printer.print(service, spec);
         publisher.publish(result);
-        expected.ifPresent(verdict ->
-                new CounterexamplePrinter(context).expectation(verdict, result.run().orElseThrow().reason()));
+
+        if (expectedVerdict.isPresent()) {
+            CounterexamplePrinter scenarioPrinter = new CounterexamplePrinter(context);
+            scenarioPrinter.printExpectation(expectedVerdict.get(), result.run().orElseThrow().reason());
+        }
         if (spec.asksForShrink() && !result.isValid()) {
-            if (Judge.exceedsOnlyLimits(result.results())) {
-                printer.printFailure(); // only the whole run has a profile that explains its cost
-            }
-            TestPlan failing = printer.plan().withOptions(result.run().orElseThrow().test());
-            if (!new FailingRun(service, failing).shrink(result.store().orElseThrow())) {
-                printer.printFailure();
-            }
-            printer.printNextStep(result);
+            shrinkAndPrint(result, printer);
         } else {
-            printer.printExplanation(result, why);
+            printer.printExplanation(result, whyCommand);
         }
         return result;
+    }
+
+    /** Shrinks the failing run, and prints the errors of the shrunk run, or else those of the whole run. */
+    private void shrinkAndPrint(TestResult result, TestPrinter printer) throws IOException {
+        if (Judge.exceedsOnlyLimits(result.results())) {
+            printer.printFailure(); // only the whole run has a profile that explains its cost
+        }
+
+        TestPlan failingPlan = printer.plan().withOptions(result.run().orElseThrow().test());
+        boolean shrunkRunFails = new FailingRun(service, failingPlan).shrink(result.store().orElseThrow());
+        if (!shrunkRunFails) {
+            printer.printFailure();
+        }
+        printer.printNextStep(result);
     }
 }

@@ -7,14 +7,20 @@ import bench.cli.print.ActivityPrinter;
 import bench.engine.Engines;
 import bench.search.pool.NodeProgram;
 import bench.search.pool.SeedPool;
+import bench.search.pool.WorkerMessage;
 import bench.search.seeds.Series;
 import bench.verify.TestService;
 
-/** What the command {@code maelstrom} provides to its subcommands. */
+/** The base class of the command {@code maelstrom}. It holds the services that all subcommands share. */
 public abstract class RootCommand {
 
+    /** The command's working directory, environment and streams. */
     public final Context context;
+
+    /** The three ways to run a test: sim, live and jepsen. */
     public final Engines engines;
+
+    /** Starts further commands of the bench, such as worker processes. */
     public final CommandLauncher launcher;
 
     protected RootCommand(Context context, CommandLauncher launcher) {
@@ -23,17 +29,14 @@ public abstract class RootCommand {
         this.launcher = launcher;
     }
 
-    /** Workers for many runs of a program. Only their stderr is shown. */
+    /** Returns a pool of workers that run a program many times. Their stderr is shown, and their stdout is dropped. */
     public SeedPool seedPool(NodeProgram program, Series runs) {
-        return new SeedPool(
-                context,
-                launcher,
-                output -> {
-                    if (output.isStderr()) {
-                        context.err().writeBytes(output.bytes());
-                    }
-                },
-                program,
-                runs);
+        return new SeedPool(context, launcher, this::forwardStderr, program, runs);
+    }
+
+    private void forwardStderr(WorkerMessage.Output output) {
+        if (output.isStderr()) {
+            context.err().writeBytes(output.bytes());
+        }
     }
 }

@@ -7,17 +7,19 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.Spec;
 
-/** What every subcommand of {@code maelstrom} knows. */
+/** The base class of the subcommands of {@code maelstrom}. {@link #call} runs one, and returns its exit status. */
 public abstract class Subcommand implements Callable<Integer> {
 
+    /** The command {@code maelstrom} itself. Picocli sets this field. */
     @ParentCommand public RootCommand cli;
 
+    /** Picocli's model of this subcommand and its options. Picocli sets this field. */
     @Spec public CommandSpec spec;
 
-    /** The arguments that follow the name of the command. */
+    /** Returns the arguments that the user typed after the name of the subcommand. */
     protected Arguments typed() {
-        List<String> all = spec.root().commandLine().getParseResult().originalArgs();
-        return new Arguments(all.subList(1, all.size()));
+        List<String> withName = spec.root().commandLine().getParseResult().originalArgs();
+        return new Arguments(withName.subList(1, withName.size()));
     }
 
     protected Context context() {

@@ -6,25 +6,31 @@ import bench.base.shell.Passwords;
 import bench.program.BinParser;
 import bench.program.ShellWords;
 
-/** Notes on arguments that {@link Validation} accepts, but that are probably not meant so. The test runs anyway. */
+/**
+ * Writes notes on arguments that are legal, but are probably not what the user meant. The test runs anyway. Arguments
+ * that are clearly wrong are refused by {@link Validation} instead.
+ */
 public record ArgumentNotes(Validation validation) {
 
     /**
-     * The lines to print before the test.
+     * Returns the lines to print before the test, or "" if there is nothing to note.
      *
-     * @param onNodes a note on {@code --nodes}, if there is one
+     * @param bin         the value of {@code --bin}
+     * @param noteOnNodes a note on {@code --nodes} to include, if there is one
+     * @param stray       the arguments before {@code --} that belong to no option
+     * @param typed       all arguments of the test
      */
-    public String lines(String bin, Optional<String> onNodes, List<String> stray, Arguments typed) {
+    public String lines(String bin, Optional<String> noteOnNodes, List<String> stray, Arguments typed) {
         List<String> notes = new ArrayList<>();
         onQuotedOption(bin, withoutOptionsOfLevel(typed)).ifPresent(notes::add);
-        onNodes.ifPresent(notes::add);
+        noteOnNodes.ifPresent(notes::add);
         if (!stray.isEmpty()) {
             notes.add("these arguments are passed to the nodes: " + ShellWords.join(stray));
         }
         return notes.stream().map("Note: %s%n"::formatted).collect(Collectors.joining());
     }
 
-    /** {@code challenge} has added the options of its level to what the user has typed. */
+    /** Returns only what the user has typed. {@code challenge} adds the options of its level to the arguments. */
     private Arguments withoutOptionsOfLevel(Arguments typed) {
         if (!validation.spec().name().equals("challenge")) {
             return typed;
@@ -32,34 +38,39 @@ public record ArgumentNotes(Validation validation) {
         return new Arguments(validation.spec().root().commandLine().getParseResult().originalArgs());
     }
 
-    /** Present if the quote of {@code --bin} seems to close too late, as in {@code --bin 'node.java --rate 5'}. */
+    /**
+     * Returns a note if the quotes of {@code --bin} seem to close too late, so that they enclose an option of the test.
+     * An example is {@code --bin 'node.java --rate 5'}.
+     */
     public Optional<String> onQuotedOption(String bin, Arguments typed) {
         if (!BinParser.isCommand(bin, validation.context())) {
             return Optional.empty();
         }
-        List<String> command = new Arguments(ShellWords.split(bin)).options();
-        return command.stream()
-                .skip(1)
+        List<String> nodeCommand = new Arguments(ShellWords.split(bin)).options();
+        return nodeCommand.stream()
+                .skip(1) // the program
                 .filter(argument -> isMeantForTest(argument, typed))
                 .findFirst()
-                .map(option -> adviceToCloseQuote(command, option));
+                .map(option -> adviceToCloseQuote(nodeCommand, option));
     }
 
-    /** Cargo has a {@code --bin} of its own. An option that the test has got as well is meant for the nodes. */
+    /** Whether an argument inside the quotes of {@code --bin} looks like an option for the test, and not the node. */
     private boolean isMeantForTest(String argument, Arguments typed) {
         String name = argument.replaceFirst("=.*", "");
-        return validation.takesValue(name) && !name.equals("--bin") && !typed.options().contains(argument);
+        boolean isOptionOfTest = validation.takesValue(name);
+        boolean mayBelongToCargo = name.equals("--bin"); // as in --bin 'cargo run --bin node'
+        boolean isAlsoGivenToTest = typed.options().contains(argument); // then the quoted one is meant for the nodes
+        return isOptionOfTest && !mayBelongToCargo && !isAlsoGivenToTest;
     }
 
-    private static String adviceToCloseQuote(List<String> command, String option) {
-        int at = command.indexOf(option);
-        String program = ShellWords.join(command.subList(0, at));
-        String options = ShellWords.join(Passwords.mask(command.subList(at, command.size())));
-        return option
-                + " is inside the quotes of --bin, so the nodes get it, and not the test. If it is for the test, "
-                + "close the quote before it: --bin "
-                + ShellWords.join(List.of(program))
-                + " "
-                + options;
+    private static String adviceToCloseQuote(List<String> nodeCommand, String option) {
+        int optionIndex = nodeCommand.indexOf(option);
+        String program = ShellWords.join(nodeCommand.subList(0, optionIndex));
+        String quotedProgram = ShellWords.join(List.of(program));
+        String testOptions = ShellWords.join(Passwords.mask(nodeCommand.subList(optionIndex, nodeCommand.size())));
+
+        String problem = option + " is inside the quotes of --bin, so the nodes get it, and not the test.";
+        String remedy = "If it is for the test, close the quote before it: --bin " + quotedProgram + " " + testOptions;
+        return problem + " " + remedy;
     }
 }

@@ -7,8 +7,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /**
- * Options that upstream Maelstrom inherits from Jepsen, and that the bench only accepts. Upstream does not get them
- * either: it never uses SSH, its nodes must end with the test, and the bench reads its log as text.
+ * The options that upstream Maelstrom inherits from Jepsen, and that the bench accepts but ignores. A command line
+ * written for upstream Maelstrom therefore works unchanged.
+ *
+ * <p>The bench does not pass these options on to upstream Maelstrom either: upstream never uses SSH, its nodes must end
+ * with the test, and the bench reads its log as text.
+ *
+ * <p>The switches are {@code Boolean}s, so that every option is null unless it was given.
  */
 public final class IgnoredOptions {
 
@@ -35,6 +40,7 @@ public final class IgnoredOptions {
 
     @Spec private CommandSpec spec;
 
+    /** Returns the names of the ignored options that the user has given. */
     public List<String> given() {
         return spec.options().stream()
                 .filter(option -> option.getValue() != null)
@@ -42,8 +48,9 @@ public final class IgnoredOptions {
                 .toList();
     }
 
-    /** A line that names those that were given, or "" if there are none. */
+    /** Returns a line that tells the user which options are ignored, or "" if none was given. */
     public String note() {
-        return given().isEmpty() ? "" : "Note: the bench ignores Jepsen's " + String.join(", ", given()) + "\n";
+        List<String> names = given();
+        return names.isEmpty() ? "" : "Note: the bench ignores Jepsen's " + String.join(", ", names) + "\n";
     }
 }

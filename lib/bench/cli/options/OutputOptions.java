@@ -12,7 +12,10 @@ import bench.engine.RunFlag;
 import bench.verify.TestResult;
 import picocli.CommandLine.Option;
 
-/** The options on what a test prints of its nodes, and on who gets its result: a browser, a pipeline, a command. */
+/**
+ * The options that control a test's output: what it prints while the nodes run, and who receives its result. That can
+ * be a browser, a CI pipeline, or the command that has started the test.
+ */
 public final class OutputOptions {
 
     @Option(names = "--log-stderr", description = "Show what nodes log.")
@@ -29,8 +32,8 @@ public final class OutputOptions {
             description =
                     OURS
                             + "Closes stdin at the end, and kills only nodes that are "
-                            + "still running 5 s later. This lets programs write leak reports, coverage or profiles when they exit "
-                            + "(live).")
+                            + "still running 5 s later. This lets programs write leak reports, coverage or profiles "
+                            + "when they exit (live).")
     private boolean letNodesEnd;
 
     @Option(names = "--open", description = OURS + "Opens the report in a browser at the end.")
@@ -49,16 +52,22 @@ public final class OutputOptions {
             description = OURS + "Writes the result to FILE, for commands that start this one.")
     private Path storeTo;
 
-    /** @param ofMany the option that asks for many runs in place of one, if there is one */
-    public void check(Optional<String> ofMany) {
-        check("--junit", junit, ofMany);
-        check("--json", json, ofMany);
+    /**
+     * Checks before the test begins that the files of {@code --junit} and {@code --json} can be written. Each holds the
+     * result of a single test, so they cannot be combined with an option such as {@code --seeds}.
+     *
+     * @param manyRunsOption the option that asks for many runs in place of one test, if there is one
+     */
+    public void check(Optional<String> manyRunsOption) {
+        checkResultFile("--junit", junit, manyRunsOption);
+        checkResultFile("--json", json, manyRunsOption);
     }
 
-    private static void check(String option, Path file, Optional<String> ofMany) {
+    /** @param file null if the option was not given */
+    private static void checkResultFile(String option, Path file, Optional<String> manyRunsOption) {
         if (file != null) {
-            require(ofMany.isEmpty(), option + " cannot be combined with " + ofMany.orElse(""));
-            JUnitFile.check(option, file);
+            require(manyRunsOption.isEmpty(), option + " cannot be combined with " + manyRunsOption.orElse(""));
+            JUnitFile.requireWritable(option, file);
         }
     }
 
@@ -67,34 +76,42 @@ public final class OutputOptions {
         return storeTo != null;
     }
 
+    /** Returns the flags that these options set for the engine. */
     public Set<RunFlag> flags() {
-        Map<RunFlag, Boolean> given =
-                Map.of(
-                        RunFlag.LOG_STDERR,
-                        logStderr,
-                        RunFlag.LOG_NET_SEND,
-                        logNetSend,
-                        RunFlag.LOG_NET_RECV,
-                        logNetRecv,
-                        RunFlag.LET_NODES_END,
-                        letNodesEnd,
-                        RunFlag.JSON_RESULT,
-                        json != null);
-        return given.keySet().stream().filter(given::get).collect(Collectors.toSet());
+        Set<RunFlag> flags = new HashSet<>();
+        if (logStderr) {
+            flags.add(RunFlag.LOG_STDERR);
+        }
+        if (logNetSend) {
+            flags.add(RunFlag.LOG_NET_SEND);
+        }
+        if (logNetRecv) {
+            flags.add(RunFlag.LOG_NET_RECV);
+        }
+        if (letNodesEnd) {
+            flags.add(RunFlag.LET_NODES_END);
+        }
+        if (json != null) {
+            flags.add(RunFlag.JSON_RESULT);
+        }
+        return flags;
     }
 
-    /** Gives the result of a test that has run to everybody who has asked for it. */
+    /** Hands the result of a test that has run to the browser and to the files that these options ask for. */
     public void publish(Context context, TestResult result) throws IOException {
         if (open) {
             result.report().ifPresent(report -> Browser.open(context, report.toUri().toString()));
         }
-        if (storeTo != null && (result.store().isPresent() || !result.findings().problems().isEmpty())) {
-            Files.writeString(storeTo, result.toJson());
+        if (storeTo != null) {
+            boolean hasSomethingToReport = result.store().isPresent() || !result.findings().problems().isEmpty();
+            if (hasSomethingToReport) {
+                Files.writeString(storeTo, result.toJson());
+            }
         }
         writeFiles(context, result);
     }
 
-    /** Writes the files of {@code --junit} and {@code --json}, which a test that did not begin has, too. */
+    /** Writes the files of {@code --junit} and {@code --json}. They are also written for a test that did not begin. */
     public void writeFiles(Context context, TestResult result) {
         if (junit != null) {
             new JUnitFile(junit).write(List.of(result), context.err());

@@ -8,7 +8,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Explains why picocli has refused a command line, and what was probably meant. */
+/** Turns picocli's errors into messages that say what is wrong with a command line, and what was probably meant. */
 public final class ParseErrors {
 
     /** Commands that only upstream Maelstrom has, with what to type here instead. */
@@ -21,101 +21,139 @@ public final class ParseErrors {
                             ? "maelstrom scorecard runs all challenges, and maelstrom test one of them"
                             : "maelstrom challenge lists all challenges, and runs one of them");
 
-    /** A command line that begins with an option of {@code test}, or with a file. */
+    /** Matches arguments that lack their command, such as {@code -w echo ...} or {@code echo.java ...}. */
     private static final Pattern WITHOUT_COMMAND = Pattern.compile("(-w|--workload|--bin|\\S+\\.\\w+)\\b.*");
 
-    /** An option that takes a list, and items with spaces between them. */
+    /**
+     * Finds an option that takes a list, followed by two or more items with spaces in place of commas, up to the next
+     * option or the end. An example is {@code --nemesis partition kill}.
+     */
     private static final Pattern LIST_WITH_SPACES =
             Pattern.compile(
-                    "(--(?:nemesis|nodes|consistency-models|require|without)) (\\w[\\w-]*(?: \\w[\\w-]*)+)(?= -|$)");
+                    "(?<option>--(?:nemesis|nodes|consistency-models|require|without))"
+                            + " (?<items>\\w[\\w-]*(?: \\w[\\w-]*)+)(?= -|$)");
 
     private ParseErrors() {}
 
+    /**
+     * Returns the message for a command line that picocli has refused.
+     *
+     * @param arguments the arguments after {@code maelstrom}
+     */
     public static String explain(ParameterException error, String... arguments) {
         if (WITHOUT_COMMAND.matcher(String.join(" ", arguments)).matches()) {
             return "The command comes first, as in: maelstrom test -w echo --bin echo.java";
         }
         if (!(error instanceof UnmatchedArgumentException unmatched)) {
-            return message(error);
+            return plainMessage(error);
         }
+
         CommandLine command = error.getCommandLine();
         String unknown = unmatched.getUnmatched().getFirst();
-        boolean isCommand = command.getParent() == null && !unknown.startsWith("-");
-        return isCommand ? unknownCommand(unknown, command) : unknownOption(unknown, error, List.of(arguments));
+        if (isRoot(command) && !unknown.startsWith("-")) {
+            return explainUnknownCommand(unknown, command);
+        }
+        return explainUnknownOption(unknown, error, List.of(arguments));
     }
 
-    /** Advice for a list whose commas PowerShell has removed. It does so after {@code jbang app install}. */
+    /**
+     * Returns advice if PowerShell seems to have replaced the commas of a list with spaces. PowerShell does that when
+     * the bench was installed with {@code jbang app install}.
+     */
     public static Optional<String> lostCommas(String... arguments) {
-        Matcher list = LIST_WITH_SPACES.matcher(String.join(" ", arguments));
-        if (UserShell.CURRENT != UserShell.POWERSHELL || !list.find()) {
+        if (UserShell.CURRENT != UserShell.POWERSHELL) {
             return Optional.empty();
         }
-        return Optional.of(
-                "PowerShell may remove the commas of a list, unless it is in quotes: %s '%s'"
-                        .formatted(list.group(1), list.group(2).replace(' ', ',')));
+        Matcher list = LIST_WITH_SPACES.matcher(String.join(" ", arguments));
+        if (!list.find()) {
+            return Optional.empty();
+        }
+        String corrected = list.group("option") + " '" + list.group("items").replace(' ', ',') + "'";
+        return Optional.of("PowerShell may remove the commas of a list, unless it is in quotes: " + corrected);
     }
 
-    private static String unknownCommand(String unknown, CommandLine root) {
+    private static String explainUnknownCommand(String unknown, CommandLine root) {
         if (UPSTREAM_COMMANDS.containsKey(unknown)) {
             return "maelstrom " + unknown + ": " + UPSTREAM_COMMANDS.get(unknown);
         }
-        return "There is no command "
-                + unknown
-                + "; "
-                + Misspelling.nearest(unknown, root.getSubcommands().keySet())
-                        .map(nearest -> "did you mean " + nearest + "?")
-                        .orElse(commandsOf(root));
+        Optional<String> nearest = Misspelling.nearest(unknown, root.getSubcommands().keySet());
+        String advice = nearest.isPresent() ? "did you mean " + nearest.get() + "?" : listOfCommands(root);
+        return "There is no command " + unknown + "; " + advice;
     }
 
-    private static String unknownOption(String unknown, ParameterException error, List<String> arguments) {
-        Set<String> options = error.getCommandLine().getCommandSpec().optionsMap().keySet();
-        Optional<String> program = unquotedProgram(arguments, unknown, options);
-        boolean isBin = unknown.startsWith("-bin") && options.contains("--bin") && !arguments.contains("--bin");
-        Optional<String> nearest = isBin ? Optional.of("--bin") : Misspelling.nearest(nameOf(unknown), options);
-        // Any short option of a program, such as -cp, resembles one of ours.
-        if (nearest.isPresent() && (program.isEmpty() || nearest.get().startsWith("--"))) {
+    /** An unknown option is usually either misspelt, or part of a node's command that lacks its quotes. */
+    private static String explainUnknownOption(String unknown, ParameterException error, List<String> arguments) {
+        Set<String> knownOptions = error.getCommandLine().getCommandSpec().optionsMap().keySet();
+        Optional<String> nodeCommand = unquotedNodeCommand(unknown, arguments, knownOptions);
+        Optional<String> nearest = nearestOption(unknown, arguments, knownOptions);
+
+        // Any short option of a node's command, such as -cp, resembles one of the bench's short options. So within such
+        // a command, only the resemblance to a long option counts.
+        boolean isMisspelt = nearest.isPresent() && (nodeCommand.isEmpty() || nearest.get().startsWith("--"));
+        if (isMisspelt) {
             return error.getMessage() + "; did you mean " + nearest.get() + "?";
-        } else if (program.isPresent()) {
-            return message(error)
-                    + "; if it belongs to --bin, quote all of it: --bin "
-                    + UserShell.CURRENT.quote(program.get());
         }
-        return message(error);
+        if (nodeCommand.isPresent()) {
+            String quoted = UserShell.CURRENT.quote(nodeCommand.get());
+            return plainMessage(error) + "; if it belongs to --bin, quote all of it: --bin " + quoted;
+        }
+        return plainMessage(error);
     }
 
-    /** All from {@code --bin} to the next known option, if the unknown one is in it: {@code java -cp out Main}. */
-    private static Optional<String> unquotedProgram(List<String> arguments, String unknown, Set<String> options) {
+    /** Returns the known option that the unknown option resembles, if there is one. */
+    private static Optional<String> nearestOption(String unknown, List<String> arguments, Set<String> knownOptions) {
+        boolean lacksBin = knownOptions.contains("--bin") && !arguments.contains("--bin");
+        if (lacksBin && unknown.startsWith("-bin")) {
+            return Optional.of("--bin");
+        }
+        return Misspelling.nearest(withoutValue(unknown), knownOptions);
+    }
+
+    /**
+     * Returns the arguments between {@code --bin} and the next known option, if the unknown option is among them. For
+     * {@code --bin java -cp out Main --rate 5} and the unknown {@code -cp}, that is {@code java -cp out Main}.
+     */
+    private static Optional<String> unquotedNodeCommand(
+            String unknown, List<String> arguments, Set<String> knownOptions) {
         if (!arguments.contains("--bin")) {
             return Optional.empty();
         }
-        List<String> program =
-                arguments.stream()
-                        .skip(arguments.indexOf("--bin") + 1)
-                        .takeWhile(argument -> !options.contains(nameOf(argument)))
-                        .toList();
-        return program.indexOf(unknown) > 0 ? Optional.of(String.join(" ", program)) : Optional.empty();
+        List<String> afterBin = arguments.subList(arguments.indexOf("--bin") + 1, arguments.size());
+        List<String> nodeCommand =
+                afterBin.stream().takeWhile(argument -> !knownOptions.contains(withoutValue(argument))).toList();
+        boolean followsProgram = nodeCommand.indexOf(unknown) > 0;
+        return followsProgram ? Optional.of(String.join(" ", nodeCommand)) : Optional.empty();
     }
 
-    private static String nameOf(String option) {
+    /** Returns {@code --rate} for {@code --rate=5}. */
+    private static String withoutValue(String option) {
         return option.replaceFirst("=.*", "");
     }
 
-    private static String message(ParameterException error) {
+    /** Returns picocli's own message, without a guess at what was meant. */
+    private static String plainMessage(ParameterException error) {
         CommandLine command = error.getCommandLine();
-        if (command.getParent() == null) {
-            return error.getMessage() + "; " + commandsOf(command);
+        if (isRoot(command)) {
+            return error.getMessage() + "; " + listOfCommands(command);
         }
-        return withoutJavaTypes(error.getMessage());
+        return withoutJavaTerms(error.getMessage());
     }
 
-    private static String commandsOf(CommandLine root) {
-        return "the commands are "
-                + String.join(", ", root.getSubcommands().keySet())
-                + " (maelstrom help explains them)";
+    /** Whether this is {@code maelstrom} itself, and not a subcommand. */
+    private static boolean isRoot(CommandLine command) {
+        return command.getParent() == null;
     }
 
-    /** Picocli speaks of indexes, ints and doubles, which mean nothing to somebody who writes Python. */
-    private static String withoutJavaTypes(String message) {
+    private static String listOfCommands(CommandLine root) {
+        String names = String.join(", ", root.getSubcommands().keySet());
+        return "the commands are " + names + " (maelstrom help explains them)";
+    }
+
+    /**
+     * Rewords picocli's messages about indexes, ints and doubles, which mean nothing to somebody who writes Python. For
+     * example, {@code '5s' is not an int} becomes {@code '5s' has a unit: type the number alone}.
+     */
+    private static String withoutJavaTerms(String message) {
         return message.replaceFirst("^Unmatched arguments? \\w+ index \\d+", "Not understood")
                 .replaceFirst("([0-9](m?s|m|min|/s)') is not an? \\w+$", "$1 has a unit: type the number alone")
                 .replaceFirst("is not an? (int|long)$", "is not a whole number, or is too large")

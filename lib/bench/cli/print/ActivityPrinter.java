@@ -7,29 +7,32 @@ import bench.base.term.TerminalStream;
 import bench.base.term.WaitNotice;
 import bench.base.text.Printable;
 
-/** Prints what the bench is busy with. */
+/** Tells the user on stderr what the bench is busy with, such as a build, so that a long wait has an explanation. */
 public final class ActivityPrinter implements ActivityListener {
 
     private final TerminalStream err;
-    private final Set<String> alerts = new HashSet<>();
+    private final Set<String> printedAlerts = new HashSet<>();
 
     public ActivityPrinter(TerminalStream err) {
         this.err = err;
     }
 
-    /** Prints each reason once, although many runs of a search may have it. */
+    /** Prints why the current run takes long. Many runs of a search may have the same reason, so each appears once. */
     @Override
     public synchronized Activity alert(String reason) {
-        if (alerts.add(reason)) {
+        boolean isNew = printedAlerts.add(reason);
+        if (isNew) {
             new StatusLine(err).clear();
             err.println(err.timed(Printable.text(reason)));
         }
         return Activity.NONE;
     }
 
+    /** Shows an activity that takes more than a second, until the result is closed. */
     @Override
     public Activity begin(String activity) {
-        return WaitNotice.of(err, activity)::close;
+        WaitNotice notice = WaitNotice.of(err, activity);
+        return notice::close;
     }
 
     @Override

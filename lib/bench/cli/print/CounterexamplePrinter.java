@@ -18,8 +18,15 @@ import bench.scenario.Scenario;
 import bench.search.shrink.ShrinkResult;
 import bench.search.why.RaceDiagnosis.Race;
 
-/** Prints how a failing run was shrunk, its scenario, and the commands that repeat it. */
+/**
+ * Prints the parts of a counterexample, which is a failing run that has usually been shrunk: how much smaller it has
+ * become, its scenario (the run as editable text), caveats, and the command that replays it.
+ */
 public final class CounterexamplePrinter {
+
+    // The keys of the quantiles in a workload's stable latencies. One is a Double and one an Integer, as in that map.
+    private static final Double MEDIAN_QUANTILE = 0.5;
+    private static final Integer MAX_QUANTILE = 1;
 
     private final Context context;
     private final TerminalStream out;
@@ -29,110 +36,119 @@ public final class CounterexamplePrinter {
         this.out = context.out();
     }
 
-    public void shrunk(ShrinkResult result) {
+    /** Prints what shrinking has achieved, such as {@code operations 206 to 2, nodes 5 to 2, in 40 runs}. */
+    public void printSizes(ShrinkResult result) {
         TestOptions before = result.before();
         TestOptions after = result.after();
-        int mishaps = before.plan().mishaps().size();
+
+        List<String> facts = new ArrayList<>();
+        facts.add(change("operations", result.operationsBefore(), result.operationsAfter()));
+        facts.add(change("nodes", before.settings().nodes().size(), after.settings().nodes().size()));
+        if (countFaults(before) > 0) {
+            facts.add(change("faults", countFaults(before), countFaults(after)));
+        }
+        int messageFaults = before.plan().mishaps().size();
+        if (messageFaults > 0) {
+            String name = kindsOfMessageFaults(before.plan()) + " messages";
+            facts.add(change(name, messageFaults, after.plan().mishaps().size()));
+        }
+        facts.add("in " + Nouns.count(result.runs(), "run"));
+
         out.println();
-        new Summary(context)
-                .figure(
-                        "Shrunk",
-                        List.of(
-                                "operations %d to %d, nodes %d to %d, %s%sin %s"
-                                        .formatted(
-                                                result.operationsBefore(),
-                                                result.operationsAfter(),
-                                                before.settings().nodes().size(),
-                                                after.settings().nodes().size(),
-                                                faults(before) == 0
-                                                        ? ""
-                                                        : "faults %d to %d, ".formatted(faults(before), faults(after)),
-                                                mishaps == 0
-                                                        ? ""
-                                                        : "%s messages %d to %d, "
-                                                                .formatted(
-                                                                        kindsOfMishaps(before.plan()),
-                                                                        mishaps,
-                                                                        after.plan().mishaps().size()),
-                                                Nouns.count(result.runs(), "run"))));
+        new Summary(context).figure("Shrunk", List.of(String.join(", ", facts)));
     }
 
-    private static long faults(TestOptions scenario) {
+    private static String change(String name, long before, long after) {
+        return "%s %d to %d".formatted(name, before, after);
+    }
+
+    /** Returns how many faults, such as partitions, begin in a scenario. */
+    private static long countFaults(TestOptions scenario) {
         return scenario.plan().faults().stream().filter(Plan.FaultChange::begins).count();
     }
 
-    private static String kindsOfMishaps(Plan plan) {
-        return plan.mishaps().stream()
-                .map(mishap ->
-                        switch (mishap) {
-                            case Mishap.Loss _ -> "lost";
-                            case Mishap.Duplication _ -> "duplicated";
-                            case Mishap.Delay _ -> "late";
-                        })
-                .distinct()
-                .sorted()
-                .collect(Collectors.joining(" or "));
+    /** Returns what a plan does to single messages, such as {@code late or lost}. */
+    private static String kindsOfMessageFaults(Plan plan) {
+        SortedSet<String> kinds = new TreeSet<>();
+        for (Mishap messageFault : plan.mishaps()) {
+            kinds.add(adjectiveFor(messageFault));
+        }
+        return String.join(" or ", kinds);
     }
 
-    /** Prints a scenario, and a warning if its replay did not fail for the expected reason. */
-    public void scenario(Scenario scenario, Reason expected, RunReport replay) {
+    private static String adjectiveFor(Mishap messageFault) {
+        return switch (messageFault) {
+            case Mishap.Loss _ -> "lost";
+            case Mishap.Duplication _ -> "duplicated";
+            case Mishap.Delay _ -> "late";
+        };
+    }
+
+    /** Prints a scenario and the notes of its replay. Warns if the replay did not fail for the expected reason. */
+    public void printScenario(Scenario scenario, Reason expected, RunReport replay) {
         out.println();
-        scenario.write().lines().forEach(text -> out.println("    " + text));
-        if (!expected.isSharedBy(replay.run().reason())) {
-            notRepeated(expected, replay.run().reason());
+        scenario.write().lines().forEach(line -> out.println("    " + line));
+
+        Reason actual = replay.run().reason();
+        if (!expected.isSharedBy(actual)) {
+            printNotReproducible(expected, actual);
         }
+
         out.println();
         replay.findings().otherNotes().forEach(note -> new Summary(context).note(note.title()));
     }
 
-    /** No replay can show what no seed decides. */
-    public void notRepeated(Object before, Object now) {
+    /**
+     * Warns that a replay has ended differently from the original run. The node must then depend on something that the
+     * seed does not decide.
+     *
+     * @param originalVerdict is printed with its {@code toString}, as is the verdict of the replay
+     */
+    public void printNotReproducible(Object originalVerdict, Object replayVerdict) {
         out.printf(
                 "%nThis run is not reproducible: it was %s, and is %s now. The node depends on something "
                         + "that changes, such as a file. --check-determinism shows where two runs diverge.%n",
-                before, now);
+                originalVerdict, replayVerdict);
     }
 
     /**
-     * Prints all metrics of a shortened run beside the limits of the official run. Only the largest latency counts in
-     * such a run, but its author needs to know whether the other limits are in reach.
+     * Prints the metrics of a short randomized run beside the limits of the official run. Only the largest latency can
+     * fail such a run, but the node's author also needs to know whether the other limits are within reach.
      */
-    public void metrics(RunResult run, TestOptions.Limits official) {
+    public void metrics(RunResult run, TestOptions.Limits limits) {
         Map<?, ?> latencies = Judge.stableLatencies(run.verdicts().get("workload"));
-        new Summary(context)
-                .figure(
-                        "Limits",
-                        Stream.of(
-                                        Stream.of(
-                                                "the randomized run lasted %d s, so its averages only estimate those of the official run:"
-                                                        .formatted(run.test().timeLimitSeconds())),
-                                        metric(
-                                                "%s server messages per operation",
-                                                run.stats().serverMessagesPerOp(run.operations()),
-                                                official.maxMsgsPerOp()),
-                                        metric(
-                                                "%s ms median stable latency",
-                                                latencies.get(0.5), official.maxMedianMillis()),
-                                        metric(
-                                                "%s ms largest stable latency",
-                                                latencies.get(1), official.maxLatencyMillis()))
-                                .flatMap(lines -> lines)
-                                .toList());
+        Object messagesPerOp = run.stats().serverMessagesPerOp(run.operations());
+        Object medianMillis = latencies.get(MEDIAN_QUANTILE);
+        Object maxMillis = latencies.get(MAX_QUANTILE);
+
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "the randomized run lasted %d s, so its averages only estimate those of the official run:"
+                        .formatted(run.test().timeLimitSeconds()));
+        metricLine(messagesPerOp, "server messages per operation", limits.maxMsgsPerOp()).ifPresent(lines::add);
+        metricLine(medianMillis, "ms median stable latency", limits.maxMedianMillis()).ifPresent(lines::add);
+        metricLine(maxMillis, "ms largest stable latency", limits.maxLatencyMillis()).ifPresent(lines::add);
+        new Summary(context).figure("Limits", lines);
     }
 
-    private static Stream<String> metric(String text, Object reached, Double limit) {
-        return limit == null || !(reached instanceof Number number)
-                ? Stream.empty()
-                : Stream.of(
-                        "%s (limit %s%s)"
-                                .formatted(
-                                        text.formatted(Figures.digits(number.doubleValue())),
-                                        Figures.digits(limit),
-                                        number.doubleValue() >= limit ? ", exceeded" : ""));
+    /**
+     * Returns a line such as {@code 450 ms median stable latency (limit 400, exceeded)}. There is no line if the limit
+     * is null, or if the run has not measured a number.
+     */
+    private static Optional<String> metricLine(Object measured, String name, Double limit) {
+        if (limit == null || !(measured instanceof Number number)) {
+            return Optional.empty();
+        }
+        double value = number.doubleValue();
+        String remark = value >= limit ? ", exceeded" : "";
+        return Optional.of("%s %s (limit %s%s)".formatted(Figures.digits(value), name, Figures.digits(limit), remark));
     }
 
-    /** Gives no advice about locks: stalls also reorder messages, so they are no evidence of a race. */
-    public void race(Race race) {
+    /**
+     * Says that the run fails only when some of the node's tasks stall. This gives no advice about locks: stalls also
+     * reorder messages, so they do not prove a race.
+     */
+    public void printRace(Race race) {
         out.println(
                 """
                 Timing      This run fails when %s stall, as they may on a real machine, and passes when none
@@ -144,18 +160,20 @@ public final class CounterexamplePrinter {
         }
     }
 
-    public void stored(Path scenario, String bin) {
+    /** Prints the path of a saved scenario, and the command that replays it. */
+    public void printScenarioFile(Path scenario, String bin) {
         out.println("Scenario    " + context.shown(scenario));
         out.println(replayLine(scenario, bin));
     }
 
+    /** Returns the line with the command that replays a saved scenario. */
     public String replayLine(Path scenario, String bin) {
         String shown = context.shown(scenario).toString();
         return "Replay      maelstrom test --scenario " + ShellWords.join(List.of(shown, "--bin", bin));
     }
 
-    /** Says whether a run ended as its scenario expects. */
-    public void expectation(String expected, Reason actual) {
+    /** Prints whether a run has ended with the verdict that its scenario expects. */
+    public void printExpectation(String expected, Reason actual) {
         if (Reason.parse(expected).isMetBy(actual)) {
             out.println("Expected    " + expected + ", as the scenario says");
         } else if (actual.isValid()) {

@@ -8,36 +8,35 @@ import bench.run.result.RunResult;
 import bench.scenario.SeedText;
 import bench.search.seeds.DeterminismCheck;
 
-/** Prints the result of {@code --check-determinism}: whether the two runs agree, how they ran, and their verdict. */
-public record DeterminismPrinter(Context context, TestOptions test) {
+/**
+ * Prints the result of {@code --check-determinism}, which runs the same seed in two JVMs: whether the events of the two
+ * runs agree, how the nodes ran, and the verdict.
+ */
+public record DeterminismPrinter(Context context, TestOptions options) {
 
+    /** The usual reasons why two runs of a seed differ. */
+    private static final String USUAL_CAUSES =
+            "Does the script iterate over a Set.of, a Map.of, or a HashMap of objects without hashCode? Their "
+                    + "order differs from JVM to JVM.\nDoes a program in another language read a file that changes?";
+
+    /** Prints that the runs agree, or else the first event in which they differ. */
     public void printComparison(DeterminismCheck check) {
         PrintStream out = context.out();
-        String seed = SeedText.of(test);
+        String twoRuns = "two runs of seed " + SeedText.of(options);
         if (check.firstDifference().isEmpty()) {
-            out.println(
-                    "Deterministic: two runs of seed "
-                            + seed
-                            + " agree in all "
-                            + check.first().events().size()
-                            + " events.");
+            int events = check.first().events().size();
+            out.println("Deterministic: " + twoRuns + " agree in all " + events + " events.");
             return;
         }
+
         int index = check.firstDifference().getAsInt();
-        out.println(
-                "Not deterministic: two runs of seed "
-                        + seed
-                        + " diverge at event "
-                        + index
-                        + ":\n  "
-                        + event(check.first(), index)
-                        + "\n  "
-                        + event(check.second(), index)
-                        + "\nDoes the script iterate over a Set.of, a Map.of, or a HashMap of objects without hashCode? Their "
-                        + "order differs from JVM to JVM.\nDoes a program in another language read a file that changes?");
+        String headline = "Not deterministic: " + twoRuns + " diverge at event " + index + ":";
+        String firstEvent = "  " + eventAt(check.first(), index);
+        String secondEvent = "  " + eventAt(check.second(), index);
+        out.println(String.join("\n", headline, firstEvent, secondEvent, USUAL_CAUSES));
     }
 
-    private static String event(DeterminismCheck.Run run, int index) {
+    private static String eventAt(DeterminismCheck.Run run, int index) {
         return index < run.events().size() ? run.events().get(index) : "(the end)";
     }
 
@@ -45,22 +44,27 @@ public record DeterminismPrinter(Context context, TestOptions test) {
         context.out().println("Engine: sim (" + (isInProcess ? "in-process" : "processes") + ", virtual time)");
     }
 
-    /** A failing quiet run leads, as it does at a level. Otherwise the worse of the two runs does. */
+    /**
+     * Prints the worse verdict of the two runs. If the quiet run (no faults, one request at a time) has failed, its
+     * verdict comes first instead, as it does at a level.
+     */
     public void printVerdict(DeterminismCheck check, Optional<RunResult> failingQuietRun) {
-        Summary summary = new Summary(context);
         Reason first = check.first().verdict().essential();
         Reason second = check.second().verdict().essential();
         Reason worse = Reason.worst(Stream.of(first, second));
-        String runs = "both runs of seed " + SeedText.of(test);
-        String outcome =
-                first.equals(second)
-                        ? runs + " are " + first
-                        : "the first run is " + first + "; the second is " + second;
+        boolean agree = first.equals(second);
+        String bothRuns = "both runs of seed " + SeedText.of(options);
+        String eachVerdict = "the first run is " + first + "; the second is " + second;
+
+        Summary summary = new Summary(context);
         if (failingQuietRun.isPresent()) {
-            context.out().println(summary.verdict(failingQuietRun.get()) + " (the quiet run; " + outcome + ")");
+            String seededRuns = agree ? bothRuns + " are " + first : eachVerdict;
+            context.out().println(summary.verdict(failingQuietRun.get()) + " (the quiet run; " + seededRuns + ")");
         } else {
-            context.out().println(summary.verdict(worse) + " (" + (first.equals(second) ? runs : outcome) + ")");
+            String seededRuns = agree ? bothRuns : eachVerdict;
+            context.out().println(summary.verdict(worse) + " (" + seededRuns + ")");
         }
+
         if (failingQuietRun.isPresent() || !worse.isValid()) {
             summary.note(
                     "the exit status says only whether the runs agree. For an explanation of the verdict, "

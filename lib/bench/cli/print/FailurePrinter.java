@@ -12,6 +12,7 @@ import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
 import bench.program.ShellWords;
+import bench.report.RunReport;
 import bench.report.explain.Explanation;
 import bench.report.explain.FindingText;
 import bench.report.explain.trace.print.TraceFile;
@@ -19,6 +20,7 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.CommandWriter;
 import bench.scenario.SeedText;
+import bench.search.races.RaceResult;
 import bench.search.shrink.ShrinkResult;
 import bench.verify.RetainedRuns;
 import bench.verify.SearchResult;
@@ -26,10 +28,17 @@ import bench.verify.TestResult;
 import bench.verify.TestSpec;
 
 /**
- * Prints the failure of a test of several runs: one verdict, one report, the explanation, and one
- * command. The runs that have passed on the way are left out.
+ * Prints the failure of a test that consists of several runs, such as a level with its quiet run, its official run and
+ * its search. The reader gets one verdict, one report, one explanation, and one command that repeats the failure. The
+ * runs that have passed on the way are left out.
+ *
+ * <p>The <i>deciding run</i> is the run that has failed the test. It may be a shrunk version of the <i>original
+ * run</i>, in which the failure was found.
  */
 public final class FailurePrinter {
+
+    /** The columns by which the continuation lines of a headline are indented. */
+    private static final int WRAP_INDENT = 4;
 
     private final Context context;
     private final TerminalStream out;
@@ -47,29 +56,22 @@ public final class FailurePrinter {
         this.runs = result.runs();
     }
 
-    /** Whether the test has failed with an error to show. Upstream Maelstrom may fail one and leave only its log. */
+    /**
+     * Whether the test has failed with an error that this class can print. Upstream Maelstrom may fail a test and leave
+     * only its log.
+     */
     public static boolean explains(TestResult result) {
         return result.ending().isFailure() && !result.findings().errors().isEmpty() && result.store().isPresent();
     }
 
     /** Prints the verdict, the metrics, notes, and where the report is. */
     public void printVerdict() {
-        out.println(verdict());
-        runs.search().stream()
-                .flatMap(each -> each.remembered().stream())
-                .filter(finding -> finding.is(Code.REMEMBERED_RUN_FAILS))
-                .forEach(finding ->
-                        summary.note(
-                                FindingText.of(finding).label()
-                                        + ": "
-                                        + context.shown(finding.detail(Detail.Remembered.class).orElseThrow().file())));
+        out.println(verdictLine());
+        runs.search().ifPresent(this::printRememberedFailures);
         runs.official().ifPresent(summary::messagesAndLatency);
-        runs.shrunk().ifPresent(small -> new SearchPrinter(context, spec).printCaveats(small));
-        result.findings().otherNotes().stream()
-                .filter(note -> note.finding().kind() != Finding.Kind.FALLBACK)
-                .filter(note -> note.finding().kind() != Finding.Kind.UNCHECKED)
-                .forEach(note -> summary.note(note.title()));
-        summary.unchecked(result.findings());
+        runs.shrunk().ifPresent(new AutoShrinkPrinter(context, spec)::printCaveats);
+        printNotes();
+
         if (result.report().isPresent()) {
             summary.file("Report", result.report().get());
         } else {
@@ -77,136 +79,212 @@ public final class FailurePrinter {
         }
     }
 
-    public String repeatLine() throws IOException {
-        return "Repeat      maelstrom " + ShellWords.join(command());
+    /** Returns a line such as {@code ✗ Invalid: lost (the official run; shrunk from 206 operations to 2)}. */
+    private String verdictLine() {
+        RunResult original = originalRun();
+        if (searchHasFound(Code.MAP_RACE)) {
+            return out.bad("✗ Invalid: a data race");
+        }
+
+        List<String> facts = new ArrayList<>();
+        facts.add(describeOrigin(original));
+        describeShrinking().ifPresent(facts::add);
+        if (original.cause().isOnlyLimits()) {
+            Optional<SearchResult> passingSearch = runs.search().filter(search -> !search.showsBug());
+            passingSearch.flatMap(SearchPrinter::describeCorrectRuns).ifPresent(facts::add);
+        }
+        return verdictOf(original) + " (" + String.join("; ", facts) + ")";
     }
 
+    private String verdictOf(RunResult original) {
+        Finding firstError = result.findings().errors().getFirst().finding();
+        if (firstError.is(Code.FLOOD)) {
+            return out.bad("✗ Invalid: limits");
+        }
+        if (runs.finder().isPresent() && !original.isRunaway()) {
+            return summary.verdict(original.cause());
+        }
+        return summary.verdict(original);
+    }
+
+    /** Returns which run of the test has found the failure, such as {@code the official run}. */
+    private String describeOrigin(RunResult original) {
+        if (runs.finder().isPresent()) {
+            boolean isRemembered = runs.finder().get().error().isEmpty();
+            return isRemembered ? "a remembered failure" : labelOfSearchError() + ", --search-seed " + searchSeed();
+        }
+        if (original.upstream().isPresent()) {
+            return "the official run, on upstream Maelstrom";
+        }
+        if (runBeforeElectionCheck().isPresent()) {
+            return "a run without clients";
+        }
+        return original.test().isQuietRun() ? "the quiet run" : "the official run";
+    }
+
+    /** Returns a text such as {@code shrunk from 206 operations to 2}, if shrinking has removed any operation. */
+    private Optional<String> describeShrinking() {
+        Optional<ShrinkResult> shrunk = runs.shrunk().flatMap(event -> event.counterexample().shrunk());
+        if (shrunk.isEmpty()) {
+            return Optional.empty();
+        }
+        long before = shrunk.get().operationsBefore();
+        long after = shrunk.get().operationsAfter();
+        if (after >= before) {
+            return Optional.empty();
+        }
+        return Optional.of("shrunk from " + Nouns.count(before, "operation") + " to " + after);
+    }
+
+    /** Prints the file of each failure that was remembered from an earlier test, and that still occurs. */
+    private void printRememberedFailures(SearchResult search) {
+        for (Finding finding : search.remembered()) {
+            if (finding.is(Code.REMEMBERED_RUN_FAILS)) {
+                Path file = finding.detail(Detail.Remembered.class).orElseThrow().file();
+                summary.note(FindingText.of(finding).label() + ": " + context.shown(file));
+            }
+        }
+    }
+
+    /** Prints the notes, except those on fallbacks, which the caller prints. What was left unchecked gets one line. */
+    private void printNotes() {
+        for (Explanation note : result.findings().otherNotes()) {
+            Finding.Kind kind = note.finding().kind();
+            if (kind != Finding.Kind.FALLBACK && kind != Finding.Kind.UNCHECKED) {
+                summary.note(note.title());
+            }
+        }
+        summary.unchecked(result.findings());
+    }
+
+    /** Whether the findings are the whole explanation, so that it has neither a data race nor a profile of costs. */
+    public boolean needsOnlyFindings() {
+        if (searchHasFound(Code.MAP_RACE) || searchHasFound(Code.HARMFUL_RACE)) {
+            return false;
+        }
+        Optional<RunReport> deciding = runs.deciding();
+        boolean needsProfile = deciding.isPresent() && deciding.get().with(result.findings()).failsByCost();
+        return !needsProfile;
+    }
+
+    /**
+     * Prints why the test has failed: the data races, if any, and the errors with their trace or profile.
+     *
+     * @param findingPrinter must print to the same stream as this printer
+     */
+    public Printed printExplanation(FindingPrinter findingPrinter) {
+        if (searchHasFound(Code.MAP_RACE)) {
+            String headline = "✗ Go's race detector found " + labelOfSearchError() + ".";
+            out.println("\n" + out.bad(out.fitted(headline, WRAP_INDENT)));
+            new RacePrinter(context).printFatal(dataRaces());
+            return Printed.NOTHING;
+        }
+        if (searchHasFound(Code.HARMFUL_RACE)) {
+            new RacePrinter(context).printHarmful(dataRaces());
+        }
+
+        if (runs.deciding().isPresent()) {
+            RunReport deciding = runs.deciding().get();
+            boolean showsFailure = deciding.run().ending().isFailure() || runs.shrunk().isPresent();
+            if (showsFailure) {
+                return findingPrinter.print(deciding.with(result.findings()));
+            }
+        }
+        return findingPrinter.print(result.findings());
+    }
+
+    /** Returns the printer for the lines below the explanation. */
     public FooterPrinter footer() {
         return new FooterPrinter(context, () -> TraceFile.in(result.store().orElseThrow()));
     }
 
-    /** Whether the findings are the whole explanation, without a profile or a data race. */
-    public boolean needsOnlyFindings() {
-        return !hasFound(Code.MAP_RACE)
-                && !hasFound(Code.HARMFUL_RACE)
-                && runs.deciding().filter(report -> report.with(result.findings()).failsByCost()).isEmpty();
+    /**
+     * Returns the line with the command that repeats the failure. The command needs no stored file, so it also works
+     * when it is copied from the log of a CI pipeline.
+     */
+    public String repeatLine() throws IOException {
+        return "Repeat      maelstrom " + ShellWords.join(repeatArguments());
     }
 
-    /** @param findings prints to the same stream as this printer */
-    public Printed printExplanation(FindingPrinter findings) {
-        if (hasFound(Code.MAP_RACE)) {
-            out.println("\n" + out.bad(out.fitted("✗ Go's race detector found " + foundBySearch() + ".", 4)));
-            new RacePrinter(context).printFatal(runs.finder().orElseThrow().races().orElseThrow());
-            return Printed.NOTHING;
+    private List<String> repeatArguments() throws IOException {
+        if (searchHasFound(Code.MAP_RACE)) { // only a search runs the race detector
+            return repeatArguments(spec.options(), List.of("--search-seed", searchSeed()));
         }
-        if (hasFound(Code.HARMFUL_RACE)) {
-            new RacePrinter(context).printHarmful(runs.finder().orElseThrow().races().orElseThrow());
+        TestOptions options = runBeforeElectionCheck().orElseGet(this::originalRun).test();
+        if (result.ranOn(EngineKind.SIM)) {
+            return repeatArguments(options, List.of("--seed", SeedText.of(options)));
         }
-        return runs.deciding()
-                .filter(it -> it.run().ending().isFailure() || runs.shrunk().isPresent())
-                .map(report -> findings.print(report.with(result.findings())))
-                .orElseGet(() -> findings.print(result.findings()));
+        return repeatArguments(options, List.of("--engine", result.engine()));
     }
 
-    /** Such as {@code ✗ Invalid: lost (the official run; shrunk from 206 operations to 2)}. */
-    private String verdict() {
-        RunResult run = original();
-        Explanation error = result.findings().errors().getFirst();
-        if (hasFound(Code.MAP_RACE)) {
-            return out.bad("✗ Invalid: a data race");
+    /**
+     * Returns the arguments of a {@code challenge} command if possible, and otherwise those of a {@code test} command.
+     *
+     * @param runSelection the options that select the failing run among the runs of the test
+     */
+    private List<String> repeatArguments(TestOptions options, List<String> runSelection) throws IOException {
+        boolean needsLevel = runBeforeElectionCheck().isPresent(); // only a level tests the elections alone
+        if (needsLevel || isUnchangedLevel(options)) {
+            Catalogue.Challenge level = Catalogue.require(spec.level().orElseThrow());
+            return new LevelCommand(context, level).arguments(spec, runSelection);
         }
-        List<String> facts = new ArrayList<>(List.of(origin(run)));
-        runs.shrunk()
-                .flatMap(small -> small.counterexample().shrunk())
-                .filter(small -> small.operationsAfter() < small.operationsBefore())
-                .map(FailurePrinter::sizes)
-                .ifPresent(facts::add);
-        if (run.cause().isOnlyLimits()) {
-            runs.search()
-                    .filter(search -> !search.showsBug())
-                    .flatMap(SearchPrinter::noWrongAnswer)
-                    .ifPresent(facts::add);
-        }
-        String verdict =
-                error.finding().is(Code.FLOOD)
-                        ? out.bad("✗ Invalid: limits")
-                        : runs.finder().isPresent() && !run.isRunaway()
-                                ? summary.verdict(run.cause())
-                                : summary.verdict(run);
-        return verdict + " (" + String.join("; ", facts) + ")";
+
+        List<String> furtherOptions = new ArrayList<>(runSelection);
+        furtherOptions.addAll(List.of("--bin", spec.bin()));
+        boolean hasSeed = false; // the run selection has the seed, if one is needed
+        return CommandWriter.write(options, hasSeed, furtherOptions, spec.args());
     }
 
-    private static String sizes(ShrinkResult result) {
-        return "shrunk from " + Nouns.count(result.operationsBefore(), "operation") + " to " + result.operationsAfter();
-    }
-
-    private String origin(RunResult run) {
-        if (runs.finder().isPresent()) {
-            return runs.finder().get().error().isEmpty()
-                    ? "a remembered failure"
-                    : foundBySearch()
-                            + ", --search-seed "
-                            + SeedText.ofSearch(runs.finder().get().seed(), spec.options());
-        } else if (run.upstream().isPresent()) {
-            return "the official run, on upstream Maelstrom";
-        }
-        if (unfinishedRun().isPresent()) {
-            return "a run without clients";
-        }
-        return run.test().isQuietRun() ? "the quiet run" : "the official run";
-    }
-
-    private boolean hasFound(Code code) {
-        return runs.finder().flatMap(SearchResult::error).filter(error -> error.is(code)).isPresent();
-    }
-
-    private String foundBySearch() {
-        return FindingText.of(runs.finder().flatMap(SearchResult::error).orElseThrow()).label();
-    }
-
-    /** The deciding run before it was shrunk. */
-    private RunResult original() {
-        return runs.shrunk().map(small -> small.counterexample().original()).or(result::run).orElseThrow();
-    }
-
-    /** Present if the deciding run has tested the elections alone, because clients got error 10 in this one. */
-    private Optional<RunResult> unfinishedRun() {
-        return result.wholeRun()
-                .flatMap(TestResult::run)
-                .filter(spec::testsElectionsAfter)
-                .filter(_ -> runs.shrunk().isEmpty());
-    }
-
-    /** It needs no stored file, so it also repeats a failure from the log of a pipeline. */
-    private List<String> command() throws IOException {
-        if (hasFound(Code.MAP_RACE)) { // only a search runs the race detector
-            String seed = SeedText.ofSearch(runs.finder().orElseThrow().seed(), spec.options());
-            return command(spec.options(), List.of("--search-seed", seed));
-        }
-        TestOptions test = unfinishedRun().orElseGet(this::original).test();
-        return command(
-                test,
-                result.ranOn(EngineKind.SIM)
-                        ? List.of("--seed", SeedText.of(test))
-                        : List.of("--engine", result.engine()));
-    }
-
-    /** @param choice the options that choose among the runs of this test */
-    private List<String> command(TestOptions test, List<String> choice) throws IOException {
-        if (unfinishedRun().isPresent() || isTestOfLevel(test)) { // only a level tests the elections alone
-            return new LevelCommand(context, Catalogue.require(spec.level().orElseThrow())).arguments(spec, choice);
-        }
-        return CommandWriter.write(
-                test, false, Stream.concat(choice.stream(), Stream.of("--bin", spec.bin())).toList(), spec.args());
-    }
-
-    private boolean isTestOfLevel(TestOptions test) throws IOException {
+    /** Whether a run is the quiet or the official run of a level, with that level's requirements and arguments. */
+    private boolean isUnchangedLevel(TestOptions options) throws IOException {
         if (spec.level().isEmpty()) {
             return false;
         }
         Catalogue.Challenge level = Catalogue.require(spec.level().get());
-        return (test.isQuietRun() || test.identity().equals(level.test().identity()))
+        boolean isRunOfLevel = options.isQuietRun() || options.identity().equals(level.test().identity());
+        return isRunOfLevel
                 && spec.options().required().equals(level.test().required())
                 && spec.args().equals(level.headerOf(context, spec.bin()).args());
+    }
+
+    /** Returns the deciding run as it was before shrinking. */
+    private RunResult originalRun() {
+        if (runs.shrunk().isPresent()) {
+            return runs.shrunk().get().counterexample().original();
+        }
+        return result.run().orElseThrow();
+    }
+
+    /**
+     * Returns the run that has led to the election check, if that check has decided the test. When the clients of an
+     * unfinished Raft get error 10 (not supported), a level goes on to test the elections alone, without clients.
+     */
+    private Optional<RunResult> runBeforeElectionCheck() {
+        if (runs.shrunk().isPresent()) {
+            return Optional.empty();
+        }
+        return result.wholeRun().flatMap(TestResult::run).filter(spec::testsElectionsAfter);
+    }
+
+    /** Whether the search has failed the test, with an error of this code. */
+    private boolean searchHasFound(Code code) {
+        Optional<Finding> error = searchError();
+        return error.isPresent() && error.get().is(code);
+    }
+
+    private Optional<Finding> searchError() {
+        return runs.finder().flatMap(SearchResult::error);
+    }
+
+    private String labelOfSearchError() {
+        return FindingText.of(searchError().orElseThrow()).label();
+    }
+
+    private String searchSeed() {
+        return SeedText.ofSearch(runs.finder().orElseThrow().seed(), spec.options());
+    }
+
+    private RaceResult dataRaces() {
+        return runs.finder().orElseThrow().races().orElseThrow();
     }
 }

@@ -18,32 +18,43 @@ import bench.report.explain.trace.print.ExplanationLayout;
 import bench.report.explain.trace.print.LastScreen;
 
 /**
- * Prints errors and warnings: the first with its trace, and a line for each further one. A trace may leave something
- * out, so a {@link FooterPrinter} must follow.
+ * Prints the errors and warnings of a run. The first one gets its full explanation with a trace, which is a table of
+ * the steps that led to it. Each further one gets a line.
+ *
+ * <p>A long trace is abridged. So the caller must pass the {@link Printed} result to a {@link FooterPrinter}, which
+ * stores the whole trace and names its file.
  */
 public record FindingPrinter(TerminalStream out, Medium medium) {
 
-    private static final int MAX_TITLES = 3;
+    /** The most lines for the findings after the first. The report lists all findings. */
+    private static final int MAX_FURTHER_LINES = 3;
 
-    /** A wider table is hard to follow from a step to its source line. */
-    private static final int MAX_COLUMNS = 120;
+    /** In a wider trace, it is hard to follow a row from its step to its source line. */
+    private static final int MAX_TRACE_COLUMNS = 120;
 
-    /** Further in than the lines of a note, which begin below its first word. */
-    private static final int NOTE_INDENT = 8;
+    /** The columns by which the continuation lines of a wrapped sentence are indented. */
+    private static final int WRAP_INDENT = 4;
 
-    /** Where the text is read, which decides what the reader sees first. */
+    /**
+     * The indent of wrapped lines in a note. It is deeper than the note's own lines, which begin below its first word.
+     */
+    private static final int NOTE_WRAP_INDENT = 8;
+
+    /** Where the text is read. That decides which part the reader sees first, and so the order of a long failure. */
     public enum Medium {
-        /** The end. */
+        /** A scrolling console: the reader sees the end first. */
         CONSOLE,
-        /** The beginning. */
+        /** A pager: the reader sees the beginning first. */
         PAGER,
-        /** The failing step, on the screen of {@code watch}. */
+        /** The full screen of {@code watch}, which opens at the failing step. */
         SCREEN
     }
 
     /**
-     * @param layout empty if no trace was printed
-     * @param isLong whether an error has filled the {@link LastScreen}, so that the command above it has scrolled away
+     * What has been printed, for the footer below it.
+     *
+     * @param layout the explanation as it was laid out; empty if no trace was printed
+     * @param isLong whether an error has filled the screen, so that the command above it has scrolled away
      */
     public record Printed(Optional<ExplanationLayout> layout, boolean isLong) {
         static final Printed NOTHING = new Printed(Optional.empty(), false);
@@ -53,96 +64,120 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         this(out, Medium.CONSOLE);
     }
 
+    /** Prints the errors and warnings, with an abridged trace if the whole trace is long. */
     public Printed print(Explanations findings) {
-        return print(findings.shownProblems(), ExplanationLayout::ofFailure);
+        return printProblems(findings.shownProblems(), ExplanationLayout::ofFailure);
     }
 
-    /** Prints the errors of a run with their trace, or with its profile if it has failed by its cost. */
+    /** Prints the errors of a run with their trace, or with the run's profile if it has failed by its cost. */
     public Printed print(RunReport report) {
         return report.failsByCost() ? printProfile(report) : print(report.findings());
     }
 
-    /** Prints the errors of a run with its profile. */
+    /** Prints the errors of a run with its profile, which shows where the messages and the time went. */
     public Printed printProfile(RunReport report) {
-        ByteArrayOutputStream text = new ByteArrayOutputStream();
-        new ProfilePrinter(out.redirectedTo(text), report.profile().get()).printFailure(report.findings());
-        out.writeBytes(text.toByteArray());
-        boolean isLong =
-                medium == Medium.CONSOLE && text.toString(StandardCharsets.UTF_8).lines().count() > LastScreen.ROWS;
-        if (isLong) {
+        ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+        new ProfilePrinter(out.redirectedTo(buffer), report.profile().get()).printFailure(report.findings());
+        out.writeBytes(buffer.toByteArray());
+
+        long rows = buffer.toString(StandardCharsets.UTF_8).lines().count();
+        boolean hasTitleScrolledAway = medium == Medium.CONSOLE && rows > LastScreen.ROWS;
+        if (hasTitleScrolledAway) {
             printTitle(report.findings().problems().getFirst());
         }
-        return new Printed(Optional.empty(), isLong);
+        return new Printed(Optional.empty(), hasTitleScrolledAway);
     }
 
-    /** Prints the first finding with all of its steps, however large its run is. */
+    /** Prints only the first finding, with all steps of its trace, however many there are. */
     public Printed printAllSteps(Explanations findings) {
-        return print(findings.shownProblems().stream().limit(1).toList(), ExplanationLayout::withAllSteps);
+        List<Explanation> onlyFirst = findings.shownProblems().stream().limit(1).toList();
+        return printProblems(onlyFirst, ExplanationLayout::withAllSteps);
     }
 
-    /** Leaves nothing out, so it needs no file. */
+    /** Prints the errors and warnings with the whole trace and all its source lines, so that no footer is needed. */
     public void printWhole(Explanations findings) {
-        print(findings.shownProblems(), ExplanationLayout::whole);
+        printProblems(findings.shownProblems(), ExplanationLayout::whole);
     }
 
-    private Printed print(List<Explanation> problems, Function<Explanation, ExplanationLayout> layOut) {
+    /** @param layOut chooses the steps and source lines that are shown for the first problem */
+    private Printed printProblems(List<Explanation> problems, Function<Explanation, ExplanationLayout> layOut) {
         if (problems.isEmpty()) {
             return Printed.NOTHING;
         }
         Explanation first = problems.getFirst();
         ExplanationLayout layout = layOut.apply(first);
-        List<String> headline = title(first).lines().toList();
-        List<String> table = table(layout);
-        List<String> head = new ArrayList<>(headline);
-        layout.details().forEach(line -> fitted(line).lines().forEach(head::add));
-        List<String> foot = new ArrayList<>();
-        titles(problems.subList(1, problems.size())).forEach(title -> title.lines().forEach(foot::add));
-        if (!table.isEmpty()) {
-            head.add("");
-        }
-        if (!table.isEmpty() && !foot.isEmpty()) {
-            foot.addFirst("");
-        }
-        LastScreen screen = new LastScreen(headline, head, table, foot);
+        LastScreen screen = buildRows(problems, layout);
+
+        // An error on a console is the end of the output, so its cause must be in the last rows.
         boolean endsOutput = medium == Medium.CONSOLE && first.finding().severity() == Severity.ERROR;
         if (medium == Medium.SCREEN) {
             printRows(screen.rowsInWindow(out.rows() - Screen.BARS));
+        } else if (endsOutput) {
+            printRows(screen.rows());
         } else {
-            printRows(endsOutput ? screen.rows() : screen.rowsFromTop());
+            printRows(screen.rowsFromTop());
         }
         return new Printed(Optional.of(layout), endsOutput && screen.isLong());
     }
 
-    /** Prints only the steps of a scenario that has passed. */
-    Printed printSteps(Explanation pass) {
-        ExplanationLayout layout = ExplanationLayout.ofPass(pass);
-        printRows(table(layout));
-        return new Printed(Optional.of(layout), false);
+    /** Returns the rows of three blocks: the first problem's sentences, its trace, and the further problems. */
+    private LastScreen buildRows(List<Explanation> problems, ExplanationLayout layout) {
+        List<String> headline = title(problems.getFirst()).lines().toList();
+        List<String> trace = traceRows(layout);
+
+        List<String> aboveTrace = new ArrayList<>(headline);
+        for (String detail : layout.details()) {
+            aboveTrace.addAll(wrap(detail).lines().toList());
+        }
+        List<String> belowTrace = new ArrayList<>();
+        for (String further : describeFurther(problems.subList(1, problems.size()))) {
+            belowTrace.addAll(further.lines().toList());
+        }
+
+        if (!trace.isEmpty()) { // empty rows set it apart
+            aboveTrace.add("");
+            if (!belowTrace.isEmpty()) {
+                belowTrace.addFirst("");
+            }
+        }
+        return new LastScreen(headline, aboveTrace, trace, belowTrace);
     }
 
-    /** Prints the findings without a trace. */
-    void printSentences(Explanations findings) {
+    /** Prints only the trace of a scenario that has passed. */
+    Printed printSteps(Explanation pass) {
+        ExplanationLayout layout = ExplanationLayout.ofPass(pass);
+        printRows(traceRows(layout));
+        boolean isLong = false; // only an error counts as long
+        return new Printed(Optional.of(layout), isLong);
+    }
+
+    /** Prints the errors and warnings without a trace, as the introduction to a profile. */
+    void printWithoutTrace(Explanations findings) {
         List<Explanation> problems = findings.problems();
         Explanation first = problems.getFirst();
         printTitle(first);
-        boolean isLimit = first.finding().detail() instanceof ViolationDetail; // its profile has the lines
-        Explanation brief = isLimit ? first.withSource(List.of()).withHint(List.of()) : first;
-        ExplanationLayout.whole(brief.with(Trace.NONE)).details().forEach(line -> out.println(fitted(line)));
-        titles(problems.subList(1, problems.size())).forEach(out::println);
+
+        // For an exceeded limit, the profile that follows shows the source lines.
+        boolean isExceededLimit = first.finding().detail() instanceof ViolationDetail;
+        Explanation brief = isExceededLimit ? first.withSource(List.of()).withHint(List.of()) : first;
+        for (String detail : ExplanationLayout.whole(brief.with(Trace.NONE)).details()) {
+            out.println(wrap(detail));
+        }
+        describeFurther(problems.subList(1, problems.size())).forEach(out::println);
     }
 
-    /** Prints a finding that belongs to no single run. */
+    /** Prints a finding that belongs to no single run, and therefore has no trace. */
     public void printAlone(Explanation explanation) {
         Finding finding = explanation.finding();
         if (finding.kind() == Kind.FALLBACK) {
-            out.println(out.fitted(explanation.asNote(), NOTE_INDENT));
+            out.println(out.fitted(explanation.asNote(), NOTE_WRAP_INDENT));
         } else if (finding.is(Code.FLOOD)) {
-            out.println(
-                    "\n"
-                            + out.bad("✗ " + explanation.title())
-                            + "\nThe run can no longer meet the limit. To run it to its end, add --engine live.");
+            String advice = "The run can no longer meet the limit. To run it to its end, add --engine live.";
+            out.println("\n" + out.bad("✗ " + explanation.title()) + "\n" + advice);
+        } else if (finding.severity() == Severity.NOTE) {
+            out.println("Note        " + explanation.title());
         } else {
-            out.println((finding.severity() == Severity.NOTE ? "Note        " : "\n") + explanation.title());
+            out.println("\n" + explanation.title());
         }
     }
 
@@ -154,42 +189,47 @@ public record FindingPrinter(TerminalStream out, Medium medium) {
         out.println("\n" + title(explanation));
     }
 
+    /** Returns the title of an error or a warning, with its mark and its colour. */
     private String title(Explanation explanation) {
-        boolean isError = explanation.finding().severity() == Severity.ERROR;
-        String title = (isError ? "✗ " : "  Warning: ") + Printable.lines(explanation.title());
-        return isError ? out.bad(fitted(title)) : out.doubtful(fitted(title));
-    }
-
-    private List<String> table(ExplanationLayout layout) {
-        return layout.table(Math.min(out.columns(), MAX_COLUMNS));
-    }
-
-    private void printRows(List<String> lines) {
-        if (!lines.isEmpty()) {
-            out.println();
+        String title = Printable.lines(explanation.title());
+        if (explanation.finding().severity() == Severity.ERROR) {
+            return out.bad(wrap("✗ " + title));
         }
-        lines.forEach(line -> out.println(line.startsWith("✗") ? out.bad(line) : line));
+        return out.doubtful(wrap("  Warning: " + title));
     }
 
-    /** A caveat is about the verdict, and no further symptom. */
-    private static String prefixOf(Finding further) {
-        return further.kind() == Kind.CAVEAT ? "  Warning: " : "  Also: ";
-    }
+    /** Returns a line for each problem after the first. If there are too many, the last line counts the rest. */
+    private List<String> describeFurther(List<Explanation> further) {
+        boolean fitAll = further.size() <= MAX_FURTHER_LINES;
+        int listed = fitAll ? further.size() : MAX_FURTHER_LINES - 1;
 
-    private List<String> titles(List<Explanation> rest) {
-        List<String> lines =
-                new ArrayList<>(
-                        rest.stream()
-                                .limit(MAX_TITLES)
-                                .map(each -> fitted(prefixOf(each.finding()) + Printable.text(each.title())))
-                                .toList());
-        if (rest.size() > MAX_TITLES) {
-            lines.set(MAX_TITLES - 1, "  The report has %d more findings.".formatted(rest.size() - MAX_TITLES + 1));
+        List<String> lines = new ArrayList<>();
+        for (Explanation problem : further.subList(0, listed)) {
+            // A caveat limits what the verdict means. It is not another symptom, so "Also" would mislead.
+            String prefix = problem.finding().kind() == Kind.CAVEAT ? "  Warning: " : "  Also: ";
+            lines.add(wrap(prefix + Printable.text(problem.title())));
+        }
+        if (!fitAll) {
+            lines.add("  The report has %d more findings.".formatted(further.size() - listed));
         }
         return lines;
     }
 
-    private String fitted(String line) {
-        return out.fitted(line, 4);
+    private List<String> traceRows(ExplanationLayout layout) {
+        return layout.table(Math.min(out.columns(), MAX_TRACE_COLUMNS));
+    }
+
+    /** Prints rows after an empty line, and colours those that mark a failure. */
+    private void printRows(List<String> rows) {
+        if (!rows.isEmpty()) {
+            out.println();
+        }
+        for (String row : rows) {
+            out.println(row.startsWith("✗") ? out.bad(row) : row);
+        }
+    }
+
+    private String wrap(String line) {
+        return out.fitted(line, WRAP_INDENT);
     }
 }

@@ -8,32 +8,48 @@ import bench.report.explain.trace.print.ExplanationLayout;
 import bench.report.explain.trace.print.TraceFile;
 
 /**
- * Prints the lines below a trace: the file that has what the trace leaves out, and the command that repeats the run.
+ * Prints the lines below the trace of a run: the file with the whole trace, if the printed trace was abridged, and the
+ * command that repeats the run.
  *
- * @param file is asked for only after a trace, because a run without one may have no folder
+ * @param traceFile where to store the whole trace. It is a supplier because a run without a trace may have no folder
  */
-public record FooterPrinter(Context context, Supplier<TraceFile> file) {
+public record FooterPrinter(Context context, Supplier<TraceFile> traceFile) {
 
+    /** Returns a printer that stores the whole trace in the folder of this run. */
     public static FooterPrinter of(RunReport report, Context context) {
         return new FooterPrinter(context, () -> TraceFile.in(report.folder()));
     }
 
+    /** Prints the footer with a command that has not been printed yet. */
     public void print(Printed above, String command) {
-        printLines(Stream.concat(traceLine(above).stream(), Stream.of(command)).toList());
+        List<String> lines = new ArrayList<>();
+        traceLine(above).ifPresent(lines::add);
+        lines.add(command);
+        printLines(lines);
     }
 
-    /** For a command that stands above the trace. It is repeated beside the file, or if it has scrolled away. */
+    /**
+     * Prints the footer when the command, if there is one, already stands above the trace. The command is repeated only
+     * if it has scrolled away, or if the footer names a trace file.
+     */
     public void printAfter(Printed above, Optional<String> command) {
         Optional<String> traceLine = traceLine(above);
-        boolean repeats = traceLine.isPresent() || above.isLong();
-        printLines(Stream.concat(traceLine.stream(), command.filter(_ -> repeats).stream()).toList());
+        List<String> lines = new ArrayList<>();
+        traceLine.ifPresent(lines::add);
+        if (traceLine.isPresent() || above.isLong()) {
+            command.ifPresent(lines::add);
+        }
+        printLines(lines);
     }
 
-    /** Stores what is left out. The line that names the file is empty if nothing is. */
+    /** If the printed trace was abridged, stores the whole trace, and returns the line that names its file. */
     public Optional<String> traceLine(Printed above) {
-        return above.layout()
-                .filter(ExplanationLayout::isAbridged)
-                .map(layout -> "Trace       " + file.get().keep(layout.explanation(), context));
+        Optional<ExplanationLayout> layout = above.layout();
+        if (layout.isEmpty() || !layout.get().isAbridged()) {
+            return Optional.empty();
+        }
+        String whereStored = traceFile.get().keep(layout.get().explanation(), context);
+        return Optional.of("Trace       " + whereStored);
     }
 
     private void printLines(List<String> lines) {

@@ -9,22 +9,32 @@ import bench.verify.TestEvent;
 import bench.verify.TestListener;
 import bench.verify.plan.TestPlan;
 
-/** Shows the progress of {@code why} and {@code --shrink}, and the smallest failure if a signal ends shrinking. */
+/**
+ * Shows the progress of {@code why} and {@code --shrink}. If a signal such as Ctrl-C interrupts shrinking, it prints
+ * the smallest failing run that was found by then.
+ */
 public final class InvestigationPrinter implements TestListener {
 
-    private final ProgressPrinter progress;
-    private final InterruptPrinter interruption;
+    private final ProgressPrinter progressPrinter;
+    private final InterruptPrinter interruptPrinter;
+
+    /** Guarded by this object's lock, because the signal arrives on another thread than the events. */
     private boolean isInterrupted;
 
-    public InvestigationPrinter(Context context, TestPlan test) {
-        this.progress = new ProgressPrinter(context);
-        this.interruption = new InterruptPrinter(context);
-        interruption.on(new TestEvent.Built(test));
+    public InvestigationPrinter(Context context, TestPlan plan) {
+        this.progressPrinter = new ProgressPrinter(context);
+        this.interruptPrinter = new InterruptPrinter(context);
+        interruptPrinter.on(new TestEvent.Built(plan)); // the node was built before this printer existed
     }
 
-    /** Follows the shrinking of a simulated run. Never returns after a signal. */
-    public ShrinkResult follow(RunResult original, Supplier<ShrinkResult> shrinking) {
-        interruption.found(original, true);
+    /**
+     * Calls {@code shrinking}, and returns its result. If a signal arrives meanwhile, this prints the smallest failure
+     * so far, and never returns.
+     *
+     * @param original the simulated run that is being shrunk
+     */
+    public ShrinkResult followShrinking(RunResult original, Supplier<ShrinkResult> shrinking) {
+        interruptPrinter.onSimulatedRun(original);
         try (ShutdownHook _ = ShutdownHook.onSignal(this::interrupt)) {
             ShrinkResult result = shrinking.get();
             ShutdownHook.haltIfEnding();
@@ -35,14 +45,14 @@ public final class InvestigationPrinter implements TestListener {
     @Override
     public synchronized void on(TestEvent event) {
         if (!isInterrupted) {
-            interruption.on(event);
-            progress.on(event);
+            interruptPrinter.on(event);
+            progressPrinter.on(event);
         }
     }
 
     private synchronized void interrupt() {
         isInterrupted = true;
-        progress.clear();
-        interruption.print();
+        progressPrinter.clear();
+        interruptPrinter.print();
     }
 }

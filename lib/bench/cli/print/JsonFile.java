@@ -8,27 +8,33 @@ import bench.report.cost.ProfileFile;
 import bench.run.storage.Store;
 import bench.verify.TestResult;
 
-/** The file that {@code --json} names: the result of a test for graders and scripts. */
+/** Writes the result of a test as JSON, for {@code --json}. Graders and scripts read this file. */
 public record JsonFile(Path file) {
 
+    /** The description of the option in the help. */
     public static final String DESCRIPTION =
             "writes the result to FILE as JSON: the verdict, explanation, metrics, profile, and all of results.edn.";
 
-    /** Replaces the file. If that fails, it is a note: no reason to lose a verdict. */
+    /** Replaces the file. If that fails, this only prints a note, so that the user still gets the verdict. */
     public void write(TestResult result, PrintStream err) {
         try {
-            AtomicFile.write(file, Json.print(result.toMap(JsonFile::storedFields)) + "\n");
+            String json = Json.print(result.toMap(JsonFile::storedFields));
+            AtomicFile.write(file, json + "\n");
         } catch (IOException | RuntimeException e) {
-            err.println(
-                    "--json: the file could not be written: "
-                            + (e instanceof IOException io ? Store.reason(io) : e.getMessage()));
+            String reason = e instanceof IOException io ? Store.reason(io) : e.getMessage();
+            err.println("--json: the file could not be written: " + reason);
         }
     }
 
-    /** What the folder of a result's run has in {@code results.edn} and {@code profile.json}. */
+    /**
+     * Returns the fields that come from the stored run: all entries of {@code results.edn}, and under {@code profile}
+     * the content of {@code profile.json}, or null if the run has no profile.
+     */
     private static Map<Keyword, Object> storedFields(TestResult result) {
         Map<Keyword, Object> fields = new LinkedHashMap<>();
-        result.results().names().forEach(name -> fields.put(Keyword.of(name), result.results().get(name)));
+        for (String name : result.results().names()) {
+            fields.put(Keyword.of(name), result.results().get(name));
+        }
         fields.put(Keyword.of("profile"), result.store().flatMap(ProfileFile::readJson).orElse(null));
         return fields;
     }

@@ -6,94 +6,128 @@ import bench.base.term.StatusLine;
 import bench.base.term.TerminalStream;
 import bench.base.term.WaitNotice;
 import bench.base.text.Nouns;
-import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
 
-/** Shows the step of a test that is under way: in a status line, or now and then in a pipe. */
+/**
+ * Shows what a test is doing, such as searching or shrinking. A terminal gets a status line that is overwritten in
+ * place. A pipe gets an ordinary line now and then.
+ */
 public final class ProgressPrinter implements TestListener {
 
-    private static final long SECOND_NANOS = 1_000_000_000;
-    private static final int QUIET_SECONDS_IN_A_PIPE = 10;
+    /** A run that ends sooner needs no progress. */
+    private static final Duration FIRST_DELAY = Duration.ofSeconds(1);
+
+    // The time between two updates on a run. Lines in a pipe are not overwritten, so there are fewer of them.
+    private static final Duration INTERVAL_ON_TERMINAL = Duration.ofSeconds(1);
+    private static final Duration INTERVAL_IN_PIPE = Duration.ofSeconds(10);
 
     private final Context context;
     private final TerminalStream out;
-    private final StatusLine line;
+    private final StatusLine statusLine;
     private final BooleanSupplier isOutputHeld;
     private VerdictSoFar verdictSoFar = VerdictSoFar.BEFORE_OFFICIAL_RUN;
-    private OptionalLong nextLineNanos = OptionalLong.empty();
 
-    /** Stands in for the status line while no run ends, and in a pipe. */
-    private Optional<WaitNotice> notice = Optional.empty();
+    /** The {@link System#nanoTime} of the next update on the current run; empty before the run's first event. */
+    private OptionalLong nextUpdateNanos = OptionalLong.empty();
+
+    /** Reports the current activity from a timer: in a pipe, and on a terminal while no event arrives. */
+    private Optional<WaitNotice> waitNotice = Optional.empty();
 
     public ProgressPrinter(Context context) {
         this(context, () -> false);
     }
 
-    /** @param isOutputHeld whether a line on stdout would overtake others. Then a pipe gets it on stderr */
+    /**
+     * @param isOutputHeld whether earlier output is being held back. A line of progress on stdout would overtake that
+     *                     output, so a pipe then gets the line on stderr
+     */
     ProgressPrinter(Context context, BooleanSupplier isOutputHeld) {
         this.isOutputHeld = isOutputHeld;
         this.context = context;
         this.out = context.out();
-        this.line = new StatusLine(out);
+        this.statusLine = new StatusLine(out);
     }
 
     @Override
     public void on(TestEvent event) {
         verdictSoFar = verdictSoFar.after(event);
         switch (event) {
-            case TestEvent.Running running -> running(running);
-            case TestEvent.Profiling _ ->
-                    show(verdictSoFar.and("profiling the run"), verdictSoFar.and("profiling the run"));
-            case TestEvent.Searching(long runs) -> searching(Nouns.count(runs, "randomized run"));
-            case TestEvent.Shrinking(RunResult original, long operations, int runs) ->
-                    shrinking(VerdictSoFar.describe(original), Nouns.count(operations, "operation"), runs);
+            case TestEvent.Running running -> showRunning(running.phase());
+            case TestEvent.Profiling _ -> showProfiling();
+            case TestEvent.Searching(long runs) -> showSearching(runs);
+            case TestEvent.Shrinking shrinking -> showShrinking(shrinking);
             case TestEvent.Idle _ -> clear();
             default -> {}
         }
     }
 
-    /** There is no total, because a node that sends much gets fewer runs than were planned. */
-    private void searching(String runs) {
+    /** Shows the phase of the current run, if an update is due. */
+    private void showRunning(String phase) {
+        long now = System.nanoTime();
+        if (nextUpdateNanos.isEmpty()) {
+            nextUpdateNanos = OptionalLong.of(now + FIRST_DELAY.toNanos());
+            return;
+        }
+        if (now < nextUpdateNanos.getAsLong()) {
+            return;
+        }
+        Duration interval = out.isTerminal() ? INTERVAL_ON_TERMINAL : INTERVAL_IN_PIPE;
+        nextUpdateNanos = OptionalLong.of(now + interval.toNanos());
+
+        String text = context.err().timed(phase);
+        if (out.isTerminal()) {
+            statusLine.show(() -> text);
+        } else if (isOutputHeld.getAsBoolean()) {
+            context.err().println(text);
+        } else {
+            out.println(text);
+        }
+    }
+
+    private void showProfiling() {
+        String text = verdictSoFar.and("profiling the run");
+        show(text, text);
+    }
+
+    /** Shows no total, because a node that sends many messages gets fewer runs than were planned. */
+    private void showSearching(long completedRuns) {
+        String runs = Nouns.count(completedRuns, "randomized run");
         show(verdictSoFar.and("searching: " + runs + " done"), verdictSoFar.and("the search has completed " + runs));
     }
 
-    private void shrinking(String failure, String operations, int runs) {
-        show(
-                "Failed: %s. Shrinking: %s left, %s".formatted(failure, operations, Nouns.count(runs, "run")),
+    private void showShrinking(TestEvent.Shrinking event) {
+        String failure = VerdictSoFar.describe(event.original());
+        String operations = Nouns.count(event.operations(), "operation");
+        String status =
+                "Failed: %s. Shrinking: %s left, %s".formatted(failure, operations, Nouns.count(event.runs(), "run"));
+        String sentence =
                 "a run has failed (%s); shrinking is at run %d, and the smallest failure has %s"
-                        .formatted(failure, runs, operations));
+                        .formatted(failure, event.runs(), operations);
+        show(status, sentence);
     }
 
-    private void show(String status, String activity) {
-        notice = notice.or(() -> Optional.of(WaitNotice.of(context.err(), activity)));
-        notice.get().postpone(activity);
-        line.show(() -> status);
-    }
-
-    private void running(TestEvent.Running running) {
-        long now = System.nanoTime();
-        if (nextLineNanos.isEmpty()) {
-            nextLineNanos = OptionalLong.of(now + SECOND_NANOS); // a short run needs no progress
-        } else if (now >= nextLineNanos.getAsLong()) {
-            nextLineNanos = OptionalLong.of(now + (out.isTerminal() ? 1 : QUIET_SECONDS_IN_A_PIPE) * SECOND_NANOS);
-            String text = context.err().timed(running.phase());
-            if (out.isTerminal()) {
-                line.show(() -> text);
-            } else {
-                (isOutputHeld.getAsBoolean() ? context.err() : out).println(text);
-            }
+    /**
+     * @param status   the text for the terminal's status line
+     * @param sentence the same fact for the {@link #waitNotice}
+     */
+    private void show(String status, String sentence) {
+        if (waitNotice.isEmpty()) {
+            waitNotice = Optional.of(WaitNotice.of(context.err(), sentence));
         }
+        waitNotice.get().postpone(sentence);
+        statusLine.show(() -> status);
     }
 
     VerdictSoFar verdictSoFar() {
         return verdictSoFar;
     }
 
+    /** Removes the status line, and stops reporting the current activity. */
     void clear() {
-        notice.ifPresent(WaitNotice::close);
-        notice = Optional.empty();
-        nextLineNanos = OptionalLong.empty();
-        line.clear();
+        waitNotice.ifPresent(WaitNotice::close);
+        waitNotice = Optional.empty();
+        nextUpdateNanos = OptionalLong.empty();
+        statusLine.clear();
     }
 }

@@ -7,64 +7,64 @@ import bench.base.text.Nouns;
 import bench.finding.Code;
 import bench.finding.Detail;
 import bench.finding.Finding;
-import bench.program.ShellWords;
 import bench.report.explain.FindingText;
-import bench.run.TestOptions;
 import bench.run.result.RunResult;
-import bench.scenario.CommandWriter;
 import bench.scenario.SeedText;
 import bench.search.swarm.SwarmResult;
-import bench.verify.Counterexample;
 import bench.verify.SearchResult;
-import bench.verify.TestEvent;
 import bench.verify.TestSpec;
 
-/** Prints what the search of a test has found. */
+/**
+ * Prints the result of a test's search, which looks for failures beyond the official run. The result has up to three
+ * parts: the randomized runs (the <i>swarm</i>), the data races of a Go node, and the replays of failures that were
+ * remembered from earlier tests.
+ */
 record SearchPrinter(Context context, TestSpec spec) {
 
-    /** A few short runs have nothing to check by chance. Above this share, the node may be the reason. */
-    private static final double MANY = 0.25;
+    /**
+     * By chance, a few short runs give the checker nothing to check. If more than this fraction of the runs do, the
+     * node may be the reason, and the user gets a note.
+     */
+    private static final double USUAL_UNCHECKABLE_FRACTION = 0.25;
 
+    private static final String MAY_HAVE_A_BUG = "! Passed the official run, but may have a bug: ";
+
+    /** @param verdictSoFar what the runs before the search have shown */
     void print(SearchResult result, VerdictSoFar verdictSoFar) {
-        TerminalStream out = context.out();
-        boolean isOverLimits = verdictSoFar == VerdictSoFar.OVER_LIMITS;
         if (result.swarm().isPresent()) {
-            out.println(
-                    "Search      "
-                            + countOfRuns(result, isOverLimits).map(count -> count + "; ").orElse("")
-                            + "--search-seed "
-                            + SeedText.ofSearch(result.seed(), spec.options())
-                            + " repeats it");
-            if (result.error().isPresent()) {
-                out.println(
-                        out.bad(
-                                switch (verdictSoFar) {
-                                            case BEFORE_OFFICIAL_RUN -> "✗ Before the official run: ";
-                                            case PASSED_OFFICIAL_RUN ->
-                                                    "✗ Passed the official run, but not the search: ";
-                                            case FAILED -> "✗ The search fails, too: ";
-                                            case OVER_LIMITS -> "✗ Fix this before the limits: ";
-                                        }
-                                        + FindingText.of(result.error().get()).label()));
-            } else if (!isOverLimits && !result.swarm().get().showsBug()) {
-                passed(result.swarm().get(), verdictSoFar == VerdictSoFar.PASSED_OFFICIAL_RUN);
-            }
+            printSwarm(result, result.swarm().get(), verdictSoFar);
         }
-        RacePrinter races = new RacePrinter(context);
-        boolean areHarmful = result.error().filter(error -> error.is(Code.HARMFUL_RACE)).isPresent();
-        result.races().ifPresent(areHarmful ? races::printHarmful : races::print);
-        if (areHarmful) {
-            out.println();
+        printDataRaces(result);
+
+        boolean hasTestFailed = result.showsBug() || verdictSoFar == VerdictSoFar.OVER_LIMITS;
+        for (Finding finding : result.remembered()) {
+            printRemembered(finding, hasTestFailed);
         }
-        result.remembered().forEach(finding -> remembered(finding, result.showsBug() || isOverLimits));
     }
 
-    /** Empty if the search's verdict has a number of its own: that of the valid runs, or that of the failing run. */
-    private static Optional<String> countOfRuns(SearchResult result, boolean isOverLimits) {
-        if (isOverLimits && !result.showsBug()) {
-            return noWrongAnswer(result);
+    /** Prints the seed of the search, and then its verdict. */
+    private void printSwarm(SearchResult result, SwarmResult swarm, VerdictSoFar verdictSoFar) {
+        TerminalStream out = context.out();
+        boolean isOverLimits = verdictSoFar == VerdictSoFar.OVER_LIMITS;
+        String runs = describeRuns(result, swarm, isOverLimits).map(text -> text + "; ").orElse("");
+        String seed = SeedText.ofSearch(result.seed(), spec.options());
+        out.println("Search      " + runs + "--search-seed " + seed + " repeats it");
+
+        if (result.error().isPresent()) {
+            out.println(out.bad(errorPrefix(verdictSoFar) + FindingText.of(result.error().get()).label()));
+        } else if (!isOverLimits && !swarm.showsBug()) {
+            printPass(swarm, verdictSoFar == VerdictSoFar.PASSED_OFFICIAL_RUN);
         }
-        SwarmResult swarm = result.swarm().orElseThrow();
+    }
+
+    /**
+     * Returns how many runs the search has made. Returns nothing if the verdict below has a number of its own: that of
+     * the valid runs, or that of the failing run.
+     */
+    private static Optional<String> describeRuns(SearchResult result, SwarmResult swarm, boolean isOverLimits) {
+        if (isOverLimits && !result.showsBug()) {
+            return describeCorrectRuns(result);
+        }
         boolean passes = result.error().isEmpty() && swarm.evidence().isEmpty();
         if (passes || swarm.failure().isPresent()) {
             return Optional.empty();
@@ -72,118 +72,101 @@ record SearchPrinter(Context context, TestSpec spec) {
         return Optional.of(Nouns.count(swarm.judged(), "randomized run"));
     }
 
-    /** What a search that shows no bug says for a node that exceeds a limit. Empty if no run speaks for the node. */
-    static Optional<String> noWrongAnswer(SearchResult result) {
+    /**
+     * Returns a text such as {@code no wrong answer in 20 randomized runs}, for a node that only exceeds a limit.
+     * Returns nothing if there is no such run.
+     *
+     * @param result a search that shows no bug
+     */
+    static Optional<String> describeCorrectRuns(SearchResult result) {
         int runs = result.counts().withoutWrongAnswer();
         return runs == 0 ? Optional.empty() : Optional.of("no wrong answer in " + Nouns.count(runs, "randomized run"));
     }
 
-    private void passed(SwarmResult result, boolean afterOfficialRun) {
+    private static String errorPrefix(VerdictSoFar verdictSoFar) {
+        return switch (verdictSoFar) {
+            case BEFORE_OFFICIAL_RUN -> "✗ Before the official run: ";
+            case PASSED_OFFICIAL_RUN -> "✗ Passed the official run, but not the search: ";
+            case FAILED -> "✗ The search fails, too: ";
+            case OVER_LIMITS -> "✗ Fix this before the limits: ";
+        };
+    }
+
+    /** Prints the result of randomized runs that do not fail the test, although they may raise a doubt. */
+    private void printPass(SwarmResult swarm, boolean hasPassedOfficialRun) {
         TerminalStream out = context.out();
-        String reached = spec.options().ranges().describeRuns(result.reached());
-        if (!reached.isEmpty()) {
-            new Summary(context).figure("Reached", List.of("up to " + reached));
+        String largestSizes = spec.options().ranges().describeRuns(swarm.reached());
+        if (!largestSizes.isEmpty()) {
+            new Summary(context).figure("Reached", List.of("up to " + largestSizes));
         }
-        result.suspect()
-                .or(result::warning)
-                .map(suspect -> suspect.run().result())
-                .or(result::excused)
-                .ifPresent(run -> out.println("Repeat      " + command(run.test())));
-        result.evidence()
-                .map(warning -> FindingText.of(warning).label())
-                .ifPresentOrElse(
-                        why ->
-                                out.println(
-                                        out.doubtful(
-                                                (afterOfficialRun
-                                                                ? "! Passed the official run, but may have a bug: "
-                                                                : "! ")
-                                                        + why)),
-                        () ->
-                                out.println(
-                                        out.good(
-                                                afterOfficialRun
-                                                        ? "✓ Valid, also in "
-                                                                + Nouns.count(result.valid(), "randomized run")
-                                                        : "✓ Valid in "
-                                                                + Nouns.count(result.valid(), "simulated run"))));
-        int tooShort = result.unjudged() - result.givenUp() - result.cutShort();
-        if (tooShort > MANY * result.played()) {
-            out.println(
-                    "Note        %s had no verdict, because the history gave the checker too little to check"
-                            .formatted(Nouns.count(tooShort, "more run")));
+        doubtfulRun(swarm).ifPresent(run -> out.println(RepeatLine.of(spec, run.test())));
+
+        Optional<Finding> doubt = swarm.evidence();
+        if (doubt.isPresent()) {
+            String prefix = hasPassedOfficialRun ? MAY_HAVE_A_BUG : "! ";
+            out.println(out.doubtful(prefix + FindingText.of(doubt.get()).label()));
+        } else if (hasPassedOfficialRun) {
+            out.println(out.good("✓ Valid, also in " + Nouns.count(swarm.valid(), "randomized run")));
+        } else {
+            out.println(out.good("✓ Valid in " + Nouns.count(swarm.valid(), "simulated run")));
         }
-        if (result.cutShort() > 0) {
-            out.println(
-                    "Note        %s had no verdict, because the nodes sent more than the budget allows"
-                            .formatted(Nouns.count(result.cutShort(), "larger run")));
+
+        printRunsWithoutVerdict(swarm);
+    }
+
+    /**
+     * Returns the run that the user should look at, if there is one: a failure that may be chance, a failure beyond the
+     * test's sizes, or a valid run with a suspicious exception, in this order.
+     */
+    private static Optional<RunResult> doubtfulRun(SwarmResult swarm) {
+        Optional<SwarmResult.Failure> failure = swarm.suspect().or(swarm::warning);
+        return failure.isPresent() ? Optional.of(failure.get().run().result()) : swarm.excused();
+    }
+
+    private void printRunsWithoutVerdict(SwarmResult swarm) {
+        int uncheckable = swarm.unjudged() - swarm.givenUp() - swarm.cutShort();
+        if (uncheckable > USUAL_UNCHECKABLE_FRACTION * swarm.played()) {
+            printNoVerdict(uncheckable, "more run", "the history gave the checker too little to check");
         }
-        if (result.givenUp() > 0) {
-            out.println(
-                    "Note        %s had no verdict, because a node's behaviour is unsupported by the simulator"
-                            .formatted(Nouns.count(result.givenUp(), "more run")));
+        if (swarm.cutShort() > 0) {
+            printNoVerdict(swarm.cutShort(), "larger run", "the nodes sent more than the budget allows");
+        }
+        if (swarm.givenUp() > 0) {
+            printNoVerdict(swarm.givenUp(), "more run", "a node's behaviour is unsupported by the simulator");
         }
     }
 
-    private void remembered(Finding finding, boolean hasFailed) {
+    private void printNoVerdict(int runs, String noun, String reason) {
+        context.out().println("Note        " + Nouns.count(runs, noun) + " had no verdict, because " + reason);
+    }
+
+    private void printDataRaces(SearchResult result) {
+        RacePrinter printer = new RacePrinter(context);
+        boolean areHarmful = result.error().isPresent() && result.error().get().is(Code.HARMFUL_RACE);
+        if (areHarmful) {
+            result.races().ifPresent(printer::printHarmful);
+            context.out().println();
+        } else {
+            result.races().ifPresent(printer::print);
+        }
+    }
+
+    /** Prints what the replay of a remembered failure has shown: it still fails, it is undecided, or it is fixed. */
+    private void printRemembered(Finding finding, boolean hasTestFailed) {
         TerminalStream out = context.out();
         String label = FindingText.of(finding).label();
-        Optional<Path> file = finding.detail(Detail.Remembered.class).map(each -> context.shown(each.file()));
+        Optional<Path> file = finding.detail(Detail.Remembered.class).map(detail -> context.shown(detail.file()));
+
         if (finding.is(Code.REMEMBERED_RUN_FAILS)) {
             out.println(out.bad("✗ " + label + ": ") + file.orElseThrow());
         } else if (finding.is(Code.REMEMBERED_SCENARIO_FAILS)) {
-            out.println(
-                    out.doubtful((hasFailed ? "! Also: " : "! Passed the official run, but may have a bug: ") + label));
-            new CounterexamplePrinter(context).stored(file.orElseThrow(), spec.bin());
+            String prefix = hasTestFailed ? "! Also: " : MAY_HAVE_A_BUG;
+            out.println(out.doubtful(prefix + label));
+            new CounterexamplePrinter(context).printScenarioFile(file.orElseThrow(), spec.bin());
         } else if (finding.is(Code.REMEMBERED_RUN_UNDECIDED)) {
             out.println(out.doubtful("! Maybe not fixed: " + label) + ". It stays in " + file.orElseThrow());
         } else {
             out.println(out.good("✓ " + label));
         }
-    }
-
-    /** @param isVerdictPrinted whether the verdict on the original run was printed */
-    void print(TestEvent.Shrunk event, boolean isVerdictPrinted, LocalDateTime commandBegan) {
-        CounterexamplePrinter printer = new CounterexamplePrinter(context);
-        Counterexample small = event.counterexample();
-        boolean isRepeated = small.isShownBy(event.replay().run());
-        small.shrunk().ifPresent(printer::shrunk);
-        if (isVerdictPrinted) {
-            new Summary(context).printCounterexample(event.replay());
-        } else {
-            new Summary(context).print(event.replay(), commandBegan, false);
-        }
-        printCaveats(event);
-        context.out().println(repeatLine(small));
-        if (isRepeated && small.mayBeSmaller()) {
-            context.out().println("With --shrink, that command spends more time on shrinking the run.");
-        }
-    }
-
-    String repeatLine(Counterexample small) {
-        return (small.test().hasPlan() ? "Before it was shrunk:  " : "Repeat      ") + command(small.original().test());
-    }
-
-    /** Prints what the trace of a counterexample does not say. */
-    void printCaveats(TestEvent.Shrunk event) {
-        CounterexamplePrinter printer = new CounterexamplePrinter(context);
-        RunResult original = event.counterexample().original();
-        if (!event.counterexample().isShownBy(event.replay().run())) {
-            printer.notRepeated(original.cause(), "different");
-        }
-        if (event.counterexample().isOutOfTime()) {
-            new Summary(context).note("shrinking has used up its --shrink-time, so a smaller run may fail, too");
-        }
-        if (original.cause().isOnlyLimits() && !original.test().limits().equals(spec.options().limits())) {
-            printer.metrics(original, spec.options().limits());
-        }
-        event.race().ifPresent(printer::race);
-    }
-
-    /** The command that repeats a run. */
-    String command(TestOptions test) {
-        return SeedText.shorten(
-                "maelstrom "
-                        + ShellWords.join(CommandWriter.write(test, true, List.of("--bin", spec.bin()), spec.args())));
     }
 }

@@ -8,62 +8,74 @@ import bench.node.NodeFailure;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 
-/** What the runs of a test have shown so far. */
+/**
+ * What the runs of a test have shown while the test is still going on. Lines of progress begin with this state, so that
+ * the user need not wait for the end of a long search to learn it.
+ */
 public enum VerdictSoFar {
     BEFORE_OFFICIAL_RUN(""),
     PASSED_OFFICIAL_RUN("the official test passes; "),
     OVER_LIMITS("a limit is exceeded; "),
     FAILED("a run has failed; ");
 
-    private final String known;
+    /** The words with which a line of progress begins in this state. */
+    private final String prefix;
 
-    VerdictSoFar(String known) {
-        this.known = known;
+    VerdictSoFar(String prefix) {
+        this.prefix = prefix;
     }
 
+    /** Returns the state after an event of the test. */
     public VerdictSoFar after(TestEvent event) {
         return switch (event) {
             case TestEvent.Built _, TestEvent.Restart _ -> BEFORE_OFFICIAL_RUN;
-            case TestEvent.Explaining(RunResult run) -> after(run);
-            case TestEvent.RunEnded ended -> after(ended.report().run());
-            case TestEvent.ShrinkingBegan(RunResult original) -> after(original);
-            case TestEvent.Shrunk shrunk -> after(shrunk.replay().run());
+            case TestEvent.Explaining(RunResult run) -> afterRun(run);
+            case TestEvent.RunEnded ended -> afterRun(ended.report().run());
+            case TestEvent.ShrinkingBegan(RunResult original) -> afterRun(original);
+            case TestEvent.Shrunk shrunk -> afterRun(shrunk.replay().run());
             default -> this;
         };
     }
 
-    private VerdictSoFar after(RunResult run) {
-        if (run.ending().isFailure() && !run.gaveUp()) {
+    /** Returns the state after a run. A pass never undoes an earlier failure. */
+    private VerdictSoFar afterRun(RunResult run) {
+        boolean hasFailed = run.ending().isFailure() && !run.gaveUp(); // if the simulator gave up, nothing is known
+        if (hasFailed) {
             return run.cause().isOnlyLimits() ? OVER_LIMITS : FAILED;
         }
-        boolean passes = run.ending() == Status.VALID && !run.test().isQuietRun();
-        return passes && this == BEFORE_OFFICIAL_RUN ? PASSED_OFFICIAL_RUN : this;
+        boolean isOfficialPass = run.ending() == Status.VALID && !run.test().isQuietRun();
+        if (isOfficialPass && this == BEFORE_OFFICIAL_RUN) {
+            return PASSED_OFFICIAL_RUN;
+        }
+        return this;
     }
 
-    /** What is wrong with a run, in a few words such as {@code a value lost}. */
+    /** Returns this state and an activity as one line, such as {@code the official test passes; searching}. */
+    public String and(String activity) {
+        return prefix + activity;
+    }
+
+    /** Returns what is wrong with a run, in a few words such as {@code a value lost} or {@code n1 has crashed}. */
     public static String describe(RunResult failed) {
-        List<String> anomalies = failed.cause().anomalies();
-        return Printable.text(
-                failed.failure()
-                        .map(VerdictSoFar::describe)
-                        .orElseGet(() ->
-                                anomalies.isEmpty()
-                                        ? failed.cause().toString()
-                                        : Anomaly.named(anomalies.getFirst()).inWords()));
+        String description =
+                failed.failure().isPresent() ? describeNode(failed.failure().get()) : describeCause(failed);
+        return Printable.text(description);
     }
 
-    private static String describe(NodeFailure failure) {
-        return failure.node()
-                + switch (failure.kind()) {
+    /** Returns the run's first anomaly in words, or its verdict if it has no anomaly. */
+    private static String describeCause(RunResult failed) {
+        List<String> anomalies = failed.cause().anomalies();
+        return anomalies.isEmpty() ? failed.cause().toString() : Anomaly.named(anomalies.getFirst()).inWords();
+    }
+
+    private static String describeNode(NodeFailure failure) {
+        String whatHappened =
+                switch (failure.kind()) {
                     case CRASH -> " has crashed";
                     case LOOP, STUCK -> " hangs";
                     case STORM, TIMER_LEAK, MESSAGE_GROWTH, OVERLOAD -> " exceeds the work budget";
                     case PROTOCOL, NOT_SIMULATABLE -> " has aborted the test";
                 };
-    }
-
-    /** Such as {@code the official test passes; searching}. */
-    public String and(String activity) {
-        return known + activity;
+        return failure.node() + whatHappened;
     }
 }

@@ -15,12 +15,17 @@ import bench.course.LevelHeader;
 import bench.program.ShellWords;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.verify.TestSpec;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
-/** {@code maelstrom challenge}: tests any script on a level. */
+/**
+ * {@code maelstrom challenge}: tests any program on a level. It turns the level into the options of {@code maelstrom
+ * test}, and adds the options that the user has typed. If those change the level's test, the test still runs, but does
+ * not count as a pass of the level.
+ */
 @Command(
         name = "challenge",
         sortOptions = false,
@@ -46,8 +51,10 @@ public final class ChallengeCommand extends Subcommand {
 
     @Mixin private TestFlags flags;
 
-    /** The level that a valid run passes; empty if the options change its test. */
-    private Optional<String> level = Optional.empty();
+    /**
+     * The level that a valid test passes. Empty if the user's options change the level's test, or are not checked yet.
+     */
+    private Optional<String> levelToPass = Optional.empty();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -55,92 +62,134 @@ public final class ChallengeCommand extends Subcommand {
             new Levels(context()).print();
             return ExitCode.OK;
         }
-        boolean isLevel = Catalogue.named(levelName).isPresent(); // a program echo may be one, too
-        require(
-                isLevel || !Files.isRegularFile(context().resolve(levelName)),
-                "The level comes first: maelstrom challenge 3c " + ShellWords.join(List.of(levelName)));
-        Challenge challenge = Catalogue.require(levelName);
-        if (typed().all().size() == 1) {
+        Challenge challenge = findLevel();
+        boolean hasOnlyLevel = typed().all().size() == 1;
+        if (hasOnlyLevel) {
             new Levels(context()).print(challenge);
             return ExitCode.OK;
         }
+
         TestOptions official = challenge.test().reset(TestOption.SEED);
-        TestInput input = input(challenge, official);
+        TestInput input = mergeWithLevel(challenge, official);
         TestInvocation invocation = new TestInvocation(this, input);
-        return invocation.reportingErrors(
-                () -> level.orElseGet(invocation::name),
-                () -> {
-                    level = announce(challenge, change(official), input);
-                    return invocation.test(test -> level.map(test::withLevel).orElse(test.graded()));
-                });
+        Supplier<String> testName = () -> levelToPass.orElseGet(invocation::name);
+        return invocation.reportingErrors(testName, () -> runLevel(challenge, official, input, invocation));
     }
 
-    /** What was typed, over the options and arguments that the level has for this program. */
-    private TestInput input(Challenge challenge, TestOptions defaults) throws IOException {
-        int operands = flags.bin == null ? 2 : 1;
-        Arguments own = withoutOperands(typed().without("--bin"), operands);
-        String bin =
-                Optional.ofNullable(flags.bin != null ? flags.bin : file)
-                        .orElseThrow(() ->
-                                new UsageException(
-                                        "The script comes right after the level: maelstrom challenge %s my_script.java %s"
-                                                .formatted(challenge.level(), own.all().getFirst())));
+    /** Decides whether the test can pass the level, says so, and runs the test. Returns the exit status. */
+    private int runLevel(Challenge challenge, TestOptions official, TestInput input, TestInvocation invocation)
+            throws IOException, InterruptedException {
+        Optional<String> changingOption = optionThatChangesTest(official);
+        announce(challenge, changingOption, input);
+        if (changingOption.isEmpty()) {
+            levelToPass = Optional.of(challenge.level());
+        }
+        return invocation.test(this::withGrading);
+    }
+
+    private Challenge findLevel() {
+        // A name such as echo can be both a level and a file. It then means the level.
+        boolean isLevel = Catalogue.named(levelName).isPresent();
+        boolean isMisplacedFile = !isLevel && Files.isRegularFile(context().resolve(levelName));
+        require(
+                !isMisplacedFile,
+                "The level comes first: maelstrom challenge 3c " + ShellWords.join(List.of(levelName)));
+        return Catalogue.require(levelName);
+    }
+
+    /** Returns a test that is graded as strictly as a level, even if it cannot pass one. */
+    private TestSpec withGrading(TestSpec test) {
+        return levelToPass.isPresent() ? test.withLevel(levelToPass.get()) : test.graded();
+    }
+
+    /**
+     * Combines what the user has typed with the level's options, and with what the program's header comments add for
+     * this level. What the user has typed takes precedence.
+     */
+    private TestInput mergeWithLevel(Challenge challenge, TestOptions official) throws IOException {
+        // The operands are LEVEL, and FILE unless --bin names the program. Picocli also puts them into flags.args.
+        int operandCount = flags.bin == null ? 2 : 1;
+        Arguments userOptions = withoutOperands(typed().without("--bin"), operandCount);
+
+        String bin = flags.bin != null ? flags.bin : file;
+        if (bin == null) {
+            String example =
+                    "maelstrom challenge " + challenge.level() + " my_script.java " + userOptions.all().getFirst();
+            throw new UsageException("The script comes right after the level: " + example);
+        }
+
         LevelHeader header = challenge.headerOf(context(), bin);
-        Arguments official = challenge.optionsWith(header).with(challenge.requireOption());
-        List<String> args =
-                Stream.concat(
-                                flags.args.stream().skip(operands),
-                                own.all().contains("--") ? Stream.empty() : official.args().stream())
-                        .toList();
-        return new TestInput(flags, bin, own.after(official.all()).startingWith("--bin", bin), defaults, header, args);
+        Arguments levelOptions = challenge.optionsWith(header).with(challenge.requireOption());
+        Arguments merged = userOptions.after(levelOptions.all()).startingWith("--bin", bin);
+
+        List<String> nodeArgs = new ArrayList<>(flags.args.stream().skip(operandCount).toList());
+        boolean replacesHeaderArgs = userOptions.all().contains("--");
+        if (!replacesHeaderArgs) {
+            nodeArgs.addAll(levelOptions.args());
+        }
+        return new TestInput(flags, bin, merged, official, header, List.copyOf(nodeArgs));
     }
 
-    /** Commands that repeat a run are printed as {@code test} or {@code why}, which have no LEVEL and FILE. */
-    private Arguments withoutOperands(Arguments arguments, int count) {
-        List<String> rest = new ArrayList<>(arguments.all());
-        flags.args.stream()
-                .limit(count)
-                .forEach(operand ->
-                        IntStream.range(0, rest.size())
-                                .filter(at -> rest.get(at).equals(operand))
-                                .filter(at -> at == 0 || !new Validation(spec, context()).takesValue(rest.get(at - 1)))
-                                .findFirst()
-                                .ifPresent(rest::remove));
-        return new Arguments(rest);
+    /**
+     * Removes the first operands from the arguments. The commands that repeat a run are printed as {@code test} or
+     * {@code why}, which take no LEVEL and no FILE.
+     */
+    private Arguments withoutOperands(Arguments arguments, int operandCount) {
+        List<String> remaining = new ArrayList<>(arguments.all());
+        for (String operand : flags.args.stream().limit(operandCount).toList()) {
+            removeOperand(remaining, operand);
+        }
+        return new Arguments(remaining);
     }
 
-    /** Says what the test is, and returns the level if the test can pass it. */
-    private Optional<String> announce(Challenge challenge, Optional<String> change, TestInput input) {
-        PrintStream out = flags.search.isShard() ? context().err() : context().out();
-        List<String> args = input.nodeArgs();
-        Arguments options =
-                challenge.optionsWith(
-                        new LevelHeader(input.has(TestOption.INVARIANTS), input.has(TestOption.POWER_LOSS), args));
-        out.println(
-                "Level "
-                        + challenge.level()
-                        + change.map(
-                                        " with changes: %s is not part of it, so this run does not count as passed."
-                                                ::formatted)
-                                .map(text ->
-                                        args.isEmpty() ? text : text + " The nodes get: -- " + ShellWords.join(args))
-                                .orElse(": maelstrom test " + ShellWords.join(options.all())));
-        return change.isEmpty() ? Optional.of(challenge.level()) : Optional.empty();
+    /** Removes the first occurrence of an operand that is not an option's value, as the 1 in {@code --rate 1} is. */
+    private void removeOperand(List<String> arguments, String operand) {
+        Validation validation = new Validation(spec, context());
+        for (int i = 0; i < arguments.size(); i++) {
+            boolean isValueOfOption = i > 0 && validation.takesValue(arguments.get(i - 1));
+            if (arguments.get(i).equals(operand) && !isValueOfOption) {
+                arguments.remove(i);
+                return;
+            }
+        }
     }
 
-    /** The first option that makes the test differ from the level's. Seed, version and added requirements do not. */
-    private Optional<String> change(TestOptions official) {
-        TestOptions test = flags.test.over(official.withLatestSimVersion()).validated();
-        if (!test.required().containsAll(official.required())) {
+    /**
+     * Returns the first option that makes the test differ from the level's test, if there is one. A seed, a version of
+     * the simulator and additional requirements make no difference.
+     */
+    private Optional<String> optionThatChangesTest(TestOptions official) {
+        TestOptions actual = flags.test.over(official.withLatestSimVersion()).validated();
+        if (!actual.required().containsAll(official.required())) {
             return Optional.of("--require");
         }
-        return flags.search
-                .changeOfTest()
-                .or(() ->
-                        flags.test.given().stream()
-                                .filter(option ->
-                                        !Objects.equals(test.identity().get(option), official.identity().get(option)))
-                                .findFirst()
-                                .map(TestOption::toString));
+        Optional<String> searchOption = flags.search.changeOfTest();
+        if (searchOption.isPresent()) {
+            return searchOption;
+        }
+        for (TestOption<?> option : flags.test.given()) {
+            if (!Objects.equals(actual.identity().get(option), official.identity().get(option))) {
+                return Optional.of(option.toString());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Prints the level with its {@code maelstrom test} command, or else why this test cannot pass the level. */
+    private void announce(Challenge challenge, Optional<String> changingOption, TestInput input) {
+        PrintStream out = flags.search.isShard() ? context().err() : context().out(); // a shard's stdout is JSON
+        List<String> nodeArgs = input.nodeArgs();
+
+        if (changingOption.isEmpty()) {
+            boolean checksRaft = input.has(TestOption.INVARIANTS);
+            boolean losesPower = input.has(TestOption.POWER_LOSS);
+            Arguments options = challenge.optionsWith(new LevelHeader(checksRaft, losesPower, nodeArgs));
+            out.println("Level " + challenge.level() + ": maelstrom test " + ShellWords.join(options.all()));
+            return;
+        }
+
+        String warning = changingOption.get() + " is not part of it, so this run does not count as passed.";
+        String argsNote = nodeArgs.isEmpty() ? "" : " The nodes get: -- " + ShellWords.join(nodeArgs);
+        out.println("Level " + challenge.level() + " with changes: " + warning + argsNote);
     }
 }

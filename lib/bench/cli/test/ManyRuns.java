@@ -1,7 +1,6 @@
 package bench.cli.test;
 
 import module java.base;
-import bench.base.Context;
 import bench.base.os.ShutdownHook;
 import bench.base.shell.Arguments;
 import bench.base.term.StatusLine.ProgressBar;
@@ -29,118 +28,167 @@ import bench.verify.plan.SeriesPlanner;
 import bench.verify.plan.TestPlan;
 
 /**
- * Runs and prints {@code --seeds}, {@code --exhaustive} and {@code --check-determinism}.
+ * Runs and prints the three options that replace one test with many simulated runs:
  *
- * @param command repeats one of the runs, once it has a seed
+ * <ul>
+ *   <li>{@code --seeds} runs a <i>sweep</i>: the same test on a range of seeds.
+ *   <li>{@code --exhaustive} tries every way to lose or delay the messages of a scenario.
+ *   <li>{@code --check-determinism} runs one seed in two JVMs, and compares the events.
+ * </ul>
+ *
+ * @param search  the options, which say which of the three the user has asked for
+ * @param command the arguments that repeat one of the runs, once a seed is added
  */
-record ManyRuns(RootCommand cli, TestPlan test, HuntOptions search, Arguments command) {
+record ManyRuns(RootCommand cli, TestPlan plan, HuntOptions search, Arguments command) {
 
-    /** What the seeds have shown, the folders of the first failing runs by seed, and the test of the very first. */
-    record Swept(Tally tally, SequencedMap<Long, Path> stored, Optional<TestPlan> failing) {}
+    /** The columns by which the continuation lines of a complaint are indented. */
+    private static final int WRAP_INDENT = 2;
 
+    /**
+     * The result of a sweep.
+     *
+     * @param tally        how many seeds ran, and which of them failed
+     * @param stored       the folders of the first failing runs, by seed
+     * @param firstFailure the plan that repeats the first failing run; empty if all runs were valid
+     */
+    record SweepResult(Tally tally, SequencedMap<Long, Path> stored, Optional<TestPlan> firstFailure) {}
+
+    /** Makes the runs that the options ask for, and returns the status with which the command ends. */
     Status run() throws IOException, InterruptedException {
-        TestOptions options = test.spec().options();
-        if (search.exhaustive().isPresent()) {
-            return exhaust(search.exhaustive().get());
-        } else if (search.seeds().isEmpty()) {
-            return checkDeterminism();
+        Optional<HuntOptions.Bounds> exhaustiveBounds = search.exhaustive();
+        if (exhaustiveBounds.isPresent()) {
+            return runExhaustive(exhaustiveBounds.get());
         }
-        TestPlan sample = options.hasPlan() ? test : test.withOptions(options.withSeed(search.seeds().get().first()));
-        new FindingPrinter(search.isShard() ? cli.context.err() : cli.context.out())
-                .printAlone(planner(sample).raftCoverage().notes()); // the first seed reports a complaint itself
-        Swept swept = sweep();
-        Map.Entry<Long, Path> first = swept.stored.firstEntry();
-        if (first != null && test.spec().asksForShrink()) {
-            investigate(swept.failing.orElseThrow()).shrink(first.getValue());
-            printCommandAgain(swept);
-        } else if (first != null && options.hasPlan() && !search.isShard()) {
-            investigate(swept.failing.orElseThrow()).show(first.getValue());
+        Optional<Seeds> seeds = search.seeds();
+        return seeds.isPresent() ? runSeeds(seeds.get()) : checkDeterminism();
+    }
+
+    /** Runs a sweep. Then shrinks its first failure if the user asks for that, or else shows a failing scenario. */
+    private Status runSeeds(Seeds seeds) throws IOException, InterruptedException {
+        TestOptions options = plan.spec().options();
+        boolean isScenario = options.hasPlan();
+
+        // One run shows how much --invariants raft can check. If that is nothing, the first seed reports it.
+        TestPlan sample = isScenario ? plan : plan.withOptions(options.withSeed(seeds.first()));
+        TerminalStream notesOut = search.isShard() ? cli.context.err() : cli.context.out();
+        new FindingPrinter(notesOut).printAlone(planner(sample).raftCoverage().notes());
+
+        SweepResult result = sweep();
+        if (!result.stored.isEmpty()) {
+            Path folder = result.stored.firstEntry().getValue();
+            if (plan.spec().asksForShrink()) {
+                failingRun(result.firstFailure.orElseThrow()).shrink(folder);
+                printCommandAgain(result);
+            } else if (isScenario && !search.isShard()) {
+                failingRun(result.firstFailure.orElseThrow()).show(folder);
+            }
         }
-        return swept.tally.worst().ending();
+        return result.tally.worst().ending();
     }
 
-    private Status checkDeterminism() throws IOException, InterruptedException {
-        TestOptions options = test.spec().options();
-        DeterminismCheck check = DeterminismCheck.run(() -> pool(Series.of(Variants.only(options))), options.seed());
-        DeterminismPrinter printer = new DeterminismPrinter(cli.context, options);
-        printer.printComparison(check);
-        printer.printEngine(cli.engines.sim().sharesJvm(test.request()));
-        printer.printVerdict(check, planner(test).failingQuietRun());
-        return check.status();
-    }
-
-    /** The scenario and the trace of the first failure push its command off the screen. */
-    void printCommandAgain(Swept swept) {
-        cli.context.out().println();
-        new SweepPrinter(cli.context, false).printCommand(swept.tally);
-    }
-
-    private Status exhaust(HuntOptions.Bounds bounds) throws IOException, InterruptedException {
-        TestOptions options = test.spec().options();
-        if (!printCoverage(planner(test), cli.context.out())) {
-            return Status.UNKNOWN;
-        }
-        ExhaustivePrinter coverage = new ExhaustivePrinter(cli.context);
-        ExhaustiveResult result =
-                new TestService(cli.engines)
-                        .investigate(test, TestListener.NONE)
-                        .exhaust(bounds.messages(), bounds.time(), coverage::progress);
-        coverage.print(result);
-        if (result.counterexample().isPresent()) {
-            var found = result.counterexample().get();
-            investigate(test.withOptions(options.withPlan(found.plan()))).store(found.reason());
-        }
-        coverage.lastWord(result);
-        return result.ending();
-    }
-
-    /** Says how much {@code --invariants raft} can check. Returns false if that is nothing, so that runs are no use. */
-    static boolean printCoverage(SeriesPlanner planner, TerminalStream out) {
-        SeriesPlanner.Coverage coverage = planner.raftCoverage();
-        new FindingPrinter(out).printAlone(coverage.notes());
-        coverage.complaint().ifPresent(why -> out.println(out.doubtful(out.fitted("? " + why, 2))));
-        return coverage.complaint().isEmpty();
-    }
-
-    private SeriesPlanner planner(TestPlan plan) {
-        return new TestService(cli.engines).series(plan);
-    }
-
-    Swept sweep() throws IOException, InterruptedException {
-        Context context = cli.context;
+    /** Runs the seeds on all cores, stores the first failing runs, and prints the result. */
+    SweepResult sweep() throws IOException, InterruptedException {
         Seeds seeds = search.seeds().orElseThrow();
-        ProgressBar bar = new ProgressBar(context.out(), seeds.count(), "seeds");
-        SweepPrinter printer = new SweepPrinter(context, search.isShard());
+        ProgressBar bar = new ProgressBar(cli.context.out(), seeds.count(), "seeds");
+        SweepPrinter printer = new SweepPrinter(cli.context, search.isShard());
         SeriesRunner runner = new SeriesRunner(search.keepsGoing(), bar::update);
-        try (SeedPool pool = pool(planner(test).seeds(seeds.first()))) {
-            try (ShutdownHook _ =
-                    ShutdownHook.onSignal(() -> {
-                        Tally soFar = Tally.sum(command.all(), seeds, runner.interrupt().pieces());
-                        bar.clear();
-                        printer.printInterrupted(soFar);
-                    })) {
+        Runnable printResultSoFar =
+                () -> {
+                    Tally soFar = Tally.sum(command.all(), seeds, runner.interrupt().pieces());
+                    bar.clear();
+                    printer.printInterrupted(soFar);
+                };
+
+        try (SeedPool pool = pool(planner(plan).seeds(seeds.first()))) {
+            try (ShutdownHook _ = ShutdownHook.onSignal(printResultSoFar)) {
                 runner.run(pool, seeds.stream().mapToObj(Seeds::only), UnaryOperator.identity(), _ -> {});
             }
             SeriesRunner.Result result = runner.end();
             bar.clear();
+
             Tally tally = Tally.sum(command.all(), seeds, result.pieces());
             SequencedMap<Long, Path> stored = pool.storeFirst(tally.failures());
             printer.print(tally, result, stored);
-            Stream<Long> failed =
-                    Stream.concat(stored.keySet().stream(), tally.failures().stream().map(Tally.Failure::seed));
-            return new Swept(
-                    tally,
-                    stored,
-                    failed.findFirst()
-                            .map(seed -> new TestService(cli.engines).planOfRun(test, pool.shown(seed).test())));
+            return new SweepResult(tally, stored, planOfFirstFailure(pool, tally, stored));
         }
     }
 
-    private SeedPool pool(Series runs) {
-        return cli.seedPool(test.spec().program(), runs);
+    /** Returns the plan of the first stored run, or of the first failure if no run could be stored. */
+    private Optional<TestPlan> planOfFirstFailure(SeedPool pool, Tally tally, SequencedMap<Long, Path> stored) {
+        if (tally.failures().isEmpty()) {
+            return Optional.empty();
+        }
+        long seed = stored.isEmpty() ? tally.failures().getFirst().seed() : stored.firstEntry().getKey();
+        return Optional.of(service().planOfRun(plan, pool.shown(seed).test()));
     }
 
-    private FailingRun investigate(TestPlan run) {
-        return new FailingRun(new TestService(cli.engines), run);
+    /**
+     * Prints the command of the first failure again, after its scenario and its trace have pushed it off the screen.
+     */
+    void printCommandAgain(SweepResult result) {
+        cli.context.out().println();
+        boolean isShard = false;
+        new SweepPrinter(cli.context, isShard).printCommand(result.tally);
+    }
+
+    private Status runExhaustive(HuntOptions.Bounds bounds) throws IOException, InterruptedException {
+        boolean canBeChecked = printCoverage(planner(plan), cli.context.out());
+        if (!canBeChecked) {
+            return Status.UNKNOWN;
+        }
+
+        ExhaustivePrinter printer = new ExhaustivePrinter(cli.context);
+        ExhaustiveResult result =
+                service()
+                        .investigate(plan, TestListener.NONE)
+                        .exhaust(bounds.messages(), bounds.time(), printer::showProgress);
+        printer.print(result);
+
+        if (result.counterexample().isPresent()) {
+            ExhaustiveResult.Counterexample found = result.counterexample().get();
+            TestOptions failingScenario = plan.spec().options().withPlan(found.plan());
+            failingRun(plan.withOptions(failingScenario)).store(found.reason());
+        }
+        printer.printClosingLine(result);
+        return result.ending();
+    }
+
+    /**
+     * Prints how much {@code --invariants raft} can check of these nodes, if the test has that option.
+     *
+     * @return false if it can check nothing, so that no run would have a verdict
+     */
+    static boolean printCoverage(SeriesPlanner planner, TerminalStream out) {
+        SeriesPlanner.Coverage coverage = planner.raftCoverage();
+        new FindingPrinter(out).printAlone(coverage.notes());
+        coverage.complaint().ifPresent(why -> out.println(out.doubtful(out.fitted("? " + why, WRAP_INDENT))));
+        return coverage.complaint().isEmpty();
+    }
+
+    private Status checkDeterminism() throws IOException, InterruptedException {
+        TestOptions options = plan.spec().options();
+        DeterminismCheck check = DeterminismCheck.run(() -> pool(Series.of(Variants.only(options))), options.seed());
+
+        DeterminismPrinter printer = new DeterminismPrinter(cli.context, options);
+        printer.printComparison(check);
+        printer.printEngine(cli.engines.sim().sharesJvm(plan.request()));
+        printer.printVerdict(check, planner(plan).failingQuietRun());
+        return check.status();
+    }
+
+    private SeriesPlanner planner(TestPlan test) {
+        return service().series(test);
+    }
+
+    private SeedPool pool(Series runs) {
+        return cli.seedPool(plan.spec().program(), runs);
+    }
+
+    private FailingRun failingRun(TestPlan run) {
+        return new FailingRun(service(), run);
+    }
+
+    private TestService service() {
+        return new TestService(cli.engines);
     }
 }

@@ -21,7 +21,14 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** The options that {@code test}, {@code challenge} and {@code why} share. Only picocli sets them. */
+/**
+ * The options that {@code test}, {@code challenge} and {@code why} share, as picocli has parsed them. Only picocli sets
+ * the fields. An option without a default value is null if it was not given.
+ *
+ * <p>Options can also come from a file: from the command at the top of a scenario, or from a {@code // test:} line in a
+ * program. These are {@linkplain #parse parsed} into a second instance, which {@linkplain #fillFrom fills in} what the
+ * user has not typed.
+ */
 final class TestFlags {
 
     @Option(
@@ -68,17 +75,23 @@ final class TestFlags {
 
     @Spec private CommandSpec spec;
 
+    /**
+     * Returns a parser that sets these fields. The last of repeated options wins, and {@code @file} is not expanded.
+     */
     CommandLine parser() {
         return new CommandLine(this).setOverwrittenOptionsAllowed(true).setExpandAtFiles(false);
     }
 
-    /** Parses arguments that come from a file. An error names their source. */
+    /**
+     * Parses arguments that come from a file.
+     *
+     * @param source where the arguments come from, for error messages
+     */
     static TestFlags parse(String source, List<String> arguments, Context context) {
         TestFlags flags = new TestFlags();
         try {
-            flags.parser()
-                    .registerConverter(Path.class, context::resolve)
-                    .parseArgs(SeedText.expand(arguments).toArray(String[]::new));
+            CommandLine parser = flags.parser().registerConverter(Path.class, context::resolve);
+            parser.parseArgs(SeedText.expand(arguments).toArray(String[]::new));
         } catch (ParameterException e) {
             throw new UsageException(source + ": " + ParseErrors.explain(e, "test"));
         } catch (UsageException e) {
@@ -87,30 +100,37 @@ final class TestFlags {
         return flags;
     }
 
-    /** Takes the options that were not typed from a file, except those of the test, which are merged as values. */
-    void fillFrom(TestFlags file) {
-        for (OptionSpec option : file.spec.commandLine().getParseResult().matchedOptions()) {
-            OptionSpec own = spec.findOption(option.longestName());
-            if (own.originalStringValues().isEmpty() && !test.declares(own)) {
-                own.setValue(option.getValue());
+    /**
+     * Copies the options that a file has and that the user has not typed. The options in {@link #test} are left out,
+     * because {@link TestArguments#over} merges their values.
+     */
+    void fillFrom(TestFlags fromFile) {
+        for (OptionSpec fileOption : fromFile.spec.commandLine().getParseResult().matchedOptions()) {
+            OptionSpec option = spec.findOption(fileOption.longestName());
+            boolean isTyped = !option.originalStringValues().isEmpty();
+            if (!isTyped && !test.declares(option)) {
+                option.setValue(fileOption.getValue());
             }
         }
     }
 
-    /** @param complaint what to say if there is neither {@code --bin} nor a script that belongs behind it */
+    /**
+     * Returns the value of {@code --bin}, or refuses the command if that option is missing.
+     *
+     * @param command   the name of the subcommand, for the error message
+     * @param complaint the error message, unless an argument looks like a script that only lacks its {@code --bin}
+     */
     String requireBin(String command, String complaint, Context context) {
-        return Optional.ofNullable(bin)
-                .orElseThrow(() ->
-                        new UsageException(
-                                args.stream()
-                                        .filter(arg ->
-                                                Files.isRegularFile(context.resolve(arg)) && !arg.endsWith(".scenario"))
-                                        .findFirst()
-                                        .map(script ->
-                                                "The script needs --bin in front of it: maelstrom "
-                                                        + command
-                                                        + " --bin "
-                                                        + script)
-                                        .orElse(complaint)));
+        if (bin != null) {
+            return bin;
+        }
+        for (String argument : args) {
+            boolean looksLikeScript = Files.isRegularFile(context.resolve(argument)) && !argument.endsWith(".scenario");
+            if (looksLikeScript) {
+                String corrected = "maelstrom " + command + " --bin " + argument;
+                throw new UsageException("The script needs --bin in front of it: " + corrected);
+            }
+        }
+        throw new UsageException(complaint);
     }
 }

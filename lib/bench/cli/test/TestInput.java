@@ -24,22 +24,42 @@ import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 import bench.workload.Workloads;
 
-/** What a command says about its test, together with the defaults that a level, a scenario or a test line adds. */
+/**
+ * Turns the arguments of {@code test}, {@code challenge} or {@code why} into a {@link TestSpec}.
+ *
+ * <p>What the user has typed takes precedence. The remaining options get their defaults from the level, from the
+ * command at the top of a scenario, or from the program's <i>test line</i>, a comment such as {@code // test: -w
+ * broadcast}. Call {@link #complete} once to read these defaults, and then {@link #toSpec}.
+ *
+ * <p>A <i>stray</i> argument stands before {@code --}, and belongs to no option. Like upstream Maelstrom, the bench
+ * passes such arguments to the nodes.
+ */
 final class TestInput {
 
+    /** The workload of a scenario that names none, because it has requests of its own. */
+    private static final String OWN_WORKLOAD = "own";
+
     final TestFlags flags;
+
+    /** The node: a script, an executable, or a command. */
     final String bin;
 
-    /** The arguments with which {@code maelstrom test} does the same, for the commands that the output suggests. */
+    /** The arguments with which {@code maelstrom test} runs the same test, for commands that the output suggests. */
     final Arguments typed;
 
+    /** What the program's header comments add to the level, if the test is a level. */
     private final LevelHeader header;
+
+    /** The values of the options that the user has not typed. */
     private TestOptions defaults;
+
+    /** The arguments that every node gets: first the stray ones, and then those after {@code --}. */
     private List<String> nodeArgs;
 
-    /** The options that a scenario or a test line gives, even with their default values. */
+    /** The options that a scenario or a test line names, even if it gives them their default values. */
     private List<TestOption<?>> givenInFile = List.of();
 
+    /** Creates the input of a test that is not a level. */
     TestInput(TestFlags flags, String bin, Arguments typed) {
         this(flags, bin, typed, TestOptions.DEFAULTS, LevelHeader.NONE, flags.args);
     }
@@ -63,160 +83,231 @@ final class TestInput {
         return nodeArgs;
     }
 
-    /**
-     * Refuses misplaced arguments, and adds all defaults.
-     *
-     * @return lines that say where the defaults have come from, and what may be a mistake
-     */
-    String complete(Validation validation) throws IOException {
-        List<String> stray = nodeArgs.subList(0, nodeArgs.size() - typed.args().size());
-        UsageException.refuse(validation.refusal(bin, stray, typed));
-        String notes = new ArgumentNotes(validation).lines(bin, flags.test.rangeOfNodes(), stray, typed);
-        Program program = BinParser.parse(bin, validation.context());
-        String sources = addDefaults(program, validation);
-        validation.context().err().print(noteOnBareSeed()); // scripts that have such seeds read the other stream
-        return notes
-                + sources
-                + flags.ignored.note()
-                + StaleBinary.warning(program.file(), validation.context()).map("Note: %s\n"::formatted).orElse("");
-    }
-
-    /** Adds the defaults of the scenario, or those of the program if no workload is given. Returns notes on them. */
-    private String addDefaults(Program program, Validation validation) throws IOException {
-        Context context = validation.context();
-        Optional<Scenario> scenario = flags.search.scenario(null);
-        if (scenario.isPresent()) {
-            List<String> command = scenario.get().command();
-            String note = addDefaults("the command of the scenario", command.subList(1, command.size()), context);
-            require(
-                    has(TestOption.WORKLOAD) || scenario.get().plan().hasOwnRequests(),
-                    "the command of the scenario names no workload, as in: -w broadcast");
-            return "Scenario: " + String.join(" ", command) + "\n" + note;
-        } else if (has(TestOption.WORKLOAD)) {
-            return "";
-        }
-        OwnTest own =
-                OwnTest.of(context.home(), program.files())
-                        .orElseThrow(() ->
-                                new UsageException(
-                                        new ArgumentNotes(validation)
-                                                .onQuotedOption(bin, typed)
-                                                .orElse(
-                                                        "Which workload? Name it with -w, "
-                                                                + "one of "
-                                                                + String.join(", ", Workloads.names())
-                                                                + ", or in the script with a line such as: // test: -w broadcast --node-count 5")));
-        String note = addDefaults(own.source(), own.options(), context);
-        require(has(TestOption.WORKLOAD), own.source() + " names no workload, as in: -w broadcast");
-        return "Workload: %s (no -w; %s says %s)\n"
-                        .formatted(defaults.workload(), own.source(), String.join(" ", own.options()))
-                + note;
-    }
-
-    private String addDefaults(String source, List<String> arguments, Context context) {
-        TestFlags file = TestFlags.parse(source, arguments, context);
-        flags.fillFrom(file);
-        givenInFile = file.test.given();
-        try {
-            defaults = file.test.over(defaults);
-        } catch (UsageException e) {
-            throw new UsageException(source + ": " + e.getMessage());
-        }
-        List<String> ofNodes = new Arguments(arguments).args();
-        List<String> stray = file.args.subList(0, file.args.size() - ofNodes.size());
-        nodeArgs =
-                Stream.of(stray, nodeArgs, typed.all().contains("--") ? List.<String>of() : ofNodes)
-                        .flatMap(List::stream)
-                        .toList();
-        return stray.isEmpty()
-                ? ""
-                : "Note: "
-                        + source
-                        + " has arguments that are not options. They are passed to "
-                        + "the nodes: "
-                        + String.join(" ", stray)
-                        + "\n";
-    }
-
+    /** Whether the user or the defaults give this option a value. */
     boolean has(TestOption<?> option) {
         return flags.test.over(defaults).has(option);
     }
 
-    /** Somebody who picks a seed would not notice that it selects version 1. */
-    private String noteOnBareSeed() {
-        if (!flags.test.given().contains(TestOption.SEED) || namesSimVersion()) {
-            return "";
+    /** Returns the first option that only the simulator supports, if there is one. */
+    Optional<String> simOnlyOption() {
+        Optional<String> searchOption = flags.search.simOnly();
+        if (searchOption.isPresent()) {
+            return searchOption;
         }
-        TestOptions test = flags.test.over(defaults);
-        boolean limitsLatency = test.has(TestOption.MAX_MEDIAN) || test.has(TestOption.MAX_LATENCY);
-        return "Note: --seed %d means version 1 of the simulator%s. For the latest, write --seed %s.\n"
-                .formatted(
-                        test.seed(),
-                        limitsLatency ? ", whose simultaneous starts can distort latencies" : "",
-                        SeedText.of(test.withLatestSimVersion()));
+        return has(TestOption.STRESS) ? Optional.of("--stress") : Optional.empty();
     }
 
-    private boolean namesSimVersion() {
-        return flags.test.given().contains(TestOption.SIM_VERSION) || givenInFile.contains(TestOption.SIM_VERSION);
-    }
-
-    /** A seed or a scenario without a version means version 1, so that it gives the same run in every release. */
-    private boolean getsLatestSimVersion() {
-        return !namesSimVersion() && !has(TestOption.SEED) && !flags.search.hasSeedsOrScenario();
-    }
-
-    /** The first option that only the simulator understands. */
-    Optional<String> simOnly() {
-        return flags.search.simOnly().or(() -> has(TestOption.STRESS) ? Optional.of("--stress") : Optional.empty());
-    }
-
-    /** Somebody who names a run wants only that one, and no search. */
-    Optional<String> singleRun(Optional<String> simOnly) {
+    /**
+     * Returns the option or command that turns the search off, if there is one. Somebody who names a run, as with
+     * {@code --seed}, wants only that run.
+     *
+     * @param simOnly the option or command that needs the simulator, if there is one
+     */
+    Optional<String> singleRunOption(Optional<String> simOnly) {
         return has(TestOption.SEED) ? Optional.of("--seed") : simOnly;
     }
 
     /**
-     * The test, with the scenario as its file has it now.
+     * Refuses misplaced arguments, and adds the defaults of the scenario or of the test line.
+     *
+     * @return lines to print before the test. They say where the defaults come from, and what may be a mistake
+     */
+    String complete(Validation validation) throws IOException {
+        Context context = validation.context();
+        List<String> stray = nodeArgs.subList(0, nodeArgs.size() - typed.args().size());
+        UsageException.refuse(validation.refusal(bin, stray, typed));
+        String notesOnArguments = new ArgumentNotes(validation).lines(bin, flags.test.rangeOfNodes(), stray, typed);
+
+        Program program = BinParser.parse(bin, context);
+        String notesOnDefaults = addDefaults(program, validation);
+
+        // This note goes to stderr, because existing scripts with such seeds read stdout.
+        context.err().print(noteOnSeedWithoutVersion());
+
+        String noteOnStaleBinary = StaleBinary.warning(program.file(), context).map("Note: %s\n"::formatted).orElse("");
+        return notesOnArguments + notesOnDefaults + flags.ignored.note() + noteOnStaleBinary;
+    }
+
+    /** Adds the defaults of the scenario, or those of the test line if no workload is given. Returns notes on them. */
+    private String addDefaults(Program program, Validation validation) throws IOException {
+        Optional<Scenario> scenario = readUncheckedScenario();
+        if (scenario.isPresent()) {
+            return addDefaultsOfScenario(scenario.get(), validation.context());
+        }
+        if (has(TestOption.WORKLOAD)) {
+            return "";
+        }
+        return addDefaultsOfTestLine(program, validation);
+    }
+
+    private String addDefaultsOfScenario(Scenario scenario, Context context) {
+        List<String> command = scenario.command();
+        List<String> arguments = command.subList(1, command.size()); // without the subcommand
+        String note = addArgumentsOfFile("the command of the scenario", arguments, context);
+        require(
+                has(TestOption.WORKLOAD) || scenario.plan().hasOwnRequests(),
+                "the command of the scenario names no workload, as in: -w broadcast");
+        return "Scenario: " + String.join(" ", command) + "\n" + note;
+    }
+
+    private String addDefaultsOfTestLine(Program program, Validation validation) throws IOException {
+        Context context = validation.context();
+        OwnTest testLine = OwnTest.of(context.home(), program.files()).orElseThrow(() -> missingWorkload(validation));
+        String source = testLine.source();
+
+        String note = addArgumentsOfFile(source, testLine.options(), context);
+        require(has(TestOption.WORKLOAD), source + " names no workload, as in: -w broadcast");
+        String options = String.join(" ", testLine.options());
+        return "Workload: %s (no -w; %s says %s)\n".formatted(defaults.workload(), source, options) + note;
+    }
+
+    /**
+     * Returns the error for a test without a workload. Its {@code -w} may have slipped into the quotes of {@code
+     * --bin}.
+     */
+    private UsageException missingWorkload(Validation validation) {
+        Optional<String> noteOnQuotes = new ArgumentNotes(validation).onQuotedOption(bin, typed);
+        String withOption = "Which workload? Name it with -w, one of " + String.join(", ", Workloads.names());
+        String withTestLine = ", or in the script with a line such as: // test: -w broadcast --node-count 5";
+        return new UsageException(noteOnQuotes.orElse(withOption + withTestLine));
+    }
+
+    /**
+     * Takes the arguments of a scenario or a test line as defaults. Returns a note on their stray arguments, or "".
+     *
+     * @param source where the arguments come from, for notes and error messages
+     */
+    private String addArgumentsOfFile(String source, List<String> arguments, Context context) {
+        TestFlags fromFile = TestFlags.parse(source, arguments, context);
+        flags.fillFrom(fromFile);
+        givenInFile = fromFile.test.given();
+        try {
+            defaults = fromFile.test.over(defaults);
+        } catch (UsageException e) {
+            throw new UsageException(source + ": " + e.getMessage());
+        }
+
+        List<String> fileNodeArgs = new Arguments(arguments).args();
+        List<String> stray = fromFile.args.subList(0, fromFile.args.size() - fileNodeArgs.size());
+        List<String> merged = new ArrayList<>(stray);
+        merged.addAll(nodeArgs);
+        if (!typed.all().contains("--")) { // a typed -- replaces what the file has after its own --
+            merged.addAll(fileNodeArgs);
+        }
+        nodeArgs = List.copyOf(merged);
+
+        if (stray.isEmpty()) {
+            return "";
+        }
+        return "Note: %s has arguments that are not options. They are passed to the nodes: %s\n"
+                .formatted(source, String.join(" ", stray));
+    }
+
+    /** Returns a note if a typed seed has no version, or else "". The user may not know that it selects version 1. */
+    private String noteOnSeedWithoutVersion() {
+        if (!flags.test.given().contains(TestOption.SEED) || namesSimVersion()) {
+            return "";
+        }
+        TestOptions options = flags.test.over(defaults);
+        boolean limitsLatency = options.has(TestOption.MAX_MEDIAN) || options.has(TestOption.MAX_LATENCY);
+        String caveat = limitsLatency ? ", whose simultaneous starts can distort latencies" : "";
+        String latestSeed = SeedText.of(options.withLatestSimVersion());
+        return "Note: --seed %d means version 1 of the simulator%s. For the latest, write --seed %s.\n"
+                .formatted(options.seed(), caveat, latestSeed);
+    }
+
+    /** Whether the user or a file names the version of the simulator. */
+    private boolean namesSimVersion() {
+        return flags.test.given().contains(TestOption.SIM_VERSION) || givenInFile.contains(TestOption.SIM_VERSION);
+    }
+
+    /**
+     * Whether the test gets the latest version of the simulator by default. A seed or a scenario without a version
+     * means version 1 instead, so that it gives the same run in every release.
+     */
+    private boolean getsLatestSimVersion() {
+        return !namesSimVersion() && !has(TestOption.SEED) && !flags.search.hasSeedsOrScenario();
+    }
+
+    /**
+     * Reads the file of {@code --scenario} without checking its steps against the test, whose options may not be known
+     * yet. Returns nothing if that option is not given.
+     */
+    Optional<Scenario> readUncheckedScenario() throws IOException {
+        TestOptions unknownOptions = null;
+        return flags.search.scenario(unknownOptions);
+    }
+
+    /**
+     * Returns the specification of the test. Each call reads the scenario's file again, so {@code --watch} sees edits.
      *
      * @param simOnly the option or command that needs the simulator, if there is one
      */
     TestSpec toSpec(Optional<String> simOnly, Context context) throws IOException {
-        TestOptions base = has(TestOption.WORKLOAD) ? defaults : defaults.with(TestOption.WORKLOAD, "own");
-        base = getsLatestSimVersion() ? base.withLatestSimVersion() : base;
-        // The steps decide whether the workload may have any name, and are then checked against the valid options.
-        Plan unchecked = flags.search.scenario(null).map(Scenario::plan).orElse(null);
-        TestOptions given = flags.test.over(base).withPlan(unchecked).validated().withPlan(null);
-        TestOptions options = flags.search.scenario(given).map(each -> given.withPlan(each.plan())).orElse(given);
+        TestOptions options = validatedOptions();
         header.requireKillsForPowerLoss(options);
         options.requireKillsForPowerLoss();
+
         TestSpec spec =
                 TestSpec.of(bin, options)
                         .withArgs(nodeArgs)
                         .withTestCount(flags.testCount)
                         .withFlags(flags.output.flags());
-        spec = flags.search.configure(spec, singleRun(simOnly), context);
-        spec = has(TestOption.SEED) && spec.policy() == Policy.ONCE ? spec.with(Policy.SEEDED) : spec;
-        spec = flags.watch || has(TestOption.SEED) ? spec.avoidingUpstream() : spec;
-        spec = flags.output.isNested() ? spec.thorough() : spec;
-        return engine(spec, simOnly).map(spec::withEngine).orElse(spec);
+        spec = flags.search.configure(spec, singleRunOption(simOnly), context);
+
+        boolean hasSeed = has(TestOption.SEED);
+        if (hasSeed && spec.policy() == Policy.ONCE) {
+            spec = spec.with(Policy.SEEDED);
+        }
+        if (hasSeed || flags.watch) {
+            spec = spec.avoidingUpstream();
+        }
+        if (flags.output.isNested()) {
+            spec = spec.thorough();
+        }
+
+        Optional<EngineKind> engine = chooseEngine(spec, simOnly);
+        return engine.isPresent() ? spec.withEngine(engine.get()) : spec;
     }
 
-    /** The engine that the options name or need. Which one {@code --debug} needs is known only after the build. */
-    private Optional<EngineKind> engine(TestSpec spec, Optional<String> simOnly) {
+    /** Returns the typed options over the defaults, with the steps of the scenario if there is one. */
+    private TestOptions validatedOptions() throws IOException {
+        TestOptions base = has(TestOption.WORKLOAD) ? defaults : defaults.with(TestOption.WORKLOAD, OWN_WORKLOAD);
+        if (getsLatestSimVersion()) {
+            base = base.withLatestSimVersion();
+        }
+
+        // The scenario is read twice, because the options and its steps depend on each other. First, the steps decide
+        // whether the workload may have any name. A null plan means that there is no scenario.
+        Plan uncheckedSteps = readUncheckedScenario().map(Scenario::plan).orElse(null);
+        TestOptions withoutSteps = flags.test.over(base).withPlan(uncheckedSteps).validated().withPlan(null);
+
+        // Then the steps are checked against the valid options.
+        Optional<Scenario> checked = flags.search.scenario(withoutSteps);
+        return checked.isPresent() ? withoutSteps.withPlan(checked.get().plan()) : withoutSteps;
+    }
+
+    /** Returns the engine that the options name or need, or nothing if they leave the choice to the planner. */
+    private Optional<EngineKind> chooseEngine(TestSpec spec, Optional<String> simOnly) {
         boolean needsLive = spec.flags().contains(RunFlag.LET_NODES_END);
         if (flags.engine == null && simOnly.isEmpty()) {
             return needsLive ? Optional.of(EngineKind.LIVE) : Optional.empty();
         }
-        EngineKind kind = flags.engine == null ? EngineKind.SIM : EngineKind.named(flags.engine);
-        if (spec.policy() != Policy.DEBUG) {
-            simOnly.ifPresent(why -> require(kind == EngineKind.SIM, "--engine", kind, why + " needs --engine sim"));
-            require(!needsLive || kind == EngineKind.LIVE, "--engine", kind, "--let-nodes-end needs --engine live");
-            require(
-                    !has(TestOption.SEED) || kind != EngineKind.JEPSEN,
-                    "--seed",
-                    spec.options().seed(),
-                    "Upstream Maelstrom cannot replay a run; --engine sim can");
+        EngineKind engine = flags.engine == null ? EngineKind.SIM : EngineKind.named(flags.engine);
+        if (spec.policy() == Policy.DEBUG) {
+            return Optional.of(engine); // which engine --debug needs is known only after the build
         }
-        return Optional.of(kind);
+
+        if (simOnly.isPresent()) {
+            require(engine == EngineKind.SIM, "--engine", engine, simOnly.get() + " needs --engine sim");
+        }
+        if (needsLive) {
+            require(engine == EngineKind.LIVE, "--engine", engine, "--let-nodes-end needs --engine live");
+        }
+        if (has(TestOption.SEED)) {
+            String rule = "Upstream Maelstrom cannot replay a run; --engine sim can";
+            require(engine != EngineKind.JEPSEN, "--seed", spec.options().seed(), rule);
+        }
+        return Optional.of(engine);
     }
 }

@@ -31,8 +31,15 @@ import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 import bench.verify.plan.TestPlan;
 
-/** Hands the test of one command to the {@link TestService}, and its result to the console and to files. */
+/**
+ * Carries out one {@code test}, {@code challenge} or {@code why} command. From the options, it decides whether that
+ * means a single test, many runs, a watch session or a debugger. It then hands the test to the {@link TestService}, and
+ * the result to the console and to the files that the user has asked for.
+ */
 final class TestInvocation {
+
+    /** The options that do not belong in a test's name: the program, result files, and the seed of the search. */
+    private static final Set<String> NOT_IN_NAME = Set.of("--bin", "--junit", "--json", "--search-seed");
 
     private final RootCommand cli;
     private final Context context;
@@ -40,7 +47,7 @@ final class TestInvocation {
     private final Validation validation;
     private final TestInput input;
 
-    /** A part of a command that ends with its exit status. */
+    /** The body of a command. It returns the exit status. */
     interface Action {
         int run() throws IOException, InterruptedException;
     }
@@ -53,26 +60,26 @@ final class TestInvocation {
         this.input = input;
     }
 
-    private Arguments whyCommand() {
-        return argumentsOfOneRun("--seed", "--sim-version", "--watch", "--junit", "--json", "--test-count")
-                .startingWith("maelstrom", "why");
-    }
-
-    /** What was typed, as a name. It is the same in the next run, so a pipeline can compare the two. */
+    /**
+     * Returns the name of the test, which consists of its arguments. The name is the same each time the command runs,
+     * so that a CI pipeline can compare the results.
+     */
     String name() {
-        String arguments =
-                ShellWords.join(
-                        input.typed
-                                .without(Set.of("--bin", "--junit", "--json", "--search-seed"), validation::takesValue)
-                                .all());
-        return arguments.isEmpty() ? "test" : arguments;
+        Arguments defining = input.typed.without(NOT_IN_NAME, validation::takesValue);
+        String name = ShellWords.join(defining.all());
+        return name.isEmpty() ? "test" : name;
     }
 
-    /** If the action fails, a pipeline still gets its files, with a test of this name. */
+    /**
+     * Checks the options, runs an action, and returns its exit status. If the action throws, this still writes the
+     * files of {@code --junit} and {@code --json}, so that a CI pipeline can show the error.
+     *
+     * @param name supplies the name of the test in those files
+     */
     int reportingErrors(Supplier<String> name, Action action) throws IOException, InterruptedException {
         input.flags.output.check(input.flags.search.ofMany());
         try {
-            input.flags.search.check(input.singleRun(input.simOnly()));
+            input.flags.search.check(input.singleRunOption(input.simOnlyOption()));
             return action.run();
         } catch (IOException | RuntimeException e) {
             input.flags.output.writeFiles(context, TestResult.refused(name.get(), input.bin, e));
@@ -80,149 +87,215 @@ final class TestInvocation {
         }
     }
 
-    /** @param grading adds what a level asks beyond its options */
+    /**
+     * Runs the command {@code test} or {@code challenge}, and returns its exit status.
+     *
+     * @param grading adds to the test what a level requires beyond its options
+     */
     int test(UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
         String notes = input.complete(validation);
         if (input.flags.watch) {
             return watch(notes, grading);
         }
-        HuntOptions search = input.flags.search;
-        TestSpec spec = grading.apply(spec(input.simOnly()));
+        TestSpec spec = grading.apply(buildSpec(input.simOnlyOption()));
+
         if (spec.policy() == Policy.DEBUG) {
-            TestPlan test = service.prepare(spec);
-            if (!test.request().usesHelper() && !test.engine().isRepeatable()) {
-                String advice = search.aboutDebuggers(spec.options().settings().nodes().size());
-                return runOne(spec, notes + advice).ending().status();
-            } else if (awaitsDebugger(test)) {
-                return debug("test", test);
+            TestPlan plan = service.prepare(spec);
+            boolean needsOwnDebugger = !plan.request().usesHelper() && !plan.engine().isRepeatable();
+            if (needsOwnDebugger) { // the nodes run live, and the user attaches to their processes
+                String advice = input.flags.search.aboutDebuggers(spec.options().settings().nodes().size());
+                return runSingleTest(spec, notes + advice);
+            }
+            if (needsJvmForDebugger(plan)) {
+                return restartForDebugger("test", plan);
             }
         }
-        boolean isMany;
-        try {
-            isMany = search.exhaustive().isPresent() || search.seeds().isPresent() || search.ofMany().isPresent();
-        } catch (UsageException e) {
-            announce(notes); // it says where the options have come from
-            throw e;
+
+        if (asksForManyRuns(notes)) {
+            TestPlan plan = service.prepareSeries(spec);
+            printNotes(notes);
+            printFallbacks(plan);
+            return manyRuns(plan).run().status();
         }
-        if (isMany) {
-            TestPlan test = service.prepareSeries(spec);
-            announce(notes);
-            return manyRuns(search, test).run().status();
-        }
-        return runOne(spec, notes).ending().status();
+        return runSingleTest(spec, notes);
     }
 
+    /**
+     * Whether the options ask for many runs in place of one test. If they contradict each other, this prints the notes
+     * before it throws, because the notes say which file the options have come from.
+     */
+    private boolean asksForManyRuns(String notes) {
+        HuntOptions search = input.flags.search;
+        try {
+            // exhaustive() and seeds() also validate the options that belong to them.
+            return search.exhaustive().isPresent() || search.seeds().isPresent() || search.ofMany().isPresent();
+        } catch (UsageException e) {
+            printNotes(notes);
+            throw e;
+        }
+    }
+
+    /** Runs the command {@code why}, and returns its exit status. */
     int explain() throws IOException, InterruptedException {
         String notes = input.complete(validation);
         HuntOptions search = input.flags.search;
-        search.check(input.singleRun(Optional.of("why")));
+        Optional<String> simOnly = Optional.of("why");
+        search.check(input.singleRunOption(simOnly));
         require(!input.flags.watch, "--watch cannot be combined with why");
-        TestSpec spec = spec(Optional.of("why")).askingForShrink();
-        TestPlan test = service.prepareSeries(spec);
-        test = search.seeds().isPresent() ? test : service.planOfRun(test, spec.options());
-        if (awaitsDebugger(test)) {
+
+        TestSpec spec = buildSpec(simOnly).askingForShrink();
+        TestPlan series = service.prepareSeries(spec);
+        boolean hasSeeds = search.seeds().isPresent();
+        TestPlan plan = hasSeeds ? series : service.planOfRun(series, spec.options());
+        if (needsJvmForDebugger(plan)) {
             require(
-                    cli.engines.sim().isDebuggable(test.request()),
+                    cli.engines.sim().isDebuggable(plan.request()),
                     "why --debug needs in-process nodes: "
                             + "other programs are debugged in real time, with maelstrom test --debug");
-            return debug("why", test);
+            return restartForDebugger("why", plan);
         }
-        announce(notes);
+
+        printNotes(notes);
         require(
                 search.exhaustive().isEmpty(),
                 "why explains one run: use test --exhaustive to find a failing run and save its scenario");
-        ManyRuns many = manyRuns(search, test);
-        Optional<ManyRuns.Swept> swept = search.seeds().isPresent() ? Optional.of(many.sweep()) : Optional.empty();
-        Optional<TestPlan> failing = swept.isPresent() ? swept.get().failing() : Optional.of(test);
-        if (failing.isEmpty()) {
+        printFallbacks(plan);
+        return hasSeeds ? explainFirstFailingSeed(plan) : publishExplanation(new FailingRun(service, plan).explain());
+    }
+
+    private int explainFirstFailingSeed(TestPlan series) throws IOException, InterruptedException {
+        ManyRuns runs = manyRuns(series);
+        ManyRuns.SweepResult sweep = runs.sweep();
+        if (sweep.firstFailure().isEmpty()) {
             return Status.VALID.status();
         }
-        TestResult result = new FailingRun(service, failing.get()).explain();
-        swept.ifPresent(many::printCommandAgain);
+        TestResult result = new FailingRun(service, sweep.firstFailure().get()).explain();
+        runs.printCommandAgain(sweep);
+        return publishExplanation(result);
+    }
+
+    /** Writes the result of {@code why} to the files that the user has asked for, and returns the exit status. */
+    private int publishExplanation(TestResult result) throws IOException {
         input.flags.output.publish(context, result);
         return result.ending().status();
     }
 
-    private TestSpec spec(Optional<String> simOnly) throws IOException {
+    /**
+     * Runs and prints one test, and returns the exit status.
+     *
+     * @param preface text that is printed once the node is built
+     */
+    private int runSingleTest(TestSpec spec, String preface) throws IOException, InterruptedException {
+        boolean isWatched = false;
+        PrintedTest test = new PrintedTest(service, spec, whyCommand(), expectedVerdict(), isWatched);
+        TestResult result = test.run(preface, beforeShrinking -> publish(spec, beforeShrinking));
+        return result.ending().status();
+    }
+
+    /** Runs the test again on every save, until the user quits. Returns the exit status of the last test. */
+    private int watch(String notes, UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
+        context.out().print(notes);
+        Optional<String> simOnly = input.simOnlyOption();
+        if (simOnly.isPresent()) {
+            require(simOnly.get().equals("--scenario"), "--watch cannot be combined with " + simOnly.get());
+        }
+
+        long firstSeed = buildSpec(simOnly).options().seed();
+        Program program = BinParser.parse(input.bin, context);
+        try (WatchRunner runner = new WatchRunner(context, cli.launcher)) {
+            RerunSession session =
+                    new RerunSession(context, program, firstSeed, seed -> runWatched(runner, grading, seed));
+            return session.run().status();
+        }
+    }
+
+    /**
+     * Runs one test of a watch session. Its specification is built again, because its scenario may have been edited.
+     */
+    private TestResult runWatched(WatchRunner runner, UnaryOperator<TestSpec> grading, long seed)
+            throws IOException, InterruptedException {
+        TestSpec spec = grading.apply(buildSpec(input.simOnlyOption()));
+        TestResult result = runner.run(spec.withSeed(seed), Optional.of(whyCommand()), expectedVerdict());
+        publish(spec, result);
+        return result;
+    }
+
+    /** Whether the user has asked for {@code --debug}, and no debugger can attach to this JVM. */
+    private boolean needsJvmForDebugger(TestPlan plan) {
+        return plan.spec().policy() == Policy.DEBUG && !context.isDebugged();
+    }
+
+    /** Starts the command again, in a JVM that waits for a debugger. Returns that JVM's exit status. */
+    private int restartForDebugger(String command, TestPlan plan) throws IOException, InterruptedException {
+        require(plan.engine().isRepeatable(), "--engine", plan.engine().name(), "--debug needs --engine sim");
+        UsageException.refuse(cli.engines.sim().refusalInJvm(plan.request()));
+        Arguments arguments = input.flags.test.withNodesListed(input.typed);
+        return new DebugLauncher(context).run(arguments.startingWith(command), plan.request().file());
+    }
+
+    /** @param simOnly the option or command that needs the simulator, if there is one */
+    private TestSpec buildSpec(Optional<String> simOnly) throws IOException {
         return input.toSpec(simOnly, context).withName(name());
     }
 
-    private TestResult runOne(TestSpec spec, String preface) throws IOException, InterruptedException {
-        return new PrintedTest(service, spec, whyCommand(), expectedVerdict(), false)
-                .run(preface, ended -> publish(spec, ended));
+    private ManyRuns manyRuns(TestPlan plan) {
+        return new ManyRuns(cli, plan, input.flags.search, argumentsOfOneRun().startingWith("test"));
     }
 
-    /** Must be read before the run: the scenario may be in store/latest, which is another folder afterwards. */
+    /**
+     * Returns the verdict that the scenario expects, if there is one. Call this before the run: the scenario may be in
+     * {@code store/latest}, which points to another folder afterwards.
+     */
     private Optional<String> expectedVerdict() throws IOException {
-        return input.flags.search.scenario(null).map(Scenario::expected).filter(verdict -> !verdict.isEmpty());
+        return input.readUncheckedScenario().map(Scenario::expected).filter(verdict -> !verdict.isEmpty());
     }
 
+    /** Records a level's result in the user's progress, and hands the result to the browser and the result files. */
     private void publish(TestSpec spec, TestResult result) throws IOException {
-        spec.level()
-                .ifPresent(
-                        level -> Levels.conclude(context, level, BinParser.parse(spec.bin(), context).file(), result));
+        if (spec.level().isPresent()) {
+            Path program = BinParser.parse(spec.bin(), context).file();
+            Levels.conclude(context, spec.level().get(), program, result);
+        }
         if (input.has(TestOption.SEED) && result.ranOn(EngineKind.LIVE)) {
             new Summary(context).note("--seed cannot replay a run on live, which uses real time; use --engine sim");
         }
         input.flags.output.publish(context, result);
     }
 
-    private void announce(String notes) {
+    /** Prints the notes on the options, except in a shard, whose stdout must be JSON. */
+    private void printNotes(String notes) {
         if (!input.flags.search.isShard()) {
             context.out().print(notes);
         }
     }
 
-    /** Many runs are not printed one by one, so this prints what the first would say about fallbacks. */
-    private ManyRuns manyRuns(HuntOptions search, TestPlan test) {
-        new FindingPrinter(search.isShard() ? context.err() : context.out())
-                .printAlone(test.engine().fallbacks(test.request()));
-        return new ManyRuns(cli, test, search, argumentsOfOneRun().startingWith("test"));
+    /**
+     * Prints the ways in which the nodes run more weakly or slowly than the bench prefers. A single test prints that
+     * with its run, but {@code why} and many runs do not print their runs one by one.
+     */
+    private void printFallbacks(TestPlan plan) {
+        FindingPrinter printer = new FindingPrinter(input.flags.search.isShard() ? context.err() : context.out());
+        printer.printAlone(plan.engine().fallbacks(plan.request()));
     }
 
-    /** Runs the test again and again; its status is the last run's. */
-    private int watch(String notes, UnaryOperator<TestSpec> grading) throws IOException, InterruptedException {
-        context.out().print(notes);
-        input.simOnly()
-                .ifPresent(option -> require(option.equals("--scenario"), "--watch cannot be combined with " + option));
-        long firstSeed = spec(input.simOnly()).options().seed();
-        Program program = BinParser.parse(input.bin, context);
-        try (WatchRunner runner = new WatchRunner(context, cli.launcher)) {
-            return new RerunSession(
-                            context,
-                            program,
-                            firstSeed,
-                            seed -> {
-                                TestSpec spec = grading.apply(spec(input.simOnly()));
-                                TestResult result =
-                                        runner.run(spec.withSeed(seed), Optional.of(whyCommand()), expectedVerdict());
-                                publish(spec, result);
-                                return result;
-                            })
-                    .run()
-                    .status();
-        }
+    /** Returns the {@code maelstrom why} command that explains a run of this test, once a seed is added. */
+    private Arguments whyCommand() {
+        return argumentsOfOneRun("--seed", "--sim-version", "--watch", "--junit", "--json", "--test-count")
+                .startingWith("maelstrom", "why");
     }
 
-    private boolean awaitsDebugger(TestPlan test) {
-        return test.spec().policy() == Policy.DEBUG && !context.isDebugged();
-    }
-
-    /** Starts the command again, in a JVM that waits for a debugger. */
-    private int debug(String command, TestPlan test) throws IOException, InterruptedException {
-        require(test.engine().isRepeatable(), "--engine", test.engine().name(), "--debug needs --engine sim");
-        UsageException.refuse(cli.engines.sim().refusalInJvm(test.request()));
-        Arguments arguments = input.flags.test.withNodesListed(input.typed);
-        return new DebugLauncher(context).run(arguments.startingWith(command), test.request().file());
-    }
-
-    /** What was typed, without these options, ignored ones, and those that choose among runs or look into one. */
-    private Arguments argumentsOfOneRun(String... without) {
-        Set<String> options = new HashSet<>(input.flags.search.names());
-        options.remove("--scenario");
-        options.add("--engine");
-        options.addAll(List.of(without));
-        options.addAll(input.flags.ignored.given());
-        return input.flags.test.withNodesListed(input.typed).without(options, validation::takesValue);
+    /**
+     * Returns the typed arguments that define a single run. That leaves out the options that choose among runs or
+     * investigate one (except {@code --scenario}), the engine, and Jepsen's ignored options.
+     *
+     * @param alsoOmitted further options to leave out
+     */
+    private Arguments argumentsOfOneRun(String... alsoOmitted) {
+        Set<String> omitted = new HashSet<>(input.flags.search.names());
+        omitted.remove("--scenario");
+        omitted.add("--engine");
+        omitted.addAll(List.of(alsoOmitted));
+        omitted.addAll(input.flags.ignored.given());
+        return input.flags.test.withNodesListed(input.typed).without(omitted, validation::takesValue);
     }
 }

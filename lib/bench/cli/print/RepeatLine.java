@@ -1,0 +1,32 @@
+package bench.cli.print;
+
+import module java.base;
+import bench.program.ShellWords;
+import bench.run.TestOptions;
+import bench.scenario.CommandWriter;
+import bench.scenario.SeedText;
+import bench.verify.TestSpec;
+
+/** Builds the line of output that tells the user how to repeat one run with {@code maelstrom test}. */
+final class RepeatLine {
+
+    private RepeatLine() {}
+
+    /**
+     * Returns the command with its label, as in {@code Repeat      maelstrom test -w echo ... --bin echo.java}.
+     *
+     * @param spec    the test to which the run belongs. It has the program, and the arguments of the nodes
+     * @param options those of the run, which may differ from those of the test
+     */
+    static String of(TestSpec spec, TestOptions options) {
+        return "Repeat      " + command(spec, options);
+    }
+
+    /** Returns the command without a label. It includes the run's seed, if the options have one. */
+    static String command(TestSpec spec, TestOptions options) {
+        List<String> program = List.of("--bin", spec.bin());
+        boolean hasSeed = true;
+        List<String> arguments = CommandWriter.write(options, hasSeed, program, spec.args());
+        return SeedText.shorten("maelstrom " + ShellWords.join(arguments));
+    }
+}
