@@ -15,10 +15,13 @@ import module java.base;
 public record Flow(
         List<String> from, List<String> to, Fate fate, int sentBefore, boolean isFault, List<Remark> remarks) {
 
-    /** A longer list of nodes is only counted. In a cluster of five, three names show which peer a node left out. */
+    /**
+     * The most nodes that are listed by name. A longer list is only counted. In a cluster of five, three names show
+     * which peer a node left out.
+     */
     private static final int MAX_NAMED_NODES = 3;
 
-    /** The same limit for a list of all nodes of the cluster, where the names tell no more than the count. */
+    /** A list of all nodes of the cluster is counted from a shorter length on, because its names add nothing. */
     private static final int MAX_NAMED_IN_WHOLE_CLUSTER = 2;
 
     /** What became of the message of a step. */

@@ -11,6 +11,9 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 /**
  * The numbered steps that show how a run came to a finding, or what happened in a scenario that passes.
  *
+ * <p>The <i>proof</i> of a trace is the steps that the checker has named as evidence, such as a write and the read that
+ * missed it. The other steps show what led there.
+ *
  * <p>A trace is stored as JSON in the run's folder. The traces of earlier releases lack some fields, so the
  * constructors in this file replace null with a default.
  *
@@ -115,7 +118,7 @@ public record Trace(
         FAULT,
         /** A client's operation whose messages do not show how it ended. */
         OPERATION,
-        /** Many operations in a row that take the same steps as earlier ones. The step lists their requests. */
+        /** Many consecutive operations that take the same steps as earlier ones. The step lists their requests. */
         SERIES,
         /** Many messages and timers that only repeat earlier ones, apart from counters and timestamps. */
         PERIODIC

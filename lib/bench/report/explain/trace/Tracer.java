@@ -21,12 +21,17 @@ import bench.report.explain.trace.timeline.TurnEntries;
  * Makes the {@link Trace} of a finding. It chooses the events that bear on the finding, folds them into steps, and
  * describes the most important steps.
  *
- * <p>The constructor does all work that needs only the run's journal, so that {@link #trace} can be called twice.
+ * <p>A trace is made twice: first from the run's journal alone, and then with the source lines from a {@link Replay}.
+ * So the constructor does all work that needs only the journal, and both calls of {@link #trace} share its results.
  */
 public final class Tracer {
     private final List<String> nodes;
     private final Timeline timeline;
+
+    /** The events that the finding names as its evidence. */
     private final ProofEvents proof;
+
+    /** The events of the journal that bear on the proof. */
     private final Slice slice;
 
     /** Present if the failure is a read that has missed an earlier write. */

@@ -15,7 +15,7 @@ import bench.report.explain.trace.timeline.Timeline;
  */
 final class Audit {
 
-    /** A few usual timeouts. For this long, a trace shows what the nodes do once the faults have ended. */
+    /** For how long a trace shows what the nodes do once the faults have ended. Enough for a few usual timeouts. */
     private static final long SETTLING_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     /** The chosen requests and their replies, in order. */

@@ -9,7 +9,8 @@ import bench.report.explain.trace.timeline.Shape;
 import bench.report.explain.trace.timeline.Timeline;
 
 /**
- * Adds to a {@link Slice} the events that led to the proof of a finding. It follows three kinds of link:
+ * Finds the events that led to the proof of a finding, which is the events that the checker has named as evidence, and
+ * adds them to the {@link Slice} of events that a trace may show. It follows three kinds of link:
  *
  * <ul>
  * <li>from a client's operation to the messages that were sent for it,
@@ -17,7 +18,8 @@ import bench.report.explain.trace.timeline.Timeline;
  * <li>from a request to a key-value store to the earlier writes of the same key.
  * </ul>
  *
- * <p>Later links start from what earlier ones have added, so the methods are called in this order.
+ * <p>Each kind of link starts from what the earlier kinds have added. So call {@link #addOperations},
+ * {@link #addMessages} and {@link #addStoreCalls} in this order.
  */
 public final class CauseFinder {
 
@@ -150,7 +152,10 @@ public final class CauseFinder {
         return message.dest.equals(node) && !message.involvesClient();
     }
 
-    /** Adds the proof's calls to stores, the writes that all chosen calls have met, and what came in between. */
+    /**
+     * Adds the calls to key-value stores that nodes made for the proof's requests. For all chosen calls, also adds the
+     * earlier writes of their keys, and the clients' requests that came in while a write was in flight.
+     */
     void addStoreCalls() {
         List<MessageEntry> lastRequests =
                 MessageEntry.among(proof.named.reversed())
@@ -198,7 +203,7 @@ public final class CauseFinder {
         }
     }
 
-    /** Adds the last few requests that clients sent to a node while that waited for a chosen write to a store. */
+    /** Adds the last few requests that clients sent to a node while it waited for a chosen write to a store. */
     private void addInterruptingRequests() {
         List<MessageEntry> requests = messages.stream().filter(this::interruptsChosenWrite).toList();
         requests.reversed().stream().limit(MAX_CAUSES).forEach(request -> slice.add(request, Role.CAUSE));

@@ -14,11 +14,11 @@ import bench.report.explain.trace.timeline.TurnEntries;
 import bench.report.explain.trace.timeline.WaitGraph;
 
 /**
- * The final choice of the entries that a trace may show, each with its role.
+ * The final choice of the events that a trace may show, each with its role: failure, proof, cause or context.
  *
  * <p>It combines three sources: the {@link Slice}, which has chosen among the events of the journal; the messages that
- * carried a missed write, if the failure is one; and what a replay has recorded inside the nodes, such as timers and
- * waits. It then removes what comes too late to matter.
+ * carried a write, if the failure is a read that has missed that write; and what a replay has recorded inside the
+ * nodes, such as timers and waits. It then removes what comes too late to matter.
  */
 public final class Choice {
 

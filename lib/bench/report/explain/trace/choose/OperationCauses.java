@@ -15,7 +15,8 @@ import bench.report.explain.trace.timeline.Timeline;
  *
  * <p>The bench does not know what a message means, so the last part goes by who could have known. At first, only the
  * node that got the request is informed. Any message that an informed node sends may carry the operation, and informs
- * its receiver in turn. For example, a broadcast to n0 may reach n2 through the gossip n0 → n1 and a later n1 → n2.
+ * its receiver in turn. Such a message is called a carrier. For example, a broadcast to n0 may reach n2 through the
+ * gossip n0 → n1 and a later n1 → n2.
  */
 final class OperationCauses {
     private final Timeline timeline;
@@ -32,7 +33,7 @@ final class OperationCauses {
     /** By informed node, the first message that could have told it of the operation. */
     private final Map<String, Entry> informedBy = new HashMap<>();
 
-    /** The combinations of sender, receiver and kind of message that have had a possible carrier so far. */
+    /** The links that have had a carrier so far. A link is a sender, a receiver and a kind of message. */
     private final Set<Shape.Link> usedLinks = new HashSet<>();
 
     OperationCauses(Timeline timeline, ProofEvents proof, Slice slice, Op operation) {
@@ -66,7 +67,10 @@ final class OperationCauses {
         }
     }
 
-    /** Traffic with clients and services is a cause, and so is what reaches a node of the proof, except replies. */
+    /**
+     * Returns the role of one of the operation's events. Traffic with clients and messages to services are causes. So
+     * is whatever reaches a node of the proof, except for replies.
+     */
     private Role roleOf(Entry entry) {
         boolean isReply = entry instanceof MessageEntry message && message.request.isPresent();
         boolean tellsNodeOfProof = slice.proofNodes.contains(entry.dest) && !isReply;

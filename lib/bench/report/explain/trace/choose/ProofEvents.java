@@ -171,6 +171,7 @@ public final class ProofEvents {
 
     /** Returns the crash of the finding's first node, or what that node did at the time of the finding. */
     private Optional<Entry> findIncident() {
+        // Several events can have the same time. Prefer any other event to a message, and then prefer errors.
         Comparator<Entry> messagesLast = Comparator.comparing(MessageEntry.class::isInstance);
         Comparator<Entry> errorsFirst = Comparator.comparing(entry -> !entry.isError());
         return timeline.entries.stream().filter(this::mayBeIncident).min(messagesLast.thenComparing(errorsFirst));
@@ -255,9 +256,13 @@ public final class ProofEvents {
         return exchangeOf(operations.getLast()).getLast();
     }
 
-    /** Returns the events in which the failure shows. A {@link #violatingTurn} has none until it is replayed. */
+    /**
+     * Returns the events in which the failure shows. Empty for a {@link #violatingTurn}, whose failing event
+     * {@link Choice} marks once the replay's turns are known.
+     */
     List<? extends Entry> failures() {
-        if (showsAtEnd) { // the replies, and the requests that got none
+        if (showsAtEnd) {
+            // This selects the audit's replies, which have no reply themselves, and its unanswered requests.
             return audit.messages.stream().filter(message -> message.reply().isEmpty()).toList();
         }
         return violatingTurn.isPresent() ? List.of() : List.of(lastEvent());

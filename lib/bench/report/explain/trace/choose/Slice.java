@@ -33,7 +33,10 @@ public final class Slice {
     /** A run with more operations is only small if they form few series. */
     private static final int MAX_SMALL_OPERATIONS = 24;
 
-    /** A series is a row of operations of one type. Four allow writes before and during a fault, each with reads. */
+    /**
+     * The most series in a small run with many operations. A series is consecutive operations of one type. Four allow
+     * for writes before and during a fault, each followed by reads.
+     */
     private static final int MAX_SMALL_SERIES = 4;
 
     /** A scenario with more faults than this has not been shrunk, so few of them matter. */
@@ -130,10 +133,10 @@ public final class Slice {
 
         Set<Entry> loggedErrors = firstLoggedErrors();
         for (Entry entry : entries) {
-            boolean befallsNode = entry instanceof Entry.NodeChange || entry instanceof Entry.PowerLoss;
+            boolean isNodeFault = entry instanceof Entry.NodeChange || entry instanceof Entry.PowerLoss;
             if (entry instanceof Entry.Fault fault && lastsBeyond(fault, start)) {
                 add(entry, Role.CAUSE);
-            } else if (befallsNode || loggedErrors.contains(entry)) {
+            } else if (isNodeFault || loggedErrors.contains(entry)) {
                 boolean mayAffectProof = proofNodes.contains(entry.src) || entry.position() > start;
                 add(entry, mayAffectProof ? Role.CAUSE : Role.CONTEXT);
             }
@@ -167,7 +170,10 @@ public final class Slice {
         }
     }
 
-    /** An operation shows as its messages, unless its client gives up. The reply to init shares the step of init. */
+    /**
+     * Whether an event needs a step of its own. The start and the end of an operation do not, because its messages show
+     * them, unless its client gives up. Nor does a successful reply to init, which shares the step of init.
+     */
     private static boolean isWorthAStep(Entry entry) {
         return switch (entry) {
             case Entry.Operation operation -> operation.isTimeout();
@@ -194,7 +200,7 @@ public final class Slice {
         return operationTypes.size() <= MAX_SMALL_OPERATIONS || countSeries(operationTypes) <= MAX_SMALL_SERIES;
     }
 
-    /** Counts the rows of equal elements in a list that is not empty. For example, {@code [a, a, b, a]} has three. */
+    /** Counts the series of equal neighbours in a non-empty list. For example, {@code [a, a, b, a]} has three. */
     private static int countSeries(List<String> types) {
         int count = 1;
         for (int i = 1; i < types.size(); i++) {

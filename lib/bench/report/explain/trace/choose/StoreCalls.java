@@ -15,9 +15,10 @@ import tools.jackson.databind.JsonNode;
 final class StoreCalls {
     private final MessageEntry request;
 
-    /** The calls found so far, and their keys. */
+    /** The calls found so far, in order. */
     private final Set<MessageEntry> calls = new LinkedHashSet<>();
 
+    /** The keys in the store that these calls use. */
     private final Set<JsonNode> keys = new HashSet<>();
 
     private StoreCalls(MessageEntry request) {

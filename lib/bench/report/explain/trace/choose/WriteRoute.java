@@ -14,7 +14,10 @@ import bench.report.explain.trace.timeline.MessageEntry;
  * <p>This needs only the run's journal, so it works for programs in any language.
  */
 public final class WriteRoute {
-    /** Enough to get from a client's reply through a forwarded reply and an acknowledgement to what that answered. */
+    /**
+     * The longest chain of causes that is followed. Enough to get from the reply to a client, through a forwarded reply
+     * and an acknowledgement, to the message that was acknowledged.
+     */
     private static final int MAX_CAUSES = 4;
 
     final MissedWrite write;
@@ -63,7 +66,7 @@ public final class WriteRoute {
         addSampleOf(betweenServers);
     }
 
-    /** Returns the position of the failing event, or of the proof's last message that is no error, if that is later. */
+    /** Returns the position of the failing event, or of the proof's last successful message if that is later. */
     private static long findFailurePosition(Slice slice) {
         Predicate<Entry> isSuccessfulMessage = entry -> entry instanceof MessageEntry && !entry.isError();
         return slice.entriesWith(Role.PROOF)

@@ -31,10 +31,10 @@ public final class WriteTrail {
     /** The changes that put the write into the fields that have it now. */
     private final List<Move> held = new ArrayList<>();
 
-    /** By node, the last entry at which the node took a turn. */
+    /** By node, the last event at which the node ran any code. */
     private final Map<String, Entry> lastTurns = new HashMap<>();
 
-    /** By node, its last turn before its last kill, and that kill. */
+    /** By node, two events: the last one at which the node ran before its latest kill, and that kill. */
     private final Map<String, List<Entry>> kills = new HashMap<>();
 
     /**

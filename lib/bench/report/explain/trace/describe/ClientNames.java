@@ -12,8 +12,8 @@ import bench.workload.model.QuietRun;
 /**
  * Gives the clients in a trace short names: A, B, C and so on, in the order in which they appear.
  *
- * <p>The transactions of a proof are called T1, T2 and so on instead, as in the checker's sentences. No client gets the
- * name of a node.
+ * <p>The transactions of a proof, which the checker has named as evidence, are called T1, T2 and so on instead, as in
+ * the checker's sentences. No client gets the name of a node.
  */
 final class ClientNames {
 
@@ -84,7 +84,7 @@ final class ClientNames {
         return index < LETTERS ? letter : letter + "." + index / LETTERS;
     }
 
-    /** Adds a prime to a name that a node has too. The name of a node cannot contain a prime. */
+    /** Appends an apostrophe to a name that a node has too. The name of a node cannot contain an apostrophe. */
     private String distinctFromNodes(String name) {
         return nodes.contains(name) ? name + "'" : name;
     }

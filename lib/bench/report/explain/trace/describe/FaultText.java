@@ -9,7 +9,7 @@ import bench.history.Partition;
 import bench.report.explain.FaultHistory;
 import bench.report.explain.trace.timeline.Entry;
 
-/** Words the faults in a trace: those of the nemesis, restarts and crashes, and what a power failure has lost. */
+/** The text for a fault in a trace: a fault of the nemesis, a restart, a crash, or what a power failure has lost. */
 final class FaultText {
 
     /** Enough for a log, a state file and a snapshot. If more files lose bytes in one restart, they are summed up. */

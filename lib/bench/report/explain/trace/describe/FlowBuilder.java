@@ -94,6 +94,7 @@ record FlowBuilder(
         return messageFlow(names.nameOf(message.src, message), step, fate, sentBefore, remarks);
     }
 
+    /** @param crossedStep the result of {@link #firstMisleadingStep} */
     private List<Remark> remarksOn(Fold step, MessageEntry message, int crossedStep) {
         Remark heldBack = message.isLate() && !message.hasArrived() ? fault("held back") : NO_REMARK;
         Remark fate = describeFate(fateOf(message), message);
@@ -121,8 +122,8 @@ record FlowBuilder(
     }
 
     /**
-     * Returns the number of the first step that the sender of a message seems to have known of, because that step is
-     * shown above the message, although it happened after the message was sent. Otherwise returns {@link #NO_STEP}.
+     * Returns the number of the first step that a reader could mistake for a cause of this message, or {@link #NO_STEP}
+     * if there is none. Such a step is shown above the message, although it happened after the message was sent.
      */
     private int firstMisleadingStep(List<Fold> stepsInFlight, MessageEntry message) {
         boolean isExchangeWithBench = message.involvesClient() && message.owner.operation().isEmpty();
@@ -157,7 +158,7 @@ record FlowBuilder(
         return plain(subject + "sent before step " + crossedStep);
     }
 
-    /** Whether the times of sending and arrival differ as they are printed. */
+    /** Whether the times of sending and arrival still differ once they are rounded for printing. */
     private static boolean tookVisibleTime(MessageEntry message) {
         return !Times.exact(message.begin.nanos()).equals(Times.exact(message.nanos()));
     }

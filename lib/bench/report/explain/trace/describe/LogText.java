@@ -10,8 +10,8 @@ import bench.run.log.HelperLine;
 import bench.run.log.LogReader;
 
 /**
- * Words what a node has logged in one step of a trace, such as {@code logs: retrying ¶ giving up; then throws
- * IllegalStateException}.
+ * The text for what a node has logged in one step of a trace, such as
+ * {@code logs: retrying ¶ giving up; then throws IllegalStateException}.
  *
  * <p>An exception or a warning of the helper is only named, and not quoted. It is a finding of its own, whose sentence
  * is printed above or below the trace.

@@ -7,7 +7,7 @@ import bench.report.explain.trace.timeline.MessageEntry;
 import bench.report.explain.trace.timeline.Timeline;
 import tools.jackson.databind.JsonNode;
 
-/** Words the body of a message for a trace, as its type followed by its fields: {@code cas key=1 from=2 to=3}. */
+/** The text for a message in a trace, which is its type followed by its fields: {@code cas key=1 from=2 to=3}. */
 final class MessageText {
 
     /** About the most characters of a type, a field's name, or a field's value. */
@@ -32,7 +32,7 @@ final class MessageText {
         return describe(message, message.type());
     }
 
-    /** Words a reply that is shown behind its request. Its type is shortened from {@code read_ok} to {@code ok}. */
+    /** Describes a reply that is shown behind its request. Its type is shortened from {@code read_ok} to {@code ok}. */
     String describeReply(MessageEntry request, MessageEntry reply) {
         return describe(reply, reply.type().replace(request.type() + "_ok", "ok"));
     }
@@ -80,7 +80,7 @@ final class MessageText {
         return request == message ? " msg_id=" + id + " (not unique)" : " in_reply_to=" + id;
     }
 
-    /** Words the numbers in which two messages differ as ranges, such as {@code seq=11…49}, each after a blank. */
+    /** Returns a range such as {@code seq=11…49} for each number in which two messages differ, each after a space. */
     static String describeRanges(MessageEntry first, MessageEntry last) {
         JsonNode firstBody = first.body();
         JsonNode lastBody = last.body();

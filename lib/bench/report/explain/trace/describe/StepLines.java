@@ -18,6 +18,8 @@ import bench.report.explain.trace.timeline.WaitGraph;
 /**
  * Finds the source lines of each step of a trace: all lines that the step has executed, for the listing of the code,
  * and the one main line that is printed beside the step.
+ *
+ * <p>The lines come from a replay, which records turns. A turn is what a task does from waking until it waits.
  */
 record StepLines(Replay replay, TurnEntries turnEntries) {
 
@@ -73,7 +75,7 @@ record StepLines(Replay replay, TurnEntries turnEntries) {
         bestFirst.add(quote(step.reply().flatMap(this::lineThatSent), node + " answered " + type, numbers));
         bestFirst.add(quote(handlingLine, node + " handled " + type, numbers));
         bestFirst.add(quote(message.request.flatMap(this::lineThatSent), node + " asked for this", numbers));
-        return firstPresent(bestFirst);
+        return bestFirst.stream().flatMap(Optional::stream).findFirst();
     }
 
     /**
@@ -105,10 +107,6 @@ record StepLines(Replay replay, TurnEntries turnEntries) {
 
     private Optional<SourceExcerpt> quote(Optional<Frame> line, String event, List<Long> messageNumbers) {
         return line.map(frame -> replay.quote(event, frame, messageNumbers));
-    }
-
-    private static <T> Optional<T> firstPresent(List<Optional<T>> candidates) {
-        return candidates.stream().flatMap(Optional::stream).findFirst();
     }
 
     private static Optional<Frame> lineOfFirstChange(Fold step) {

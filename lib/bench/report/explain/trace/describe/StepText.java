@@ -18,8 +18,8 @@ import bench.report.explain.trace.timeline.Timeline;
 import bench.report.explain.trace.timeline.WaitGraph;
 
 /**
- * Words what happens in each step of a trace, such as {@code A: cas key=1 from=2 to=3} or {@code a timer fires}. The
- * prefix {@code A:} names the client for which a server acts.
+ * Describes what happens in each step of a trace, such as {@code A: cas key=1 from=2 to=3} or {@code a timer fires}.
+ * The prefix {@code A:} names the client for which a server acts.
  *
  * <p>The text may quote what a node has sent or logged, so control characters are escaped in every result.
  */
@@ -109,7 +109,7 @@ final class StepText {
         return "";
     }
 
-    /** Words what a replay has recorded inside a node. */
+    /** Describes what a replay has recorded inside a node. */
     private String describeActivity(Fold step, Entry.Replayed entry) {
         return switch (entry.activity) {
             case Entry.Runs(Turn turn) when turn.followsStall() && step.entries().size() == 1 ->
@@ -120,6 +120,7 @@ final class StepText {
         };
     }
 
+    /** Describes a turn, which is what a task does from waking until it waits, by what has woken the task. */
     private String describeTurn(Turn turn) {
         if (turn.timeout().isPresent()) {
             return "timeout: " + turn.timeout().get().text();

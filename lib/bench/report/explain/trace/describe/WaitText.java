@@ -8,7 +8,7 @@ import bench.node.stack.Wait;
 import bench.report.explain.trace.timeline.WaitGraph;
 
 /**
- * Words a chain of waiting tasks: what the first task waits for, what that waits for in turn, and so on. For example:
+ * The text for a chain of waiting tasks (handlers, timers or threads), each of which waits for the next. For example:
  * {@code waits for the lock mu; its holder, A's handler, took it at line 12 and waits in node.rpc for n1 at line 14}.
  *
  * @param taskNames gives what a task is called, such as {@code A's handler}

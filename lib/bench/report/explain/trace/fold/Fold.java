@@ -15,9 +15,10 @@ import bench.report.explain.trace.timeline.TurnEntries;
 public final class Fold {
     public final Form form;
 
-    /** The events, without the replies. The classes of this package add to them, and to the role. */
+    /** The events, without the replies. The list is filled by the class that creates the fold. */
     final List<Entry> entries = new ArrayList<>();
 
+    /** The strongest role of the events so far. */
     Role role = Role.CONTEXT;
 
     private final boolean includesReplies;
@@ -87,7 +88,7 @@ public final class Fold {
 
     /**
      * Returns what the nodes did in this step: the turn that handled the first event at each receiver, and the turn
-     * that handled its included reply. A summary has no turns.
+     * that handled its included reply. A turn is what a task does from waking until it waits. A summary has none.
      */
     public List<Turn> turns() {
         if (isSummary()) {

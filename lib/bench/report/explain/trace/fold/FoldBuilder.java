@@ -102,22 +102,22 @@ final class FoldBuilder {
 
         Optional<MessageEntry> reply = replyFolding.foldableReplyTo(entry);
         Key key = keyOf(entry, reply);
-        Optional<Fold> fold = findFoldToJoin(entry, key);
+        Optional<Fold> earlierFold = findFoldToJoin(entry, key);
+        if (!isChosen) {
+            earlierFold.ifPresent(fold -> join(fold, entry, key, reply));
+            return;
+        }
 
-        if (isChosen && !seenKeys.contains(key)) {
-            seenKeys.add(key);
+        boolean isNew = seenKeys.add(key);
+        if (isNew) {
             closeFoldsForNewEvent(entry);
-            if (fold.isEmpty()) {
-                fold = Optional.of(beginFold(entry, key, Fold.Form.NEW, reply.isPresent()));
-            }
-        } else if (isChosen && fold.isEmpty()) {
+        } else if (earlierFold.isEmpty()) {
             closeFoldsForRepetition(entry);
-            fold = Optional.of(beginFold(entry, key, Fold.Form.REPETITION, reply.isPresent()));
         }
 
-        if (fold.isPresent()) {
-            join(fold.get(), entry, key, reply);
-        }
+        Fold.Form form = isNew ? Fold.Form.NEW : Fold.Form.REPETITION;
+        Fold fold = earlierFold.orElseGet(() -> beginFold(entry, key, form, reply.isPresent()));
+        join(fold, entry, key, reply);
     }
 
     /** Returns the earlier fold that an event can join. An event of the proof always gets a step of its own. */
@@ -143,7 +143,10 @@ final class FoldBuilder {
         return isSecondChange ? Optional.empty() : Optional.of(earlier);
     }
 
-    /** Whether no chosen event may have changed the receiver of a message since a multicast first arrived anywhere. */
+    /**
+     * Whether a message can be shown in the earlier step of its multicast. It must not move above a chosen event that
+     * may have changed its receiver. Init can always move up.
+     */
     private boolean canMoveUpTo(Fold multicast, Entry message) {
         Set<Entry> skippedInputs = activity.inputsBetween(message.dest, multicast.first(), message);
         return message.isInit()

@@ -22,7 +22,7 @@ import bench.report.explain.trace.timeline.Entry;
  */
 public final class Folding {
 
-    /** A reader takes in this many steps at a glance. */
+    /** A reader takes in this many steps at a glance, so a failure with no more needs no summary of heartbeats. */
     public static final int FEW_STEPS = 15;
 
     /**
@@ -106,7 +106,7 @@ public final class Folding {
         return lastFaultEnd;
     }
 
-    /** If no reply came, the failing event is the request itself, or the end of its operation. */
+    /** Whether a failing event is an error, or stands for a missing reply: a request, or the end of its operation. */
     private static boolean isErrorOrMissingReply(Entry failure) {
         return failure.isError() || failure.isClientRequest() || failure instanceof Entry.Operation;
     }

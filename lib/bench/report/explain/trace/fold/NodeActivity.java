@@ -18,7 +18,11 @@ final class NodeActivity {
     /** By node, the positions in the journal at which it sent a message. */
     private final Map<String, NavigableSet<Long>> sendPositions = new HashMap<>();
 
-    /** @param entriesOfTrace the source of the events that are no messages. These include the turns of a replay */
+    /**
+     * Indexes the messages of the whole timeline, and the other events of a trace.
+     *
+     * @param entriesOfTrace the trace's events, including those that only a replay has recorded
+     */
     NodeActivity(Timeline timeline, List<Entry> entriesOfTrace) {
         for (Entry entry : timeline.entries) {
             if (entry instanceof MessageEntry message) {

@@ -42,11 +42,15 @@ final class NoveltyDetector {
     /** The values of the last message of each type and outcome that arrived from each sender at each receiver. */
     private final Map<Shape.Link, List<Field>> lastValuesByLink = new HashMap<>();
 
-    /** A key for each event since the last operation or fault, except for the messages that arrived. */
+    /**
+     * The events since the last operation or fault, except for the messages that arrived. Each is a list of its sender
+     * and its content, which is only compared for equality.
+     */
     private final Set<List<?>> recentEvents = new HashSet<>();
 
     /**
-     * A class of events, of which the first is always new. Each operation has its own examples, for each receiver.
+     * A kind of event, of which the trace always shows one example: the first. Kinds differ in type and outcome. The
+     * events of an operation also differ by that operation and by their receiver.
      *
      * @param receiver empty for events that serve no operation
      */

@@ -13,9 +13,9 @@ import bench.report.explain.trace.timeline.Shape;
  * Ranks the steps of a trace by importance, so that the least important can be left out. A lower {@link Rank} is more
  * important.
  *
- * <p>A step starts with the rank of its role: failure, proof, cause or context. What is rare tells most, so a step then
- * loses one rank for each similar step that is nearer to the proof. Of twenty dropped messages, for example, the one
- * next to the failure ranks high, and the others rank lower and lower.
+ * <p>A step starts with the rank of its role: failure, proof (the checker's evidence), cause or context. What is rare
+ * tells most, so a step then loses one rank for each similar step that is nearer to the proof. Of twenty dropped
+ * messages, for example, the one next to the failure is important, and the others are less and less so.
  */
 public final class Ranking {
 
@@ -36,13 +36,20 @@ public final class Ranking {
     /** The ranks before essential steps are promoted. The keys are sorted by role, then by distance to the proof. */
     private final SequencedMap<Fold, Integer> baseRanks = new LinkedHashMap<>();
 
-    /** If a write was missed, any source line may be at fault. This has the best step that executed each line. */
+    /**
+     * For each source line, the most important step that has executed it. Empty unless the failure is a missed write,
+     * for which any line may be at fault.
+     */
     private final Set<Fold> coveringSteps;
 
     public Ranking(Choice choice, List<Fold> folds) {
         this.choice = choice;
         choice.slice.entriesWith(Role.PROOF).forEach(entry -> proofPositions.add(entry.position()));
+        assignBaseRanks(folds);
+        this.coveringSteps = choice.route.isPresent() ? findCoveringSteps() : Set.of();
+    }
 
+    private void assignBaseRanks(List<Fold> folds) {
         Comparator<Fold> nearestFirst = Comparator.comparing(Fold::role).thenComparingLong(this::distanceToProof);
         Map<Shape, Integer> countsByShape = new HashMap<>();
         for (Fold fold : folds.stream().sorted(nearestFirst).toList()) {
@@ -55,10 +62,9 @@ public final class Ranking {
             }
             baseRanks.put(fold, adjustForMissedWrite(fold, rank));
         }
-
-        this.coveringSteps = choice.route.isPresent() ? findCoveringSteps() : Set.of();
     }
 
+    /** Returns the final rank of a step. A step that the trace needs gets {@link Rank#ESSENTIAL} or better. */
     public int rankOf(Fold fold) {
         boolean isEssential = coveringSteps.contains(fold) || fold.containsAny(choice.slice.essential);
         return isEssential ? Math.min(baseRanks.get(fold), Rank.ESSENTIAL) : baseRanks.get(fold);

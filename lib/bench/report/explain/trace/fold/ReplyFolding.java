@@ -12,7 +12,9 @@ import bench.report.explain.trace.timeline.TurnEntries;
  * reader nothing. For example, if a node handles another message while it waits for a reply, the order may be the bug,
  * and the reply gets its own step.
  *
- * @param chosen the events that get steps, in order
+ * @param chosen      the events that get steps, in order
+ * @param activity    what each node has sent and received, including what the trace leaves out
+ * @param turnEntries what each event has changed in its node
  */
 record ReplyFolding(NavigableSet<Entry> chosen, NodeActivity activity, TurnEntries turnEntries) {
 

@@ -88,7 +88,10 @@ final class CodeListing {
         return "steps on the left" + hiddenSteps + unrecordedLines;
     }
 
-    /** Adds the lines of an excerpt. They have lost their common indentation, which a line that is known reveals. */
+    /**
+     * Adds the lines of an excerpt to the known code. An excerpt has lost the indentation that its lines share. That is
+     * restored by comparison with any of the lines that is known already.
+     */
     private void addCodeOf(SourceExcerpt excerpt) {
         Map<Frame, String> texts = new LinkedHashMap<>();
         int lostIndent = 0;
@@ -252,7 +255,9 @@ final class CodeListing {
         Map<Frame, SortedSet<Integer>> stepNumbersByLine = new HashMap<>();
         for (Step step : steps) {
             int number = trace.steps().indexOf(step) + 1;
-            step.allLines().forEach(line -> stepNumbersByLine.computeIfAbsent(line, _ -> new TreeSet<>()).add(number));
+            for (Frame line : step.allLines().toList()) {
+                stepNumbersByLine.computeIfAbsent(line, _ -> new TreeSet<>()).add(number);
+            }
         }
 
         Map<Frame, String> labels = new HashMap<>();

@@ -16,7 +16,7 @@ import module java.base;
  */
 public record LastScreen(List<String> headline, List<String> head, List<String> table, List<String> foot) {
 
-    /** The rows for a failure. A screen has 40, and eight are left for the commands that follow, which may wrap. */
+    /** How many rows a failure may fill. Of a screen's 40, eight are left for the commands below, which may wrap. */
     public static final int ROWS = 32;
 
     /** The steps that are shown with the failing one. Usually they are its request, and what came before that. */

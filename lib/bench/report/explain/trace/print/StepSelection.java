@@ -10,6 +10,9 @@ import bench.report.explain.trace.Trace.Step;
 /**
  * The steps of a stored trace that are printed. They keep their numbers, so the numbering can have gaps.
  *
+ * <p>Steps are selected by their {@link Rank}, and by whether they belong to the proof, which is what the checker has
+ * named as evidence. A step is essential if its rank is {@link Rank#ESSENTIAL} or better.
+ *
  * @param marksGaps whether each gap gets a row such as {@code 12 steps left out}
  */
 record StepSelection(Set<Step> steps, boolean marksGaps) {

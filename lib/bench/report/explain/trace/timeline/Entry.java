@@ -169,7 +169,10 @@ public abstract sealed class Entry
         return isFault();
     }
 
-    /** Whether this is the message that woke a node for the given turn, the turn itself, or a message sent in it. */
+    /**
+     * Whether this is the message that woke a node for the given turn, the turn itself, or a message sent in it. A turn
+     * is what a node does from waking until it waits.
+     */
     public final boolean isPartOf(Violation.NodeTurn turn) {
         boolean arrivesAtNode =
                 this instanceof MessageEntry message && message.hasArrived() && dest.equals(turn.node());
@@ -183,7 +186,7 @@ public abstract sealed class Entry
         return !(this instanceof Replayed);
     }
 
-    /** The lines that a node has printed on stderr in one step. */
+    /** The lines that a node has printed on stderr at one moment, for one request. */
     public static final class Log extends Entry {
         /** Finds words such as "error", "failed" or "unable to", and the helper's tag for a faulty handler. */
         private static final Pattern ERROR =
@@ -191,7 +194,7 @@ public abstract sealed class Entry
                         "(?i)error|exception|^\\[handler]"
                                 + "|\\b(?:err\\b|fail|fatal|panic|cannot|can't|could not|couldn't|unable to)");
 
-        /** The most serious of the lines. */
+        /** The most serious line: an exception or a line of the helper, or else an error, or else the first line. */
         public final Event.Log event;
 
         public final List<String> lines;

@@ -32,7 +32,7 @@ public record LineUse(
         Map<Frame, Set<String>> messageTypes = findMessageTypes(deliveries);
 
         Set<Frame> dispatchLines = findDispatchLines(deliveries, hasOwnLoop);
-        // A line that sets a timer during init can also be the whole function of that timer.
+        // A line that sets a timer during init can also be the timer's whole function. It then does real work.
         linesOf(turns, turn -> turn.cause() == Cause.TIMER && turn.lines().size() == 1)
                 .filter(line -> !messageTypes.containsKey(line))
                 .forEach(dispatchLines::remove);
@@ -56,7 +56,10 @@ public record LineUse(
         return messageTypes;
     }
 
-    /** Takes the lines that run for init to be the dispatch lines. A script has none, as the helper has its loop. */
+    /**
+     * Returns the lines that run for init, which approximate the lines that run for any message. A script has no such
+     * lines, because its message loop is in the helper.
+     */
     private static Set<Frame> findDispatchLines(Map<MessageEntry, Turn> deliveries, boolean hasOwnLoop) {
         Set<Frame> dispatchLines = new HashSet<>();
         deliveries.forEach((message, turn) -> {

@@ -29,7 +29,7 @@ public final class MessageEntry extends Entry {
     /** The body, as JSON text. */
     public final String bodyText;
 
-    /** The request that this message answers; empty if this is no reply. */
+    /** The request that this message answers; empty if this is not a reply. */
     public final Optional<MessageEntry> request;
 
     /** Whether this is init, the workload's setup, or a reply to one of these. */
@@ -69,10 +69,18 @@ public final class MessageEntry extends Entry {
 
     record InFlight() implements Fate {}
 
-    /** @param isOvertaken whether a later message from the same sender to the same receiver arrived first */
+    /**
+     * The message has reached its receiver.
+     *
+     * @param isOvertaken whether a later message from the same sender to the same receiver arrived first
+     */
     record Arrived(Moment moment, boolean isOvertaken) implements Fate {}
 
-    /** @param why empty if the bench has stopped the receiver at the end of the run, which is no fault */
+    /**
+     * The message will never arrive.
+     *
+     * @param why empty if the bench has stopped the receiver at the end of the run, which is not a fault
+     */
     record Lost(Moment moment, Optional<Event.Loss> why) implements Fate {}
 
     MessageEntry(
@@ -205,7 +213,7 @@ public final class MessageEntry extends Entry {
         return Header.NAMES.containsAll(body().propertyNames());
     }
 
-    /** Whether the network was told to hold this message back. */
+    /** Whether an injected fault has held this message back. */
     public boolean isLate() {
         return isLate;
     }

@@ -40,7 +40,7 @@ public record Shape(
                 message.reply().map(MessageEntry::type));
     }
 
-    /** Returns the shape of an event that is no message, and so has only a class and a type. */
+    /** Returns the shape of an event that is not a message, and so has only a class and a type. */
     static Shape ofOtherEvent(Entry entry, String type) {
         return new Shape(entry.getClass(), type, false, Optional.empty(), false, false, false, Optional.empty());
     }

@@ -18,12 +18,13 @@ import bench.report.graph.MessageGraph;
  * run's {@link MessageGraph}, it also keeps the bodies of messages.
  *
  * <p>The bodies of a long run may not fit into memory, so the timeline has a size limit. If the limit is exceeded
- * before the first operation of the proof, everything but the faults is discarded. If it is exceeded later, log lines
- * are skipped, and so are the messages that the trace is least likely to need.
+ * before the first operation of the proof (the operations that a finding names as evidence), everything but the faults
+ * is discarded. If it is exceeded later, log lines are skipped, and so are the messages that the trace is least likely
+ * to need.
  */
 public final class Timeline {
 
-    /** The size limit, which amounts to about 100 MB of memory. */
+    /** The size limit, in characters, which amounts to about 100 MB of memory. */
     private static final long MAX_CHARACTERS = 100_000_000;
 
     /** What each entry counts towards the size limit, in addition to its text. */
@@ -63,6 +64,8 @@ public final class Timeline {
     private long messageCount;
     private long auditPosition = Long.MAX_VALUE;
     private long sizeInCharacters;
+
+    /** Whether an operation of the proof has been invoked. From then on, no entry is discarded. */
     private boolean hasProofBegun;
 
     /**
@@ -83,8 +86,8 @@ public final class Timeline {
             if (event instanceof Event.Send) {
                 messageCount++;
             }
-            boolean hasEnded = message(lastMessage).isPresent();
-            if (!hasEnded) {
+            boolean isPastLastMessage = message(lastMessage).isPresent();
+            if (!isPastLastMessage) {
                 now = new Entry.Moment(now.position() + 1, nanos);
                 read(event);
             }
@@ -125,12 +128,12 @@ public final class Timeline {
         return now.nanos();
     }
 
-    /** Whether the timeline was told to end when this message is sent. */
+    /** Whether this is the {@code lastMessage}, with whose sending the timeline ends. */
     public boolean endsWith(MessageEntry message) {
         return lastMessage.equals(OptionalLong.of(message.id()));
     }
 
-    /** Whether the timeline was told to end with a message, and this time is later. */
+    /** Whether the timeline ends early, with its {@code lastMessage}, and this time is after that end. */
     boolean isCutOff(long nanos) {
         return lastMessage.isPresent() && nanos > endNanos();
     }

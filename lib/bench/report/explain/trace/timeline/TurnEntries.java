@@ -33,6 +33,7 @@ public final class TurnEntries {
     /** By message or log entry, the turn that sent or logged it. */
     private final Map<Entry, Turn> producers = new HashMap<>();
 
+    /** By entry, the source lines that belong to it besides those of its own turn. */
     private final Map<Entry, Set<Frame>> furtherLines = new HashMap<>();
 
     public TurnEntries(Timeline timeline, Replay replay) {
@@ -47,12 +48,7 @@ public final class TurnEntries {
         unattachedTurns.forEach(this::addUnattachedTurn);
 
         WaitsAndStalls waitsAndStalls = new WaitsAndStalls(replay, places, lineUse.dispatchLines());
-        waitsAndStalls
-                .entries()
-                .forEach((entry, linesBefore) -> {
-                    active.add(entry);
-                    addFurtherLines(entry, linesBefore);
-                });
+        waitsAndStalls.entries().forEach(this::addWaitOrStall);
     }
 
     /** Whether the replay has recorded which lines were executed. */
@@ -157,6 +153,11 @@ public final class TurnEntries {
         boolean hasPeers = timeline.nodeCount() > 1;
         boolean isTaskUnknown = turn.task().equals(Task.UNKNOWN);
         return (hasPeers || isTaskUnknown) && !lineUse.dispatchLines().containsAll(turn.lines());
+    }
+
+    private void addWaitOrStall(Entry.Replayed entry, List<Frame> linesBefore) {
+        active.add(entry);
+        addFurtherLines(entry, linesBefore);
     }
 
     private void addFurtherLines(Entry entry, List<Frame> lines) {

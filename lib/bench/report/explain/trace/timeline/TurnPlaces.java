@@ -20,10 +20,17 @@ final class TurnPlaces {
     private final Timeline timeline;
     private final Map<Long, List<Entry.Log>> logsByTime;
 
-    /** The key is a turn's trigger. Turns that are later joined keep the first one's trigger, and so its place. */
+    /**
+     * The place of each turn, by the turn's trigger. Turns that are later joined into one keep the trigger of the
+     * first, and therefore its place.
+     */
     private final Map<Turn.Trigger, Place> places = new IdentityHashMap<>();
 
-    /** @param order rises from turn to turn, and breaks the tie between entries at the same moment */
+    /**
+     * Where a turn begins and ends in the journal.
+     *
+     * @param order rises from turn to turn, and breaks the tie between entries at the same moment
+     */
     private record Place(Entry.Moment begin, Entry.Moment end, int order) {}
 
     /** @param turns in the order of time */

@@ -13,7 +13,8 @@ import bench.report.explain.trace.Replay;
  * Chooses the waits and stalls of a replay that are worth a step in a trace, and makes entries of them.
  *
  * <p>A wait is the program's own doing, such as taking a lock. A stall is a short pause that the simulator injects into
- * a thread or a goroutine, to provoke a race. A run has many of both, and most of them explain nothing.
+ * a thread or a goroutine, to provoke a race. A run has many of both, and most of them explain nothing. Either ends a
+ * turn, which is what a task does from waking until it is held up again.
  *
  * @param dispatchLines the lines with which the program takes any message, such as its loop over stdin
  */
