@@ -9,48 +9,57 @@ import bench.program.BuildMemo;
 import bench.search.pool.Worker;
 import bench.search.pool.WorkerMessage;
 
-/** One test of many, in this JVM or in a worker. It prints nothing, and an exception becomes its result. */
+/**
+ * A test that runs unattended as one of many, for example when all programs of a class are graded. It prints nothing,
+ * and turns an exception into a result, so that the other tests can go on.
+ */
 public record BatchTest(TestSpec spec) implements WorkerMessage.Job {
 
     /**
-     * Runs the test in this JVM. The parameters are those of {@link TestService}.
+     * Runs the test in this JVM.
      *
+     * @param builds         remembers the programs that earlier tests have built
+     * @param beforeRealTime is called before the test falls back to real time, where other work would disturb it
      * @throws OutOfMemoryError if any thread of the test has run out of memory
      */
     public TestResult run(Context context, BuildMemo builds, Runnable beforeRealTime) throws InterruptedException {
-        Context quiet = context.with(ActivityListener.NONE);
-        long begin = System.nanoTime();
+        Context silent = context.with(ActivityListener.NONE);
+        long beginNanos = System.nanoTime();
         try {
-            return new TestService(quiet, builds, beforeRealTime).run(spec, TestListener.NONE);
+            return new TestService(silent, builds, beforeRealTime).run(spec, TestListener.NONE);
         } catch (IOException | RuntimeException | StackOverflowError e) {
-            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
-                if (cause instanceof OutOfMemoryError error) {
-                    throw error;
-                }
-            }
-            UserFacingError why =
-                    UserFacingError.of(e, context)
-                            .orElse(new UserFacingError(Status.BROKEN, "The bench itself failed: " + e));
-            return unfinished(why.status(), why.message(), begin);
+            rethrowIfOutOfMemory(e);
+            UserFacingError benchBug = new UserFacingError(Status.BROKEN, "The bench itself failed: " + e);
+            UserFacingError error = UserFacingError.of(e, context).orElse(benchBug);
+            return unfinished(error.status(), error.message(), beginNanos);
         } finally {
-            ShutdownHook.haltIfEnding(); // a signal has killed the nodes, so the result means nothing
+            ShutdownHook.haltIfEnding(); // if a signal has killed the nodes, the result means nothing
         }
     }
 
-    /** Runs the test in a worker, whose process is killed after the timeout. The test must have no plan. */
+    /** Throws the {@link OutOfMemoryError} among the causes of an exception, if there is one. */
+    private static void rethrowIfOutOfMemory(Throwable thrown) {
+        for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
+            if (cause instanceof OutOfMemoryError error) {
+                throw error;
+            }
+        }
+    }
+
+    /** Runs the test in a worker process, which is killed after the timeout. The test must not be a scenario. */
     public TestResult runIn(Worker worker, Duration timeout) throws IOException, InterruptedException {
-        long begin = System.nanoTime();
+        long beginNanos = System.nanoTime();
         try {
             return TestResult.fromJson(worker.run(this, timeout));
         } catch (Worker.JobException e) {
-            return unfinished(e.status, e.getMessage(), begin);
+            return unfinished(e.status, e.getMessage(), beginNanos);
         } catch (Worker.ExitException e) {
-            return unfinished(Status.BROKEN, e.getMessage() + " " + e.lastLine, begin);
+            return unfinished(Status.BROKEN, e.getMessage() + " " + e.lastLine, beginNanos);
         }
     }
 
-    private TestResult unfinished(Status status, String why, long beginNanos) {
-        return TestResult.unfinished(
-                spec.name(), spec.bin(), status, why.strip(), Duration.ofNanos(System.nanoTime() - beginNanos));
+    private TestResult unfinished(Status status, String reason, long beginNanos) {
+        Duration elapsed = Duration.ofNanos(System.nanoTime() - beginNanos);
+        return TestResult.unfinished(spec.name(), spec.bin(), status, reason.strip(), elapsed);
     }
 }

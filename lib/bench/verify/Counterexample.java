@@ -8,57 +8,75 @@ import bench.search.shrink.ShrinkResult;
 import bench.verify.TestSpec.Policy;
 
 /**
- * A failing run, as small as a fixed amount of work could make it within the user's time limit.
+ * A failing run, and the smallest scenario that was found to fail in the same way. Shrinking gets a fixed amount of
+ * work, and stops earlier if the user has set a time limit.
  *
- * @param mayBeSmaller whether more time would probably help
+ * @param original     the run that failed first
+ * @param shrunk       the smaller scenario; empty if the run was not shrunk, or if no scenario repeats its failure
+ * @param mayBeSmaller whether more time would probably give a smaller scenario
  * @param isOutOfTime  whether shrinking has used up the {@link TestSpec#shrinkTime}
  */
 public record Counterexample(
         RunResult original, Optional<ShrinkResult> shrunk, boolean mayBeSmaller, boolean isOutOfTime) {
 
-    /** A counterexample with more operations is worth more time with {@code --shrink}. */
+    /** A counterexample with more operations than this is worth more time with {@code --shrink}. */
     private static final int FEW_OPERATIONS = 5;
 
+    /** Shrinks a failing run with the given search, and then tries to give it small keys and values. */
     public static Counterexample of(TestSpec spec, RunResult run, CounterexampleSearch search) {
         Optional<ShrinkResult> shrunk = search.shrink();
-        boolean mayBeSmaller =
-                search.isOver() && shrunk.stream().allMatch(result -> result.operationsAfter() > FEW_OPERATIONS);
-        // A seed gives the same stored runs in every release, and the shrunk run is one of them.
-        boolean keepsNumbers = spec.policy() == Policy.SEEDED;
+        boolean isSmallEnough = shrunk.isPresent() && shrunk.get().operationsAfter() <= FEW_OPERATIONS;
+        boolean mayBeSmaller = search.isOver() && !isSmallEnough;
+
+        // A seed must give the same stored runs in every release, and the shrunk run is one of them.
+        boolean mustKeepNumbers = spec.policy() == Policy.SEEDED;
         boolean isOutOfTime = search.isOutOfTime();
-        if (!keepsNumbers && !isOutOfTime) {
+        if (!mustKeepNumbers && !isOutOfTime) {
             shrunk = shrunk.map(search::withSmallNumbers);
         }
         return new Counterexample(run, shrunk, mayBeSmaller, isOutOfTime);
     }
 
-    /** Whether a test shrinks this run of the simulator by itself. This is the only place that decides it. */
+    /** Whether a test automatically shrinks this simulated run. This is the only place that decides it. */
     public static boolean getsShrunk(TestSpec spec, RunResult run) {
-        // Somebody who names a run by its seed or its scenario gets to see that run, except at a level.
-        boolean isNamed =
-                run.test().hasPlan()
-                        || spec.policy() == Policy.SEEDED && spec.level().isEmpty()
-                        || spec.policy() == Policy.DEBUG
-                        || spec.asksForShrink();
-        // The profile explains an exceeded limit. A few operations exceed one on an average, too, and explain nothing.
-        boolean needsProfile =
-                run.cause().isOnlyLimits()
-                        && (run.test().limits().haveAverages()
-                                || run.test().identity().equals(spec.options().identity()));
-        // Each replay of a node that had to be stopped would take as long again.
-        return run.ending().isFailure()
-                && run.operations() > 0
-                && !isNamed
-                && !needsProfile
-                && !run.wasStopped()
-                && !spec.testsElectionsAfter(run);
+        if (!run.ending().isFailure() || run.operations() == 0) {
+            return false;
+        }
+        if (run.wasStopped()) {
+            return false; // a node loops, hangs or floods, so each replay would take as long again
+        }
+        return !isRequestedAsItIs(spec, run) && !isExplainedByProfile(spec, run) && !spec.testsElectionsAfter(run);
     }
 
-    /** The test that shows the failure. */
+    /**
+     * Whether the user has asked for this very run: by its scenario, by its seed (except at a level), to debug it, or
+     * to shrink it with a command that does so itself.
+     */
+    private static boolean isRequestedAsItIs(TestSpec spec, RunResult run) {
+        boolean isScenario = run.test().hasPlan();
+        boolean isNamedBySeed = spec.policy() == Policy.SEEDED && spec.level().isEmpty();
+        return isScenario || isNamedBySeed || spec.policy() == Policy.DEBUG || spec.asksForShrink();
+    }
+
+    /**
+     * Whether the run only exceeds a limit, in a way that its cost profile explains better than a small run would.
+     * For example, a run of two operations also exceeds a limit on messages per operation, but does not show why.
+     */
+    private static boolean isExplainedByProfile(TestSpec spec, RunResult run) {
+        if (!run.cause().isOnlyLimits()) {
+            return false;
+        }
+        boolean hasLimitOnAverage = run.test().limits().haveAverages();
+        boolean hasOfficialOptions = run.test().identity().equals(spec.options().identity());
+        return hasLimitOnAverage || hasOfficialOptions;
+    }
+
+    /** Returns the options of the smallest run that shows the failure. */
     public TestOptions test() {
         return shrunk.map(ShrinkResult::after).orElse(original.test());
     }
 
+    /** Whether a replay fails in the same way as the original run. */
     public boolean isShownBy(RunResult replay) {
         return original.failsLike(replay);
     }

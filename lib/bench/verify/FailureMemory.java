@@ -17,205 +17,233 @@ import bench.scenario.Scenario;
 import bench.search.shrink.ScenarioRepair;
 
 /**
- * The failures of one program in one test that have not passed yet. Each has two text files: the command of the run,
- * and its shrunk scenario. The first failure is {@code 3c.command}, a second one {@code 3c.2.command}, and so on.
- * The command is saved before shrinking begins, so that a slow shrink can be interrupted. A failure of the quiet run is
- * not saved, because that run is the same in every test.
+ * Saves the failing runs of a program on disk, so that later tests can replay them until they pass.
  *
- * @param names    what the files of this test begin with. Earlier releases had several spellings
- * @param test     its failures are replayed with its {@code --invariants} and {@code --power-loss}. It leaves alone
- *                 those that need an option which it lacks
- * @param recalled the failures that were there when the test began
+ * <p>Each failure has up to two text files in {@code .maelstrom-failures/PROGRAM/}: the command of the run, and its
+ * shrunk scenario. The first failure of level 3c is {@code 3c.command} and {@code 3c.scenario}, a second one is {@code
+ * 3c.2.command}, and so on. The command is saved before shrinking begins, so that a slow shrink can be interrupted.
+ * A failure of the quiet run is not saved, because that run is the same in every test.
+ *
+ * @param folder   the folder for this program's failures
+ * @param names    what the file names of this test may begin with. New files get the first name, and the others are
+ *                 spellings that earlier releases wrote
+ * @param options  those of the current test. Failures are replayed with its {@code --invariants} and {@code
+ *                 --power-loss}, and a failure is ignored if it needs one of these that the test lacks
+ * @param recalled the failures that were on disk when the test began
  */
-public record FailureMemory(Context context, Path folder, List<String> names, TestOptions test, List<Entry> recalled) {
+public record FailureMemory(
+        Context context, Path folder, List<String> names, TestOptions options, List<Entry> recalled) {
 
-    private static final String FOLDER = ".maelstrom-failures";
-    private static final String COMMAND = ".command";
-    private static final String SCENARIO = ".scenario";
-    private static final int LONGEST_NAME = 80;
+    private static final String ROOT_FOLDER = ".maelstrom-failures";
+    private static final String COMMAND_SUFFIX = ".command";
+    private static final String SCENARIO_SUFFIX = ".scenario";
+
+    /** The most characters of a program's path or command that go into a folder's name, whose length is limited. */
+    private static final int MAX_NAME_LENGTH = 80;
 
     /**
-     * One failure. Either file may be missing.
+     * One saved failure.
      *
-     * @param stem the path of both files, without their endings
+     * @param stem     the path of both files, without their suffixes
+     * @param run      the options of the run that failed; empty if the command file is missing
+     * @param scenario the shrunk run; empty if the scenario file is missing or not usable
      */
     public record Entry(Path stem, Optional<TestOptions> run, Optional<TestOptions> scenario) {
 
         public Path commandFile() {
-            return file(stem, COMMAND);
+            return withSuffix(stem, COMMAND_SUFFIX);
         }
 
         public Path scenarioFile() {
-            return file(stem, SCENARIO);
+            return withSuffix(stem, SCENARIO_SUFFIX);
         }
 
-        public boolean isOf(TestOptions test) {
-            return isOfAnySeed(test) && run.orElseThrow().seed() == test.seed();
+        /** Whether these options, with their seed, give the saved run. */
+        public boolean isOf(TestOptions options) {
+            return isOfAnySeed(options) && run.orElseThrow().seed() == options.seed();
         }
 
-        /** Whether some seed of this test gives the run. */
-        public boolean isOfAnySeed(TestOptions test) {
-            return run.filter(test::sharesSeedsWith).isPresent();
+        /** Whether these options give the saved run with some seed. */
+        public boolean isOfAnySeed(TestOptions options) {
+            return run.isPresent() && options.sharesSeedsWith(run.get());
         }
     }
 
-    /** Reads the failures of a test. */
+    /** Reads the saved failures of a test. */
     public static FailureMemory recall(Context context, TestSpec spec, Request request) throws IOException {
-        String program =
-                request.isCommand() && request.build().isEmpty()
-                        ? spec.bin()
-                        : context.shown(request.file()).toString();
-        Path folder = context.resolve(FOLDER).resolve(folderName(program));
-        String prefix = spec.level().orElse(request.options().workload());
-        List<String> names =
-                CommandWriter.spellings(request.options(), request.args())
-                        .map(test ->
-                                spec.level().isPresent() && request.args().isEmpty()
-                                        ? prefix
-                                        : "%s-%08x".formatted(prefix, test.hashCode()))
-                        .distinct()
-                        .toList();
-        return new FailureMemory(
-                context,
-                folder,
-                names,
-                request.options(),
-                new FailureMemory(context, folder, names, request.options(), List.of()).read());
+        boolean isShellCommand = request.isCommand() && request.build().isEmpty();
+        String program = isShellCommand ? spec.bin() : context.shown(request.file()).toString();
+        Path folder = context.resolve(ROOT_FOLDER).resolve(folderName(program));
+        List<String> names = namesOf(spec, request);
+
+        FailureMemory unread = new FailureMemory(context, folder, names, request.options(), List.of());
+        return new FailureMemory(context, folder, names, request.options(), unread.readEntries());
     }
 
-    /** Whether a failure of any program at this level is remembered in a working directory. */
-    public static boolean hasAny(Path folder, String level) {
-        return FileTree.children(folder.resolve(FOLDER))
+    /** Whether a working directory has a saved failure of any program at this level. */
+    public static boolean hasAny(Path workingFolder, String level) {
+        return FileTree.children(workingFolder.resolve(ROOT_FOLDER))
                 .flatMap(FileTree::children)
                 .anyMatch(file -> file.getFileName().toString().matches(level + "[-.].*"));
     }
 
+    /**
+     * Returns the {@link #names} of a test: just the level if that identifies the test, as in {@code 3c}, and
+     * otherwise the level or the workload with a hash of the command, as in {@code broadcast-1f2e3d4c}.
+     */
+    private static List<String> namesOf(TestSpec spec, Request request) {
+        String prefix = spec.level().orElse(request.options().workload());
+        boolean isPlainLevel = spec.level().isPresent() && request.args().isEmpty();
+        return CommandWriter.spellings(request.options(), request.args())
+                .map(command -> isPlainLevel ? prefix : "%s-%08x".formatted(prefix, command.hashCode()))
+                .distinct()
+                .toList();
+    }
+
+    /** Returns a safe folder name for a program. If its name has to be changed for that, a hash keeps it unique. */
     private static String folderName(String program) {
         String safe = program.replaceAll("[^\\w.-]", "_");
-        return safe.equals(program) && safe.length() <= LONGEST_NAME && !safe.startsWith(".")
-                ? safe
-                : "%s-%08x".formatted(safe.substring(Math.max(0, safe.length() - LONGEST_NAME)), program.hashCode());
+        boolean isUsableAsItIs = safe.equals(program) && safe.length() <= MAX_NAME_LENGTH && !safe.startsWith(".");
+        if (isUsableAsItIs) {
+            return safe;
+        }
+        String tail = safe.substring(Math.max(0, safe.length() - MAX_NAME_LENGTH));
+        return "%s-%08x".formatted(tail, program.hashCode());
     }
 
-    private static Path file(Path stem, String ending) {
-        return stem.resolveSibling(stem.getFileName() + ending);
+    private static Path withSuffix(Path stem, String suffix) {
+        return stem.resolveSibling(stem.getFileName() + suffix);
     }
 
-    /** The stems that have a file now, in the order of their numbers. */
-    private List<Path> stems() {
-        Pattern own =
-                Pattern.compile(
-                        names.stream().map(Pattern::quote).collect(Collectors.joining("|", "((?:", ")"))
-                                + "(?:\\.\\d+)?)(?:\\"
-                                + COMMAND
-                                + "|\\"
-                                + SCENARIO
-                                + ")");
+    /** Returns the stems of this test's files that exist now, in the order of their numbers. */
+    private List<Path> existingStems() {
+        // For the name 3c, this matches 3c.command and 3c.2.scenario, whose stems are 3c and 3c.2.
+        String anyName = names.stream().map(Pattern::quote).collect(Collectors.joining("|"));
+        String anySuffix = Pattern.quote(COMMAND_SUFFIX) + "|" + Pattern.quote(SCENARIO_SUFFIX);
+        Pattern fileName = Pattern.compile("(?<stem>(?:%s)(?:\\.\\d+)?)(?:%s)".formatted(anyName, anySuffix));
+
         return FileTree.children(folder)
-                .map(file -> own.matcher(file.getFileName().toString()))
+                .map(file -> fileName.matcher(file.getFileName().toString()))
                 .filter(Matcher::matches)
-                .map(name -> name.group(1))
+                .map(match -> match.group("stem"))
                 .distinct()
                 .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
                 .map(folder::resolve)
                 .toList();
     }
 
-    private List<Entry> read() throws IOException {
+    /** Reads the failures that the current test can replay. */
+    private List<Entry> readEntries() throws IOException {
         List<Entry> entries = new ArrayList<>();
-        for (Path stem : stems()) {
-            Entry entry = read(stem);
-            boolean needsMore =
-                    entry.run.or(entry::scenario).stream()
-                            .flatMap(run -> TestOption.ADDED_TO_LEVELS.stream().filter(run::has))
-                            .anyMatch(option -> !test.has(option));
-            if (!needsMore) {
-                entries.add(new Entry(stem, entry.run.map(this::withAdded), entry.scenario.map(this::withAdded)));
+        for (Path stem : existingStems()) {
+            Entry saved = readEntry(stem);
+            if (!needsMissingOption(saved)) {
+                Optional<TestOptions> run = saved.run.map(this::withChecksOfTest);
+                Optional<TestOptions> scenario = saved.scenario.map(this::withChecksOfTest);
+                entries.add(new Entry(stem, run, scenario));
             }
         }
         return List.copyOf(entries);
     }
 
-    private TestOptions withAdded(TestOptions run) {
-        return run.withValueFrom(test, TestOption.INVARIANTS).withValueFrom(test, TestOption.POWER_LOSS);
+    /** Whether a failure was found with an added check, such as {@code --power-loss}, that the current test lacks. */
+    private boolean needsMissingOption(Entry entry) {
+        Optional<TestOptions> saved = entry.run.or(entry::scenario);
+        if (saved.isEmpty()) {
+            return false;
+        }
+        return TestOption.ADDED_TO_LEVELS.stream().anyMatch(option -> saved.get().has(option) && !options.has(option));
     }
 
-    /** A scenario that a correct node may fail, as earlier releases stored some, is left out. */
-    private Entry read(Path stem) throws IOException {
-        Optional<TestOptions> run = readRun(file(stem, COMMAND));
-        return new Entry(
-                stem,
-                run,
-                readScenario(file(stem, SCENARIO))
-                        .filter(small -> ScenarioRepair.isFair(small, run.orElse(small).settings().nodes())));
+    private TestOptions withChecksOfTest(TestOptions saved) {
+        return saved.withValueFrom(options, TestOption.INVARIANTS).withValueFrom(options, TestOption.POWER_LOSS);
     }
 
-    private Optional<TestOptions> readRun(Path file) throws IOException {
+    /** Reads the files of one failure. Leaves out a scenario that a correct node may fail: old releases saved some. */
+    private Entry readEntry(Path stem) throws IOException {
+        Optional<TestOptions> run = readCommand(withSuffix(stem, COMMAND_SUFFIX));
+        Optional<TestOptions> scenario = readScenario(withSuffix(stem, SCENARIO_SUFFIX));
+        if (scenario.isPresent()) {
+            List<String> originalNodes = run.orElse(scenario.get()).settings().nodes();
+            if (!ScenarioRepair.isFair(scenario.get(), originalNodes)) {
+                return new Entry(stem, run, Optional.empty());
+            }
+        }
+        return new Entry(stem, run, scenario);
+    }
+
+    private Optional<TestOptions> readCommand(Path file) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        String line =
-                LenientText.read(file)
-                        .lines()
-                        .map(String::strip)
-                        .filter(each -> !each.startsWith("#"))
-                        .collect(Collectors.joining(" "));
-        return Optional.of(parse(file, ShellWords.split(context.shown(file).toString(), line)));
+        String text = LenientText.read(file);
+        List<String> lines = text.lines().map(String::strip).filter(line -> !line.startsWith("#")).toList();
+        List<String> arguments = ShellWords.split(context.shown(file).toString(), String.join(" ", lines));
+        return Optional.of(parseCommand(file, arguments));
     }
 
     private Optional<TestOptions> readScenario(Path file) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
-        Path shown = context.shown(file);
+        Path shownName = context.shown(file);
         String text = LenientText.read(file);
-        TestOptions options = parse(file, Scenario.read(shown, text, null).command());
-        return Optional.of(options.withPlan(Scenario.read(shown, text, options).plan()));
+
+        // The steps can only be checked against the options, which are in the same file. So it is read twice.
+        TestOptions notKnownYet = null;
+        TestOptions saved = parseCommand(file, Scenario.read(shownName, text, notKnownYet).command());
+        return Optional.of(saved.withPlan(Scenario.read(shownName, text, saved).plan()));
     }
 
-    private TestOptions parse(Path file, List<String> words) {
+    private TestOptions parseCommand(Path file, List<String> arguments) {
         try {
+            boolean isTestCommand = arguments.indexOf("test") == 0;
+            boolean namesOneRun = arguments.contains("-w") && arguments.contains("--seed");
             UsageException.require(
-                    words.indexOf("test") == 0 && words.contains("-w") && words.contains("--seed"),
-                    "expected a command such as: test -w broadcast --seed 17");
-            return CommandReader.parse(words.subList(1, words.size()));
+                    isTestCommand && namesOneRun, "expected a command such as: test -w broadcast --seed 17");
+            return CommandReader.parse(arguments.subList(1, arguments.size()));
         } catch (UsageException e) {
             throw new UsageException(
                     "%s: %s. Delete the file to forget this failure".formatted(context.shown(file), e.getMessage()));
         }
     }
 
-    /** The entry that a run has now. Another test in the same folder may have changed the files meanwhile. */
+    /** Returns the entry of a run. Reads the files again, because another test may have changed them meanwhile. */
     private Optional<Entry> find(TestOptions run) throws IOException {
-        return read().stream().filter(entry -> entry.isOf(run)).findFirst();
+        return readEntries().stream().filter(entry -> entry.isOf(run)).findFirst();
     }
 
-    /** Adds a run under the first free name, unless it is there already. */
+    /** Saves the command of a failing run under the first free name, unless the run is saved already. */
     public void keep(TestOptions run) throws IOException {
         if (find(run).isPresent()) {
             return;
         }
-        List<Path> taken = stems();
+        Path file = withSuffix(firstFreeStem(), COMMAND_SUFFIX);
+        Files.createDirectories(folder);
+
+        boolean includesSeed = true;
+        String command = ShellQuoting.command(CommandWriter.write(run, includesSeed, List.of(), List.of()));
+        AtomicFile.write(file, "# This run failed. The bench replays it until it passes.\n" + command + "\n");
+    }
+
+    private Path firstFreeStem() {
+        List<Path> taken = existingStems();
         Path stem = folder.resolve(names.getFirst());
         for (int number = 2; taken.contains(stem); number++) {
             stem = folder.resolve(names.getFirst() + "." + number);
         }
-        Files.createDirectories(folder);
-        AtomicFile.write(
-                file(stem, COMMAND),
-                "# This run failed. The bench replays it until it passes.\n"
-                        + ShellQuoting.command(CommandWriter.write(run, true, List.of(), List.of()))
-                        + "\n");
+        return stem;
     }
 
-    /** Gives a run that is remembered its scenario, or another one. */
-    public void keepScenario(TestOptions run, TestOptions scenario, List<String> args) throws IOException {
+    /** Saves the shrunk scenario of a run, in place of any earlier one. Does nothing unless the run is saved. */
+    public void keepScenario(TestOptions run, TestOptions scenario, List<String> nodeArgs) throws IOException {
         Optional<Entry> entry = find(run);
         if (entry.isPresent()) {
-            AtomicFile.write(entry.get().scenarioFile(), new Scenario("", scenario, args, "").write());
+            AtomicFile.write(entry.get().scenarioFile(), new Scenario("", scenario, nodeArgs, "").write());
         }
     }
 
+    /** Deletes the files of a failure, and the folders that become empty. */
     public void forget(Entry entry) throws IOException {
         Files.deleteIfExists(entry.commandFile());
         Files.deleteIfExists(entry.scenarioFile());
@@ -223,7 +251,7 @@ public record FailureMemory(Context context, Path folder, List<String> names, Te
             Files.deleteIfExists(folder);
             Files.deleteIfExists(folder.getParent());
         } catch (DirectoryNotEmptyException e) {
-            // Other failures are remembered there.
+            // Other failures are saved there.
         }
     }
 }

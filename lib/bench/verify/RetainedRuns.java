@@ -2,16 +2,16 @@ package bench.verify;
 
 import module java.base;
 import bench.report.RunReport;
-import bench.verify.steps.TestState;
 
 /**
- * The runs behind a {@link TestResult}. Only the process that has made them has them.
+ * The runs behind a {@link TestResult}, kept in memory so that they can be printed in detail. They are not serialized,
+ * so a result that comes from another process has none.
  *
  * @param deciding the run that decided the verdict
- * @param shrunk   present if that run is a counterexample
- * @param finder   the search as it was when it found the failure; empty if the official or the quiet run did
+ * @param shrunk   present if the deciding run is the replay of a counterexample
+ * @param finder   the state of the search when it found the failure; empty if the official or the quiet run found it
  * @param official the official run, if the test got that far
- * @param search   the search at the end of the test
+ * @param search   the state of the search at the end of the test
  */
 public record RetainedRuns(
         Optional<RunReport> deciding,
@@ -26,15 +26,20 @@ public record RetainedRuns(
         return new RetainedRuns(deciding, shrunk, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    RetainedRuns foundBy(SearchResult found) {
-        return found.showsBug() ? new RetainedRuns(deciding, shrunk, Optional.of(found), official, search) : this;
+    /** Returns a copy with this search as the {@link #finder}, provided that the search shows a bug. */
+    RetainedRuns foundBy(SearchResult searchSoFar) {
+        if (!searchSoFar.showsBug()) {
+            return this;
+        }
+        return new RetainedRuns(deciding, shrunk, Optional.of(searchSoFar), official, search);
     }
 
-    public RetainedRuns endingWith(TestState last) {
-        return new RetainedRuns(deciding, shrunk, finder, last.official(), Optional.of(last.search()));
+    /** Returns a copy with the official run and the search as they are at the end of the test. */
+    public RetainedRuns endingWith(Optional<RunReport> officialRun, SearchResult finalSearch) {
+        return new RetainedRuns(deciding, shrunk, finder, officialRun, Optional.of(finalSearch));
     }
 
-    /** Of the messages between servers in the official run; 0 without one. */
+    /** Returns the bytes of server messages per operation in the official run, or 0 if there was no such run. */
     public double bytesPerOperation() {
         return official.map(report -> report.explainer().run.bytesPerOperation()).orElse(0.0);
     }

@@ -9,13 +9,15 @@ import bench.search.races.RaceResult;
 import bench.search.swarm.SwarmResult;
 
 /**
- * What the search for failures has found.
+ * What a test has found so far in its search for failures. The search consists of replays of the failures that earlier
+ * tests have saved, of randomized runs, and for a Go program of runs with the race detector.
  *
- * @param seed       decides the official run and the randomized runs
- * @param swarm      present if the randomized runs have come to a conclusion
- * @param evidence   what speaks against the node in these runs, and in those with the race detector
- * @param remembered what has become of the remembered failures
- * @param failure    the run that shows a bug
+ * @param seed       determines the official run and the randomized runs
+ * @param swarm      the result of the randomized runs; empty until they have ended or found a bug
+ * @param races      the result of the runs with the race detector; empty if there were none
+ * @param evidence   the findings against the node from the randomized runs and the race detector
+ * @param remembered the findings that say whether each saved failure is fixed or still fails
+ * @param failure    the run that shows a bug, if one was found
  */
 public record SearchResult(
         long seed,
@@ -29,111 +31,96 @@ public record SearchResult(
     /**
      * How many randomized runs there have been.
      *
-     * @param ended   all of them, also those that were cut short
-     * @param judged  those that got a verdict
-     * @param warning those of the latter that failed, but do not decide the test
+     * @param ended   all runs, including those that were stopped early
+     * @param judged  the runs that got a verdict
+     * @param warning the judged runs that failed, but only count as a warning
      */
     public record RunCounts(int ended, int judged, int warning) {
 
         static final RunCounts NONE = new RunCounts(0, 0, 0);
 
-        /** How many runs were checked and had no wrong answer, provided that the search shows no bug. */
+        /** Returns how many runs were checked and had no wrong answer. Only correct if the search shows no bug. */
         public int withoutWrongAnswer() {
             return judged - warning;
         }
     }
 
-    /** The result of a search that has not begun. */
+    /** Returns the result of a search that has not begun. */
     public static SearchResult empty(long seed) {
         return new SearchResult(
                 seed, RunCounts.NONE, Optional.empty(), Optional.empty(), List.of(), List.of(), Optional.empty());
     }
 
-    public SearchResult withCounts(RunCounts other) {
-        return new SearchResult(seed, other, swarm, races, evidence, remembered, failure);
+    public SearchResult withCounts(RunCounts newCounts) {
+        return new SearchResult(seed, newCounts, swarm, races, evidence, remembered, failure);
     }
 
+    /** Returns a copy whose counts, evidence and failure are those of these randomized runs. */
     public SearchResult withSwarm(SwarmResult result) {
-        RunCounts soFar = new RunCounts(result.played(), result.judged(), result.warnings().size());
-        return new SearchResult(
-                seed,
-                soFar,
-                Optional.of(result),
-                races,
-                result.evidence().stream().toList(),
-                remembered,
-                result.failure().map(SwarmResult.Failure::run));
+        RunCounts newCounts = new RunCounts(result.played(), result.judged(), result.warnings().size());
+        List<Finding> newEvidence = result.evidence().stream().toList();
+        Optional<RecordedRun> newFailure = result.failure().map(SwarmResult.Failure::run);
+        return new SearchResult(seed, newCounts, Optional.of(result), races, newEvidence, remembered, newFailure);
     }
 
-    public SearchResult withRemembered(Optional<Finding> more) {
-        return new SearchResult(
-                seed,
-                counts,
-                swarm,
-                races,
-                evidence,
-                Stream.concat(remembered.stream(), more.stream()).distinct().toList(),
-                failure);
+    /** Returns a copy with one more finding about a saved failure, unless an equal finding is there already. */
+    public SearchResult withRemembered(Finding finding) {
+        List<Finding> extended = Stream.concat(remembered.stream(), Stream.of(finding)).distinct().toList();
+        return new SearchResult(seed, counts, swarm, races, evidence, extended, failure);
     }
 
-    /** Leaves out that a remembered failure is fixed, which would mislead beside another failure. */
+    /** Returns a copy that does not say that a saved failure is fixed, which would mislead beside another failure. */
     public SearchResult withoutFixes() {
-        return new SearchResult(
-                seed,
-                counts,
-                swarm,
-                races,
-                evidence,
-                remembered.stream().filter(each -> !each.is(Code.REMEMBERED_FAILURE_FIXED)).toList(),
-                failure);
+        List<Finding> notFixed =
+                remembered.stream().filter(finding -> !finding.is(Code.REMEMBERED_FAILURE_FIXED)).toList();
+        return new SearchResult(seed, counts, swarm, races, evidence, notFixed, failure);
     }
 
     public SearchResult withFailure(RecordedRun run) {
         return new SearchResult(seed, counts, swarm, races, evidence, remembered, Optional.of(run));
     }
 
-    public SearchResult withRaces(RaceResult found, List<Finding> more, Optional<RecordedRun> failingRun) {
-        SearchResult rest = more.stream().anyMatch(SearchResult::isError) ? withoutFailure() : this;
-        return new SearchResult(
-                seed,
-                counts,
-                swarm,
-                Optional.of(found),
-                Stream.concat(rest.evidence.stream(), more.stream()).toList(),
-                remembered,
-                failingRun.or(rest::failure));
+    /**
+     * Returns a copy with the result of the race detector. A race that is an error replaces any earlier failure.
+     *
+     * @param failingRun a run in which a race has caused a violation, if one was found
+     */
+    public SearchResult withRaces(RaceResult result, List<Finding> raceFindings, Optional<RecordedRun> failingRun) {
+        boolean isRaceError = raceFindings.stream().anyMatch(SearchResult::isError);
+        SearchResult earlier = isRaceError ? withoutFailure() : this;
+
+        List<Finding> newEvidence = Stream.concat(earlier.evidence.stream(), raceFindings.stream()).toList();
+        Optional<RecordedRun> newFailure = failingRun.or(earlier::failure);
+        return new SearchResult(seed, counts, swarm, Optional.of(result), newEvidence, remembered, newFailure);
     }
 
-    /** Leaves out a failure that has been shown, or that another one outranks. */
+    /** Returns a copy without the failing run and the errors, once they have been shown or another outranks them. */
     public SearchResult withoutFailure() {
-        return new SearchResult(
-                seed,
-                counts,
-                swarm,
-                races,
-                evidence.stream().filter(each -> !isError(each)).toList(),
-                remembered,
-                Optional.empty());
+        List<Finding> lesserEvidence = evidence.stream().filter(finding -> !isError(finding)).toList();
+        return new SearchResult(seed, counts, swarm, races, lesserEvidence, remembered, Optional.empty());
     }
 
     private static boolean isError(Finding finding) {
         return finding.severity() == Severity.ERROR;
     }
 
-    /** Whether it shows a bug beyond an exceeded limit. */
+    /** Whether the search shows a bug other than an exceeded limit on messages or latency. */
     public boolean hasWrongAnswer() {
-        return showsBug() && failure.filter(run -> run.result().cause().isOnlyLimits()).isEmpty();
+        boolean onlyExceedsLimits = failure.isPresent() && failure.get().result().cause().isOnlyLimits();
+        return showsBug() && !onlyExceedsLimits;
     }
 
+    /** Returns the first error in the evidence. */
     public Optional<Finding> error() {
         return evidence.stream().filter(SearchResult::isError).findFirst();
     }
 
+    /** Whether the search has a failing run, or an error that needs no such run, such as a data race on a map. */
     public boolean showsBug() {
         return failure.isPresent() || error().isPresent();
     }
 
-    /** Errors and warnings. */
+    /** Returns all errors and warnings of the search. */
     public List<Finding> problems() {
         return Stream.concat(evidence.stream(), remembered.stream())
                 .filter(finding -> finding.severity() != Severity.NOTE)

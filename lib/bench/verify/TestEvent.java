@@ -11,78 +11,99 @@ import bench.search.shrink.ShrinkResult;
 import bench.search.why.RaceDiagnosis.Race;
 import bench.verify.plan.TestPlan;
 
-/** How far a test has come, as a {@link TestListener} gets it. */
+/**
+ * Something that happens during a test. A test prints nothing itself: it sends these events to a {@link TestListener},
+ * which may print them.
+ */
 public sealed interface TestEvent {
 
+    /** The program is built, and the steps of the test are chosen. */
     record Built(TestPlan plan) implements TestEvent {}
 
-    /** An official run begins, or a quiet run that is shown. */
+    /** An official run begins, or a failing quiet run is repeated so that the user can see it. */
     record RunBegan(Engine engine, Engine.Request request) implements TestEvent {}
 
-    /** @param getsShrunk whether a {@link Shrunk} will follow, with the explanation */
+    /**
+     * A run has been checked and explained.
+     *
+     * @param getsShrunk whether the run will be shrunk, so that a {@link Shrunk} with the explanation follows
+     */
     record RunEnded(Engine engine, RunReport report, boolean getsShrunk) implements TestEvent {}
 
-    /** An event of an official run's journal, if the test has a flag that logs them. */
+    /** A run has added an event to its journal. Sent only if the test has a logging flag, such as for stderr. */
     record Recorded(long nanos, Event event) implements TestEvent {}
 
+    /** Upstream Maelstrom has written these bytes to its stdout, or to its stderr if {@code isError} is true. */
     record UpstreamOutput(byte[] bytes, boolean isError) implements TestEvent {}
 
-    /** The quiet run with which a level begins has found nothing. */
+    /** In the quiet run with which a level begins, all replies have matched the workload's model. */
     record ModelMatched(long requests) implements TestEvent {}
 
-    /** The warnings of a quiet run that does not fail the test. */
+    /** The quiet run has warnings, but does not fail the test. */
     record Warned(Explanations warnings) implements TestEvent {}
 
+    /** The search for failures has ended. */
     record Searched(SearchResult result) implements TestEvent {}
 
-    /** A failing run will be shrunk. If the test remembers failures, it has remembered this one. */
+    /** Shrinking of a failing run begins. If the test saves failures, it has saved this one already. */
     record ShrinkingBegan(RunResult original) implements TestEvent {}
 
-    /** The smallest run so far that shows the failure. */
+    /** Shrinking has found a failing run that is smaller than all before it. */
     record FoundSmaller(ShrinkResult soFar, RunResult run) implements TestEvent {}
 
-    /** @param race present if it fails only with stalls */
+    /**
+     * Shrinking has ended, and the counterexample has been replayed and explained.
+     *
+     * @param race present if the counterexample fails only when threads stall
+     */
     record Shrunk(Counterexample counterexample, RunReport replay, Optional<Race> race) implements TestEvent {}
 
-    /** A finding that belongs to no single run. */
+    /** There is a finding that belongs to no single run, such as a fallback to a slower engine. */
     record Noticed(Finding finding) implements TestEvent {}
 
-    /** Why there is another run. */
+    /** The test makes another run, or begins again, for this reason. */
     enum Restart implements TestEvent {
-        /** The test asks for several. */
+        /** {@code --test-count} asks for several official runs. */
         REPETITION,
-        /** The last one has not tested what its level is about. */
+        /** The last run has not tested what its level is about, for example because no partition separated nodes. */
         INCONCLUSIVE,
-        /** The last one has overloaded the simulator, and one without faults shows why. */
+        /** The last run has overloaded the simulator, and a run without faults shows why. */
         WITHOUT_FAULTS,
-        /** The simulator gave up. */
+        /** The simulator gave up, so the run is repeated in real time. */
         REAL_TIME,
-        /** The nodes behave differently in the bench's JVM. */
+        /** The nodes behave differently in-process, so the test begins again with separate processes. */
         PROCESSES,
-        /** A run has failed only in parallel with others. */
+        /** A run has failed only in parallel with others, so the test begins again with one run at a time. */
         SERIAL
     }
 
-    /** A step is under way. */
+    /** Says what the test is busy with, for a progress indicator. Each such event replaces the one before it. */
     sealed interface Progress extends TestEvent {}
 
+    /** A run has entered this phase. */
     record Running(String phase) implements Progress {}
 
-    /** The run has its verdict. A long one takes a while until its {@link RunEnded}. */
+    /** A run has its verdict, and is being explained. For a long run, it takes a while until {@link RunEnded}. */
     record Explaining(RunResult run) implements Progress {}
 
-    /** The official run has passed, and its cost is counted before the search goes on. */
+    /** The official run has passed, and its cost is being profiled before the search goes on. */
     record Profiling() implements Progress {}
 
-    /** @param runs how many randomized runs have got a verdict */
+    /**
+     * The randomized runs are in progress.
+     *
+     * @param runs how many of them have got a verdict
+     */
     record Searching(long runs) implements Progress {}
 
     /**
-     * @param operations those of the smallest run so far that fails
-     * @param runs       how many candidates have been tried, with the one that is running
+     * A failing run is being shrunk.
+     *
+     * @param operations how many operations the smallest failing run so far has
+     * @param runs       how many candidates have been tried, including the current one
      */
     record Shrinking(RunResult original, long operations, int runs) implements Progress {}
 
-    /** The step that was under way has ended. */
+    /** The work that the last progress event announced has ended. */
     record Idle() implements Progress {}
 }

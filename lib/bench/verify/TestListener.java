@@ -1,9 +1,9 @@
 package bench.verify;
 
-/** Follows the progress of a test. */
+/** Receives the events of a test as they happen, for example to print its progress. */
 public interface TestListener {
 
-    /** For a caller that wants only the result. */
+    /** Ignores all events, for a caller that wants only the result. */
     TestListener NONE = _ -> {};
 
     void on(TestEvent event);

@@ -11,9 +11,9 @@ import bench.history.format.Keyword;
 import bench.node.NodeFailure;
 import bench.report.RunReport;
 import bench.report.StoredRun;
+import bench.report.explain.Explanation;
 import bench.report.explain.ExplanationFile;
 import bench.report.explain.Explanations;
-import bench.report.explain.SourceExcerpt;
 import bench.run.result.Figures;
 import bench.run.result.RunResult;
 import bench.run.storage.Store;
@@ -21,18 +21,21 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * How a program did in a test, for tables and for files that other tools read.
+ * The verdict and the findings of one test of a program. It is the source for tables, and for the files that other
+ * tools read. Methods that return a {@code TestResult} return a changed copy.
  *
- * @param test     a level such as 3c, or the options of a test
- * @param program  what runs a node, as it is shown
- * @param engine   what judged it; empty if the test did not begin
- * @param time     how long it took, in real time
- * @param store    the folder of the run that decided the verdict
- * @param results  what its {@code results.edn} says; nothing if there is none
- * @param figures  those of the official run
- * @param search   the randomized runs, if the test has any
+ * @param test     the name of the test: a level such as 3c, or the options of a test
+ * @param program  the program, as it is shown to the user
+ * @param engine   the name of the engine that gave the verdict; empty if the test did not begin
+ * @param ending   the verdict
+ * @param time     how long the test took, in real time
+ * @param store    the folder of the deciding run, which is the run that the verdict is based on
+ * @param results  the content of that run's {@code results.edn}; empty if there is no such file
+ * @param figures  the metrics of the official run, such as messages per operation
+ * @param search   present if the test's plan has randomized runs
  * @param cases    how often each anomaly occurred, if the engine can tell
- * @param wholeRun the result of the official or the quiet run, if that has failed and a shrunk run is shown instead
+ * @param runs     the runs themselves, as far as they are still in memory
+ * @param wholeRun the result of the failing official or quiet run, if this result shows a smaller run in its place
  */
 public record TestResult(
         String test,
@@ -49,10 +52,10 @@ public record TestResult(
         @JsonIgnore RetainedRuns runs,
         Optional<TestResult> wholeRun) {
 
-    /** @param runs how many randomized runs have ended */
+    /** The seed of a test's search, and how many randomized runs have ended. */
     public record Search(long seed, int runs) {}
 
-    /** That of a test without a run. */
+    /** Creates the result of a test that has no run. */
     public TestResult(String test, String program, String engine, Status ending, Explanations findings, Duration time) {
         this(
                 test,
@@ -70,228 +73,188 @@ public record TestResult(
                 Optional.empty());
     }
 
+    /** Returns the result of a test that this run decides. {@link #finished} adds the time and the search later. */
     public static TestResult of(TestSpec spec, Engine engine, RunReport report) {
         RunResult run = report.run();
         EdnMap results = report.results();
-        return new TestResult(
-                spec.name(),
-                spec.bin(),
-                engine.name(),
-                run.ending(),
-                report.findings(),
-                Duration.ZERO,
-                run.store().map(Store::folder),
-                results,
-                Figures.of(results),
-                Optional.empty(),
-                run.cases(),
-                RetainedRuns.of(Optional.of(report), Optional.empty()),
-                Optional.empty());
+        TestResult verdict =
+                new TestResult(spec.name(), spec.bin(), engine.name(), run.ending(), report.findings(), Duration.ZERO);
+        return verdict.changed(draft -> {
+            draft.store = run.store().map(Store::folder);
+            draft.results = results;
+            draft.figures = Figures.of(results);
+            draft.cases = run.cases();
+            draft.runs = RetainedRuns.of(Optional.of(report), Optional.empty());
+        });
     }
 
-    /** Adds findings from outside its run. An error comes first, and fails the test. */
+    /** Returns the result of a test that ended for this reason, and has no run to show. */
+    public static TestResult unfinished(String test, String program, Status ending, String reason, Duration time) {
+        Finding notRun = Finding.of(Code.NOT_RUN).with("reason", reason);
+        String noEngine = "";
+        return new TestResult(test, program, noEngine, ending, Explanations.of(List.of(notRun)), time);
+    }
+
+    /** Returns the result of a test that an exception has kept from beginning. */
+    public static TestResult refused(String test, String program, Exception cause) {
+        String reason =
+                cause instanceof IOException e
+                        ? Store.reason(e)
+                        : Objects.toString(cause.getMessage(), cause.toString());
+        return unfinished(test, program, Status.REFUSED, reason, Duration.ZERO);
+    }
+
+    /** Adds findings from outside the deciding run. If one of them is an error, they come first, and fail the test. */
     public TestResult and(List<Finding> more) {
         Explanations added = Explanations.of(more);
-        return added.errors().isEmpty() ? and(added) : ledBy(added).withEnding(Status.INVALID);
+        if (added.errors().isEmpty()) {
+            return and(added);
+        }
+        return ledBy(added).withEnding(Status.INVALID);
     }
 
+    /** Adds findings after the existing ones of equal rank, and leaves the verdict as it is. */
     public TestResult and(Explanations more) {
-        return with(ending, findings.and(more), runs, wholeRun.map(whole -> whole.and(more)));
+        return changed(draft -> {
+            draft.findings = findings.and(more);
+            draft.wholeRun = wholeRun.map(whole -> whole.and(more));
+        });
     }
 
-    /** Puts other findings before its own. */
+    /** Adds findings before the existing ones of equal rank, and leaves the verdict as it is. */
     public TestResult ledBy(Explanations first) {
-        return with(ending, first.and(findings), runs, wholeRun.map(whole -> whole.ledBy(first)));
+        return changed(draft -> {
+            draft.findings = first.and(findings);
+            draft.wholeRun = wholeRun.map(whole -> whole.ledBy(first));
+        });
     }
 
-    public TestResult withEnding(Status other) {
-        return with(other, findings, runs, wholeRun);
+    public TestResult withEnding(Status newEnding) {
+        return changed(draft -> draft.ending = newEnding);
     }
 
-    public TestResult withFiguresOf(TestResult official) {
-        return new TestResult(
-                test,
-                program,
-                engine,
-                ending,
-                findings,
-                time,
-                store,
-                results,
-                official.figures,
-                search,
-                official.cases.isEmpty() ? cases : official.cases,
-                runs,
-                wholeRun);
+    /** Takes over the metrics of another result, and also its counts of anomalies if it has any. */
+    public TestResult withMetricsOf(TestResult official) {
+        return changed(draft -> {
+            draft.figures = official.figures;
+            draft.cases = official.cases.isEmpty() ? cases : official.cases;
+        });
     }
 
-    /** This result of a shrunk run, as what is shown after a whole run has failed. */
-    public TestResult after(TestResult whole) {
-        return with(ending, findings, runs, Optional.of(whole));
+    /** Marks this result as that of a small run, which is shown in place of a whole run that has failed. */
+    public TestResult inPlaceOf(TestResult whole) {
+        return changed(draft -> draft.wholeRun = Optional.of(whole));
     }
 
-    public TestResult with(RetainedRuns other) {
-        return with(ending, findings, other, wholeRun);
+    public TestResult with(RetainedRuns newRuns) {
+        return changed(draft -> draft.runs = newRuns);
     }
 
+    /** Records that this search has found the failure, provided that the search shows a bug. */
     public TestResult foundBy(SearchResult finder) {
         return with(runs.foundBy(finder));
     }
 
-    private TestResult with(Status status, Explanations all, RetainedRuns behind, Optional<TestResult> whole) {
-        return new TestResult(
-                test, program, engine, status, all, time, store, results, figures, search, cases, behind, whole);
+    /** Adds what is known only at the end of the test: how long it took, and how many randomized runs it made. */
+    public TestResult finished(Duration totalTime, Optional<Search> finalSearch) {
+        return changed(draft -> {
+            draft.time = totalTime;
+            draft.search = finalSearch;
+        });
     }
 
-    public TestResult finished(Duration whole, Optional<Search> searched) {
-        return new TestResult(
-                test, program, engine, ending, findings, whole, store, results, figures, searched, cases, runs,
-                wholeRun);
+    /** Reuses this result for another test, which need not run because it would end in the same way. */
+    public TestResult as(String otherTest) {
+        return changed(draft -> {
+            draft.test = otherTest;
+            draft.time = Duration.ZERO;
+            draft.runs = RetainedRuns.NONE;
+        });
     }
 
-    /** The result of a test that has no run to show, and ended for this reason. */
-    public static TestResult unfinished(String test, String program, Status ending, String why, Duration time) {
-        return new TestResult(
-                test,
-                program,
-                "",
-                ending,
-                Explanations.of(List.of(Finding.of(Code.NOT_RUN).with("reason", why))),
-                time);
+    /** Gives the test and the program the names that a table uses for them, and drops the runs in memory. */
+    public TestResult named(String testName, String programName) {
+        return changed(draft -> {
+            draft.test = testName;
+            draft.program = programName;
+            draft.runs = RetainedRuns.NONE;
+        });
     }
 
-    /** What went wrong, in lines, the first of which says it in a sentence. For a valid test, a line of warnings. */
+    /**
+     * Returns the lines that explain what went wrong, of which the first is a summary. For a valid test, returns one
+     * line with its warnings, or no line if it has none.
+     */
     public List<String> story() {
         if (isValid()) {
             return findings.warning().lines().toList();
         }
-        List<String> lines =
-                findings.errors().stream()
-                        .flatMap(each ->
-                                Stream.of(
-                                        each.text(),
-                                        each.hint(),
-                                        each.source().stream().map(SourceExcerpt::text).toList()))
-                        .flatMap(List::stream)
-                        .toList();
-        return lines.isEmpty() ? List.of("The test ended as " + ending + ".") : lines;
+        List<String> lines = new ArrayList<>();
+        for (Explanation error : findings.errors()) {
+            lines.addAll(error.text());
+            lines.addAll(error.hint());
+            error.source().forEach(excerpt -> lines.add(excerpt.text()));
+        }
+        return lines.isEmpty() ? List.of("The test ended as " + ending + ".") : Collections.unmodifiableList(lines);
     }
 
-    /** The result of a test that never began. */
-    public static TestResult refused(String test, String program, Exception why) {
-        String reason = why instanceof IOException e ? Store.reason(e) : Objects.toString(why.getMessage(), "" + why);
-        return unfinished(test, program, Status.REFUSED, reason, Duration.ZERO);
-    }
-
-    /** This result as that of another test, which need not run because it would end in the same way. */
-    public TestResult as(String other) {
-        return new TestResult(
-                other,
-                program,
-                engine,
-                ending,
-                findings,
-                Duration.ZERO,
-                store,
-                results,
-                figures,
-                search,
-                cases,
-                RetainedRuns.NONE,
-                wholeRun);
-    }
-
-    /** This result with the names that a table gives to its test and its program. */
-    public TestResult named(String otherTest, String otherProgram) {
-        return new TestResult(
-                otherTest,
-                otherProgram,
-                engine,
-                ending,
-                findings,
-                time,
-                store,
-                results,
-                figures,
-                search,
-                cases,
-                RetainedRuns.NONE,
-                wholeRun);
-    }
-
-    /** For another process of the same bench. The results of the checkers stay in the store. */
+    /** Serializes this result for another process of the same bench, without {@link #results} and {@link #runs}. */
     public String toJson() {
         return JsonMapper.shared().writeValueAsString(this);
     }
 
-    /** Reads what {@link #toJson} has written. */
+    /** Reads what {@link #toJson} has written, and loads the {@link #results} from the run's folder. */
     public static TestResult fromJson(String json) {
         return JsonMapper.shared().readValue(json, TestResult.class).withStoredResults();
     }
 
     private TestResult withStoredResults() {
-        EdnMap stored = store.map(folder -> new StoredRun(folder).readableResults()).orElse(EdnMap.NONE);
-        return new TestResult(
-                test,
-                program,
-                engine,
-                ending,
-                findings,
-                time,
-                store,
-                stored,
-                figures,
-                search,
-                cases,
-                RetainedRuns.NONE,
-                wholeRun.map(TestResult::withStoredResults));
+        return changed(draft -> {
+            draft.results = store.map(folder -> new StoredRun(folder).readableResults()).orElse(EdnMap.NONE);
+            draft.runs = RetainedRuns.NONE;
+            draft.wholeRun = wholeRun.map(TestResult::withStoredResults);
+        });
     }
 
-    /** The run that decided the verdict, as long as it is in memory. */
+    /** Returns the deciding run, if it is in memory. */
     public Optional<RunResult> run() {
         return runs.deciding().map(RunReport::run);
     }
 
-    /** The page that shows the deciding run, if there is one. */
+    /** Returns the HTML report of the deciding run, if that file exists. */
     public Optional<Path> report() {
         return store.map(folder -> folder.resolve("report.html")).filter(Files::exists);
     }
 
-    /** For scripts. Figures that the test does not have are null. */
+    /** Returns the fields of this result for scripts to read. A metric that the test lacks is null. */
     public Map<Keyword, Object> toMap() {
         return toMap(_ -> Map.of());
     }
 
     /**
-     * The fields describe the whole run, and a shrunk run that was shown in its place has a key of its own.
+     * Returns the fields of this result for scripts to read. The top-level fields describe the whole run. If a shrunk
+     * run was shown in its place, that run is described under the key {@code shrunk}.
      *
-     * @param details further fields for each of the two
+     * @param details gives further fields, and is called once for each of these runs
      */
     public Map<Keyword, Object> toMap(Function<TestResult, Map<Keyword, Object>> details) {
+        Map<Keyword, Object> map = new LinkedHashMap<>();
+        map.put(Keyword.of("test"), test);
+        map.put(Keyword.of("program"), program);
+        map.put(Keyword.of("engine"), engine.isEmpty() ? null : engine);
+        map.put(Keyword.of("verdict"), ending);
+        map.put(Keyword.of("exit-status"), ending.status());
+        map.put(Keyword.of("seconds"), time.toMillis() / 1e3);
+        map.put(Keyword.of("msgs-per-op"), figures.msgsPerOp());
+        map.put(Keyword.of("median-ms"), figures.medianMillis());
+        map.put(Keyword.of("max-ms"), figures.maxMillis());
+        map.put(Keyword.of("ok-fraction"), figures.okFraction());
+        if (search.isPresent()) {
+            map.put(Keyword.of("search-seed"), search.get().seed());
+            map.put(Keyword.of("randomized-runs"), search.get().runs());
+        }
+
         TestResult whole = wholeRun.orElse(this);
-        Map<Keyword, Object> map =
-                Keyword.map(
-                        "test",
-                        test,
-                        "program",
-                        program,
-                        "engine",
-                        engine.isEmpty() ? null : engine,
-                        "verdict",
-                        ending,
-                        "exit-status",
-                        ending.status(),
-                        "seconds",
-                        time.toMillis() / 1e3,
-                        "msgs-per-op",
-                        figures.msgsPerOp(),
-                        "median-ms",
-                        figures.medianMillis(),
-                        "max-ms",
-                        figures.maxMillis(),
-                        "ok-fraction",
-                        figures.okFraction());
-        search.ifPresent(ran -> map.putAll(Keyword.map("search-seed", ran.seed(), "randomized-runs", ran.runs())));
         whole.describeRun(details).forEach(map::putIfAbsent);
         if (!whole.store.equals(store)) {
             map.put(Keyword.of("shrunk"), describeRun(details));
@@ -300,19 +263,15 @@ public record TestResult(
     }
 
     private Map<Keyword, Object> describeRun(Function<TestResult, Map<Keyword, Object>> details) {
-        Map<Keyword, Object> map =
-                Keyword.map(
-                        "story",
-                        story(),
-                        "store",
-                        store.map(Path::toString).orElse(null),
-                        "findings",
-                        ExplanationFile.toMaps(findings.ranked()));
+        Map<Keyword, Object> map = new LinkedHashMap<>();
+        map.put(Keyword.of("story"), story());
+        map.put(Keyword.of("store"), store.map(Path::toString).orElse(null));
+        map.put(Keyword.of("findings"), ExplanationFile.toMaps(findings.ranked()));
         details.apply(this).forEach(map::putIfAbsent);
         return map;
     }
 
-    /** False if no engine has a result, for example because the node does not build. */
+    /** Whether an engine has run the test. False, for example, if the program does not build. */
     public boolean hasBegun() {
         return !engine.isEmpty();
     }
@@ -321,20 +280,56 @@ public record TestResult(
         return ending == Status.VALID;
     }
 
-    /** Whether its run has no wrong answer, but too many messages or too much latency. */
+    /** Whether the deciding run has no wrong answer, but too many messages or too much latency. */
     public boolean exceedsOnlyLimits() {
-        return run().filter(each -> each.cause().isOnlyLimits()).isPresent();
+        return run().filter(deciding -> deciding.cause().isOnlyLimits()).isPresent();
     }
 
-    /** Whether a node has exited before it got any operation. */
+    /** Whether a node has exited before the first operation of the deciding run. */
     public boolean hasFailedToStart() {
-        return run().filter(each -> each.operations() == 0)
-                .flatMap(RunResult::failure)
-                .flatMap(NodeFailure::exit)
-                .isPresent();
+        Optional<RunResult> deciding = run();
+        if (deciding.isEmpty() || deciding.get().operations() > 0) {
+            return false;
+        }
+        return deciding.get().failure().flatMap(NodeFailure::exit).isPresent();
     }
 
     public boolean ranOn(EngineKind kind) {
         return engine.equals(kind.toString());
+    }
+
+    private TestResult changed(Consumer<Draft> change) {
+        Draft draft = new Draft();
+        change.accept(draft);
+        return new TestResult(
+                draft.test,
+                draft.program,
+                engine,
+                draft.ending,
+                draft.findings,
+                draft.time,
+                draft.store,
+                draft.results,
+                draft.figures,
+                draft.search,
+                draft.cases,
+                draft.runs,
+                draft.wholeRun);
+    }
+
+    /** A mutable copy of the components, so that a method names only those that it changes. */
+    private final class Draft {
+        String test = test();
+        String program = program();
+        Status ending = ending();
+        Explanations findings = findings();
+        Duration time = time();
+        Optional<Path> store = store();
+        EdnMap results = results();
+        Figures figures = figures();
+        Optional<Search> search = search();
+        Map<String, Integer> cases = cases();
+        RetainedRuns runs = runs();
+        Optional<TestResult> wholeRun = wholeRun();
     }
 }

@@ -9,6 +9,7 @@ import bench.history.Journal;
 import bench.program.BuildException;
 import bench.program.BuildMemo;
 import bench.run.TestOptions;
+import bench.run.result.RunResult;
 import bench.search.why.RaceDiagnosis;
 import bench.verify.plan.Planner;
 import bench.verify.plan.SeriesPlanner;
@@ -19,9 +20,13 @@ import bench.verify.steps.PlanRunner;
 import bench.verify.steps.TestRuns;
 
 /**
- * Runs tests, one at a time, and prints nothing. An interrupt of the calling thread cancels a test.
+ * The entry point for testing a program: builds it, runs the steps of its test, and returns the result. It runs one
+ * test at a time, and prints nothing. An interrupt of the calling thread cancels the test.
  *
- * @param cores how many runs of a search go on at the same time
+ * <p>Most Java nodes run in-process, which is much faster than as processes. A <i>parity check</i> compares the two
+ * ways of running the program. If they differ, the test uses separate processes.
+ *
+ * @param cores how many runs of a search may be in progress at the same time
  */
 public record TestService(Engines engines, int cores) {
 
@@ -29,7 +34,12 @@ public record TestService(Engines engines, int cores) {
         this(context, BuildMemo.NONE, () -> {});
     }
 
-    /** @param beforeRealTime is called before a test falls back to real time, where other work would disturb it */
+    /**
+     * Creates a service for one of several tests that share the machine.
+     *
+     * @param builds         remembers the programs that earlier tests have built
+     * @param beforeRealTime is called before a test falls back to real time, where other work would disturb it
+     */
     public TestService(Context context, BuildMemo builds, Runnable beforeRealTime) {
         this(Engines.of(context, builds, beforeRealTime));
     }
@@ -38,36 +48,7 @@ public record TestService(Engines engines, int cores) {
         this(engines, engines.context().processors());
     }
 
-    /**
-     * Builds the node, and chooses the steps of its test.
-     *
-     * @throws BuildException if the node does not build
-     * @throws UsageException if the engine cannot run this test
-     */
-    public TestPlan prepare(TestSpec spec) throws IOException {
-        return Planner.plan(engines, spec, TestListener.NONE);
-    }
-
-    /** Prepares a test whose runs the caller chooses. Its nodes are processes if they differ in this JVM. */
-    public TestPlan prepareSeries(TestSpec spec) throws IOException {
-        TestPlan plan = prepare(spec);
-        try (ParityGate parity = ParityGate.begin(engines.sim(), plan)) {
-            return parity.admitsAny(spec.options()) ? plan : prepare(parity.onProcesses(spec));
-        }
-    }
-
-    /** The plan for one run of a series. A run that fails by a race stays in this JVM, in spite of a difference. */
-    public TestPlan planOfRun(TestPlan series, TestOptions run) {
-        TestPlan plan = series.withOptions(run);
-        Request inJvm = plan.request().withDifference(Optional.empty());
-        boolean failsByRace =
-                series.spec().difference().isPresent()
-                        && RaceDiagnosis.of(engines.sim(), inJvm).isPresent()
-                        && engines.sim().player(inJvm).play(run, Journal.NOBODY).asVariant().ending().isFailure();
-        return failsByRace ? plan.with(inJvm) : plan;
-    }
-
-    /** Runs a whole test. */
+    /** Runs a whole test. If the way in which its nodes ran turns out to have distorted the verdict, begins again. */
     public TestResult run(TestSpec spec, TestListener listener) throws IOException, InterruptedException {
         TestPlan plan = Planner.plan(engines, spec, listener);
         ParityGate parity = ParityGate.begin(engines.sim(), plan);
@@ -75,32 +56,85 @@ public record TestService(Engines engines, int cores) {
         try (parity) {
             ending = new PlanRunner(engines, plan, listener, parity, cores).run();
         }
+
         return switch (ending) {
             case PlanRunner.Finished(TestResult result) -> result;
-            case PlanRunner.Differs _ -> {
+            case PlanRunner.NeedsProcesses _ -> {
                 listener.on(TestEvent.Restart.PROCESSES);
                 yield run(parity.onProcesses(spec), listener);
             }
-            case PlanRunner.Disturbed _ -> {
+            case PlanRunner.NeedsSerialRuns _ -> {
                 listener.on(TestEvent.Restart.SERIAL);
-                yield new TestService(engines, 1).run(spec, listener);
+                TestService onOneCore = new TestService(engines, 1);
+                yield onOneCore.run(spec, listener);
             }
         };
     }
 
-    /** Runs just this plan, without a parity check. Empty if a run has failed only in parallel with others. */
-    public Optional<TestResult> carryOut(TestPlan plan, TestListener listener)
-            throws IOException, InterruptedException {
-        PlanRunner runner = new PlanRunner(engines, plan, listener, ParityGate.open(engines.sim(), plan), cores);
-        return runner.run() instanceof PlanRunner.Finished(TestResult result) ? Optional.of(result) : Optional.empty();
+    /**
+     * Builds the program and chooses the steps of its test, but does not run them.
+     *
+     * @throws BuildException if the program does not build
+     * @throws UsageException if the engine cannot run this test
+     */
+    public TestPlan prepare(TestSpec spec) throws IOException {
+        return Planner.plan(engines, spec, TestListener.NONE);
     }
 
-    /** Looks into the one run that the plan's options name. */
+    /**
+     * Prepares a test whose runs the caller chooses, as for {@code --seeds} or a soak. Makes the parity check at once,
+     * and returns a plan for separate processes if the check finds a difference.
+     */
+    public TestPlan prepareSeries(TestSpec spec) throws IOException {
+        TestPlan plan = prepare(spec);
+        try (ParityGate parity = ParityGate.begin(engines.sim(), plan)) {
+            if (parity.admitsAny(spec.options())) {
+                return plan;
+            }
+            return prepare(parity.onProcesses(spec));
+        }
+    }
+
+    /**
+     * Returns the plan for one run of a series. If the series uses processes because of its parity check, but this run
+     * fails in-process by a race between threads, the run stays in-process: processes would not show that race.
+     */
+    public TestPlan planOfRun(TestPlan series, TestOptions run) {
+        TestPlan plan = series.withOptions(run);
+        if (series.spec().difference().isEmpty()) {
+            return plan;
+        }
+        Request inProcess = plan.request().withDifference(Optional.empty());
+        return failsByRace(inProcess, run) ? plan.with(inProcess) : plan;
+    }
+
+    /** Whether a run is valid as long as no thread stalls, and fails with its stalls. Simulates up to two runs. */
+    private boolean failsByRace(Request request, TestOptions run) {
+        boolean isValidWithoutStalls = RaceDiagnosis.of(engines.sim(), request).isPresent();
+        if (!isValidWithoutStalls) {
+            return false;
+        }
+        RunResult withStalls = engines.sim().player(request).play(run, Journal.NOBODY);
+        return withStalls.asVariant().ending().isFailure();
+    }
+
+    /**
+     * Runs the steps of a plan once, without a parity check. Returns empty if there is no verdict, because a run has
+     * failed only in parallel with others.
+     */
+    public Optional<TestResult> carryOut(TestPlan plan, TestListener listener)
+            throws IOException, InterruptedException {
+        ParityGate noCheck = ParityGate.withoutCheck(engines.sim(), plan);
+        PlanRunner.Ending ending = new PlanRunner(engines, plan, listener, noCheck, cores).run();
+        return ending instanceof PlanRunner.Finished(TestResult result) ? Optional.of(result) : Optional.empty();
+    }
+
+    /** Returns the tools to replay, shrink and explain the single run that the plan's options describe. */
     public Investigation investigate(TestPlan plan, TestListener listener) {
         return new Investigation(new TestRuns(engines, plan, listener));
     }
 
-    /** The numbered runs that continue a plan on the simulator. */
+    /** Returns the planner for long series of simulated runs of this test, as for {@code --seeds} or a soak. */
     public SeriesPlanner series(TestPlan plan) {
         return new SeriesPlanner(engines.sim(), plan);
     }

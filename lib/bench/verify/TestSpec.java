@@ -10,12 +10,27 @@ import bench.run.result.RunResult;
 import bench.search.pool.NodeProgram;
 
 /**
- * What to test, and how. Begin with {@link #of}; each {@code with} method returns a changed copy.
+ * Describes a test: which program to test, with which options, and how thoroughly. Begin with {@link #of}. Each method
+ * that returns a {@code TestSpec} returns a changed copy.
  *
- * @param bin           the node: a script, an executable, or a command
- * @param options       workload, cluster and faults. Their seed decides the official run and the search
- * @param asksForShrink whether the user has asked to shrink one run, with {@code --shrink} or {@code why}
- * @param shrinkTime    the user's limit for any shrinking, also for that which a test starts by itself
+ * <p>The <i>official run</i> of a test has exactly its options. The <i>search</i> adds randomized runs, to find
+ * failures that the official run misses.
+ *
+ * @param bin            the program: a script, an executable, or a command
+ * @param options        the workload, the cluster and the faults. Their seed determines the official run and the search
+ * @param args           the command-line arguments that every node gets
+ * @param name           what the result calls the test; by default the workload
+ * @param level          the level being attempted, such as 3c; empty for a plain test
+ * @param engine         the only engine to use. If empty, another engine takes over if the first cannot run the program
+ * @param testCount      how many official runs there are, with consecutive seeds
+ * @param randomizedRuns the size of the search. If empty, it depends on the test and the kind of program
+ * @param asksForShrink  whether the user has asked to shrink one run, with {@code --shrink} or {@code why}
+ * @param shrinkTime     the user's limit on the real time for any shrinking, also the automatic one
+ * @param flags          switches that the engine gets for each run, such as what to log
+ * @param isGraded       whether endless traffic or a failure in the search fails the test, even if upstream Maelstrom
+ *                       would accept the program
+ * @param avoidsUpstream whether upstream Maelstrom is not the default engine, even if it is installed
+ * @param difference     present if the program behaves differently in-process, so that its nodes must be processes
  */
 public record TestSpec(
         String bin,
@@ -37,21 +52,27 @@ public record TestSpec(
     /** How long {@code --shrink} and {@code why} shrink without a {@link #shrinkTime}. The user is waiting. */
     public static final int DEFAULT_SHRINK_SECONDS = 30;
 
-    /** Which runs a test makes besides the official one. */
+    /** The largest {@code --test-count} that is accepted. */
+    private static final int MAX_TEST_COUNT = 1_000_000;
+
+    /** Whether a test searches, and what it does with the failures that earlier tests have saved. */
     public enum Policy {
-        /** None. */
+        /** No search. */
         ONCE,
-        /** None. A seed names the run, so once it has begun on the simulator it does not restart in real time. */
+        /** No search. A seed names the run, so once it has begun on the simulator it does not restart in real time. */
         SEEDED,
-        /** None, and a program that does not use the helper runs live, without timeouts and faults, for a debugger. */
+        /**
+         * No search, because the user attaches a debugger. A program that cannot be debugged in-process runs in real
+         * time, without timeouts and faults.
+         */
         DEBUG,
-        /** A remembered failure, and then a search, which does not wait for Go's first race build. */
+        /** Replays saved failures, and then searches. Does not wait for Go's first build with the race detector. */
         QUICK,
-        /** A remembered failure, and then a search whose verdict does not depend on the build cache. */
+        /** Replays saved failures, and then searches. Waits for all builds, so no cache can change the verdict. */
         THOROUGH,
-        /** A thorough search, and only then a remembered failure, so that the seed repeats an earlier search. */
+        /** Searches thoroughly, and only then replays saved failures, so that a seed repeats an earlier search. */
         REPEAT,
-        /** A thorough search that neither replays nor remembers a failure. */
+        /** Searches thoroughly, and neither replays nor saves failures. */
         STATELESS;
 
         public boolean searches() {
@@ -60,65 +81,77 @@ public record TestSpec(
     }
 
     public TestSpec {
-        UsageException.requireRange("--test-count", testCount, 1, 1_000_000);
+        UsageException.requireRange("--test-count", testCount, 1, MAX_TEST_COUNT);
         args = List.copyOf(args);
         flags = Set.copyOf(flags);
     }
 
-    /** One official run and a search, on the default engine. */
+    /** Returns a test with one official run and a quick search, on the default engine. */
     public static TestSpec of(String bin, TestOptions options) {
         return new TestSpec(
                 bin,
                 options,
-                List.of(),
-                options.workload(),
-                Optional.empty(),
-                Optional.empty(),
-                1,
-                OptionalInt.empty(),
-                false,
-                Optional.empty(),
-                Set.of(),
+                /* args= */ List.of(),
+                /* name= */ options.workload(),
+                /* level= */ Optional.empty(),
+                /* engine= */ Optional.empty(),
+                /* testCount= */ 1,
+                /* randomizedRuns= */ OptionalInt.empty(),
+                /* asksForShrink= */ false,
+                /* shrinkTime= */ Optional.empty(),
+                /* flags= */ Set.of(),
                 Policy.QUICK,
-                false,
-                false,
-                Optional.empty());
+                /* isGraded= */ false,
+                /* avoidsUpstream= */ false,
+                /* difference= */ Optional.empty());
     }
 
+    /** Returns what a worker process needs to know to start the nodes. */
     public NodeProgram program() {
         return new NodeProgram(bin, args, difference);
     }
 
-    public TestSpec withOptions(TestOptions other) {
-        return changed(draft -> draft.options = other);
+    /**
+     * Whether this run makes the test go on to check Raft's elections alone. A level with {@code --invariants raft}
+     * does so if the run failed because clients got the error "not supported", as from a Raft that is half written.
+     */
+    public boolean testsElectionsAfter(RunResult run) {
+        boolean isRaftLevel = level.isPresent() && options.checksRaft();
+        boolean wantsOnlyThisRun = policy == Policy.DEBUG || asksForShrink;
+        if (!isRaftLevel || wantsOnlyThisRun) {
+            return false;
+        }
+        return run.cause().shownBy(run.verdicts()).values().stream()
+                .flatMap(verdict -> verdict.violations().stream())
+                .flatMap(violation -> violation.operations().stream())
+                .anyMatch(op -> op.error() != null && op.error().isNotSupported());
     }
 
-    /** The arguments that every node gets. */
-    public TestSpec withArgs(List<String> other) {
-        return changed(draft -> draft.args = other);
+    public TestSpec withOptions(TestOptions newOptions) {
+        return changed(draft -> draft.options = newOptions);
     }
 
-    /** What the result calls the test. Default: the workload. */
-    public TestSpec withName(String other) {
-        return changed(draft -> draft.name = other);
+    public TestSpec withArgs(List<String> nodeArgs) {
+        return changed(draft -> draft.args = nodeArgs);
     }
 
-    /** Makes this the graded test of a level such as 3c. The options must be those of the level. */
-    public TestSpec withLevel(String other) {
-        return changed(draft -> draft.level = Optional.of(other)).withName(other).graded();
+    public TestSpec withName(String newName) {
+        return changed(draft -> draft.name = newName);
     }
 
-    /** Uses only this engine. By default, another one takes over if the first cannot run the node. */
+    /** Makes this the graded test of a level such as 3c. The options must already be those of the level. */
+    public TestSpec withLevel(String levelName) {
+        return changed(draft -> draft.level = Optional.of(levelName)).withName(levelName).graded();
+    }
+
     public TestSpec withEngine(EngineKind kind) {
         return changed(draft -> draft.engine = Optional.of(kind));
     }
 
-    /** How many official runs there are, with consecutive seeds. */
     public TestSpec withTestCount(int count) {
         return changed(draft -> draft.testCount = count);
     }
 
-    /** The size of the search. By default, it depends on the test and the kind of node. */
     public TestSpec withRandomizedRuns(int count) {
         return changed(draft -> draft.randomizedRuns = OptionalInt.of(count));
     }
@@ -127,22 +160,22 @@ public record TestSpec(
         return withOptions(options.withSeed(seed));
     }
 
-    /** Makes only the official run, on the simulator, and leaves its failure to an {@link bench.verify.steps.Investigation}. */
+    /** Limits the test to the official run on the simulator. If that run fails, the caller shrinks it. */
     public TestSpec askingForShrink() {
         return changed(draft -> draft.asksForShrink = true);
     }
 
-    /** Limits the real time that shrinking takes. It changes neither the steps of the test nor their engines. */
+    /** Limits the real time that shrinking takes. This changes neither the steps of the test nor their engines. */
     public TestSpec withShrinkTime(Duration time) {
         return changed(draft -> draft.shrinkTime = Optional.of(time));
     }
 
-    public TestSpec withFlags(Set<RunFlag> other) {
-        return changed(draft -> draft.flags = other);
+    public TestSpec withFlags(Set<RunFlag> newFlags) {
+        return changed(draft -> draft.flags = newFlags);
     }
 
-    public TestSpec with(Policy other) {
-        return changed(draft -> draft.policy = other);
+    public TestSpec with(Policy newPolicy) {
+        return changed(draft -> draft.policy = newPolicy);
     }
 
     /** Makes a quick search thorough, and leaves any other policy as it is. */
@@ -150,19 +183,16 @@ public record TestSpec(
         return policy == Policy.QUICK ? with(Policy.THOROUGH) : this;
     }
 
-    /** A runaway node or a failure in the search fails the test, even if upstream Maelstrom would accept it. */
     public TestSpec graded() {
         return changed(draft -> draft.isGraded = true);
     }
 
-    /** Upstream Maelstrom is not the default engine, even if it is installed. */
     public TestSpec avoidingUpstream() {
         return changed(draft -> draft.avoidsUpstream = true);
     }
 
-    /** With a difference, the nodes are processes, even if they could share the bench's JVM. */
-    public TestSpec withDifference(Optional<ProcessDifference> found) {
-        return changed(draft -> draft.difference = found);
+    public TestSpec withDifference(Optional<ProcessDifference> newDifference) {
+        return changed(draft -> draft.difference = newDifference);
     }
 
     private TestSpec changed(Consumer<Draft> change) {
@@ -186,7 +216,7 @@ public record TestSpec(
                 draft.difference);
     }
 
-    /** A mutable copy of the settings. */
+    /** A mutable copy of the components, so that a method names only those that it changes. */
     private final class Draft {
         TestOptions options = options();
         List<String> args = args();
@@ -202,16 +232,5 @@ public record TestSpec(
         boolean isGraded = isGraded();
         boolean avoidsUpstream = avoidsUpstream();
         Optional<ProcessDifference> difference = difference();
-    }
-
-    /** Whether this run shows a Raft that does not serve clients yet, whose elections a level then tests alone. */
-    public boolean testsElectionsAfter(RunResult run) {
-        if (level.isEmpty() || !options.checksRaft() || policy == Policy.DEBUG || asksForShrink) {
-            return false;
-        }
-        return run.cause().shownBy(run.verdicts()).values().stream()
-                .flatMap(verdict -> verdict.violations().stream())
-                .flatMap(violation -> violation.operations().stream())
-                .anyMatch(op -> op.error() != null && op.error().isNotSupported());
     }
 }

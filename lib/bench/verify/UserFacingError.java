@@ -11,10 +11,15 @@ import bench.program.InstallException;
 import bench.run.storage.Store;
 import bench.search.pool.Worker;
 
-/** An exception that is no bug of the bench, as a status and a message for the user. */
+/**
+ * What the user is told about an expected exception, such as a wrong option, a compile error or a full disk. Any other
+ * exception is a bug of the bench.
+ *
+ * @param status {@code REFUSED} if the user's input was wrong, and {@code BROKEN} if the work could not be finished
+ */
 public record UserFacingError(Status status, String message) {
 
-    /** Empty if the bench itself has failed. */
+    /** Returns the status and the message for an exception, or empty if the exception is a bug of the bench. */
     public static Optional<UserFacingError> of(Throwable error, Context context) {
         return switch (error) {
             case UsageException _, BuildException _, Version.Newer _ -> of(Status.REFUSED, error.getMessage());

@@ -3,34 +3,37 @@ package bench.verify.plan;
 import bench.check.Status;
 import bench.verify.TestResult;
 
-/** How a {@link Step} has ended, as far as that decides which step comes next. */
+/** How a step of a test has ended. {@link Transitions} chooses the next steps from it. */
 public enum Outcome {
-    /** It has found nothing against the node. */
+    /** The step has found nothing against the node. */
     PASSED,
-    /** It has found a failing run, which has yet to be shrunk or explained. */
+    /** The step has found a failing run, which has yet to be shrunk or explained. */
     FOUND,
-    /** It has shown a run without a wrong answer, but with too many messages or too much latency. */
+    /** The step has shown the user a run without a wrong answer, but with too many messages or too much latency. */
     OVER_LIMITS,
-    /** It has shown a run in which a Raft does not serve clients yet. */
+    /** The step has shown the user a run of an unfinished Raft, which does not serve clients yet. */
     UNFINISHED,
-    /** It has shown any other reason why the test is not valid. */
+    /** The step has shown the user any other reason why the test is not valid. */
     FAILED,
-    /** Its run was stopped: the nodes never come to rest, or the simulator gave up. */
+    /** The step's run had to be stopped, because the nodes' traffic never ends, or because the simulator gave up. */
     STOPPED,
-    /** Upstream Maelstrom does not accept the test. */
+    /** Upstream Maelstrom does not accept the options of the test. */
     REFUSED,
-    /** A run has failed beside others, but not alone. Correct nodes may use a fixed file or port. */
+    /** A run has failed in parallel with others, but not alone. That happens if nodes use a fixed file or port. */
     DISTURBED,
-    /** The program differs as a process, so its runs in the bench's JVM say nothing about it. */
+    /** The program behaves differently as a separate process, so its in-process runs say nothing about it. */
     DIFFERS;
 
-    /** The outcome of a step that has shown this result. */
+    /** Returns the outcome of a step that has shown the user this result. */
     public static Outcome of(TestResult result) {
         if (result.isValid()) {
             return PASSED;
-        } else if (result.ending() == Status.REFUSED) {
+        }
+        if (result.ending() == Status.REFUSED) {
             return REFUSED;
-        } else if (result.run().filter(run -> run.gaveUp() || run.isRunaway()).isPresent()) {
+        }
+        boolean wasStopped = result.run().filter(run -> run.gaveUp() || run.isRunaway()).isPresent();
+        if (wasStopped) {
             return STOPPED;
         }
         return result.exceedsOnlyLimits() ? OVER_LIMITS : FAILED;

@@ -27,12 +27,21 @@ import bench.verify.TestListener;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 
-/** Chooses the steps of a test that passes, their engines, and whose verdict counts. */
+/**
+ * Chooses the steps that a test takes if all of them pass, the engine of each step, and which steps decide the verdict.
+ *
+ * <p>For example, a level on the simulator gets an early quiet run, the replays of saved failures, the first randomized
+ * runs, the official run, the other randomized runs, their summary, and the warnings of the quiet run. If upstream
+ * Maelstrom is installed, it then repeats the official run. A test without a search, such as a scenario, may have only
+ * the official run.
+ */
 public final class Planner {
 
     private final Engines engines;
     private final TestSpec spec;
     private final Request request;
+
+    /** Collects the findings that tell the user which steps were left out, and why. */
     private final List<Finding> omissions = new ArrayList<>();
 
     private Planner(Engines engines, TestSpec spec, Request request) {
@@ -41,34 +50,51 @@ public final class Planner {
         this.request = request;
     }
 
+    /**
+     * Builds the program, and returns the plan of its test.
+     *
+     * @param listener is told early if a script has to run as separate processes, because trying those takes long
+     */
     public static TestPlan plan(Engines engines, TestSpec spec, TestListener listener) throws IOException {
-        Request request =
-                Request.of(spec.bin(), engines.builder(), spec.args(), spec.options())
-                        .with(spec.flags())
-                        .withDifference(spec.difference());
-        boolean asksForProcesses = !request.usesHelper() && spec.engine().equals(Optional.of(EngineKind.LIVE));
-        if (spec.policy() == Policy.DEBUG && (asksForProcesses || !engines.sim().isDebuggable(request))) {
-            UsageException.require(
-                    !spec.options().has(TestOption.POWER_LOSS),
-                    "--power-loss needs the simulator, but --debug runs this program in real time");
-            return new TestPlan(
-                    spec,
-                    request.forDebugger(),
-                    List.of(new Step(OFFICIAL_RUN, engines.debugged(), true)),
-                    asksForProcesses ? List.of() : engines.sim().whyNotDebuggable(request).stream().toList(),
-                    Optional.empty(),
-                    Optional.empty());
+        Request built = Request.of(spec.bin(), engines.builder(), spec.args(), spec.options());
+        Request request = built.with(spec.flags()).withDifference(spec.difference());
+
+        if (spec.policy() == Policy.DEBUG) {
+            boolean asksForProcesses = !request.usesHelper() && spec.engine().equals(Optional.of(EngineKind.LIVE));
+            if (asksForProcesses || !engines.sim().isDebuggable(request)) {
+                return planToDebugProcesses(engines, spec, request, asksForProcesses);
+            }
         }
-        boolean beginsOnSim =
-                spec.engine()
-                        .map(EngineKind.SIM::equals)
-                        .orElse(spec.policy().searches() || engines.maelstrom().isEmpty());
-        if (beginsOnSim) {
-            engines.sim().fallbackOfScript(request).map(TestEvent.Noticed::new).ifPresent(listener::on);
+
+        if (beginsOnSimulator(engines, spec)) {
+            Optional<Finding> fallback = engines.sim().fallbackOfScript(request);
+            fallback.ifPresent(finding -> listener.on(new TestEvent.Noticed(finding)));
         }
-        boolean hasDefault =
-                spec.engine().isEmpty() && (needsSimulator(spec) || spec.options().has(TestOption.POWER_LOSS));
-        return new Planner(engines, hasDefault ? spec.withEngine(EngineKind.SIM) : spec, request).plan();
+
+        boolean defaultsToSimulator = needsSimulator(spec) || spec.options().has(TestOption.POWER_LOSS);
+        if (spec.engine().isEmpty() && defaultsToSimulator) {
+            return new Planner(engines, spec.withEngine(EngineKind.SIM), request).plan();
+        }
+        return new Planner(engines, spec, request).plan();
+    }
+
+    /** Returns a plan with a single run in real time, whose processes a debugger may stop. */
+    private static TestPlan planToDebugProcesses(
+            Engines engines, TestSpec spec, Request request, boolean asksForProcesses) {
+        UsageException.require(
+                !spec.options().has(TestOption.POWER_LOSS),
+                "--power-loss needs the simulator, but --debug runs this program in real time");
+        List<Step> steps = List.of(Step.deciding(OFFICIAL_RUN, engines.debugged()));
+        List<Finding> whyProcesses =
+                asksForProcesses ? List.of() : engines.sim().whyNotDebuggable(request).stream().toList();
+        return new TestPlan(spec, request.forDebugger(), steps, whyProcesses, Optional.empty(), Optional.empty());
+    }
+
+    private static boolean beginsOnSimulator(Engines engines, TestSpec spec) {
+        if (spec.engine().isPresent()) {
+            return spec.engine().get() == EngineKind.SIM;
+        }
+        return spec.policy().searches() || engines.maelstrom().isEmpty();
     }
 
     private TestPlan plan() throws IOException {
@@ -76,42 +102,59 @@ public final class Planner {
         UsageException.require(
                 !needsSimulator(spec) || engine.isRepeatable(), "Scenarios, stress and shrinking need sim");
         UsageException.refuse(engine.refusal(request));
-        Step official = new Step(OFFICIAL_RUN, engine, true);
-        boolean searches = searches(official);
-        // Upstream Maelstrom has the only say in a plain test, and where it was asked for by name.
-        boolean decides = !searches || !official.isUpstream() || spec.isGraded() && spec.engine().isEmpty();
-        Optional<FailureMemory> memory =
-                !searches || spec.policy() == Policy.STATELESS
-                        ? Optional.empty()
-                        : Optional.of(FailureMemory.recall(engines.context(), spec, request));
-        Optional<FailureMemory.Entry> replayed =
-                memory.filter(_ -> decides && spec.policy() != Policy.REPEAT).flatMap(this::likeOfficialRun);
 
-        List<Step> steps = new ArrayList<>(searches ? searchSteps(decides, replayed.isPresent()) : List.of(official));
-        boolean hasRequirements = !spec.options().required().isEmpty();
-        if ((searches || hasRequirements) && !isOneGivenRun() && spec.options().rate() > 0) {
-            addQuietRun(
-                    steps,
-                    new Step(
-                            QUIET_RUN,
-                            official.isUpstream() ? engines.quickest(request) : engine,
-                            decides && hasRequirements));
-        }
-        if (searches && official.isUpstream()) {
-            steps.add(official);
-        }
-        TestPlan plan = new TestPlan(spec, request, List.copyOf(steps), List.copyOf(omissions), memory, replayed);
-        return replayed.flatMap(FailureMemory.Entry::run)
-                .map(run -> plan.with(request.withSeed(run.seed())))
-                .orElse(plan);
+        Step official = Step.deciding(OFFICIAL_RUN, engine);
+        boolean searches = decideWhetherToSearch(official);
+        return searches ? planWithSearch(official) : planWithoutSearch(official);
     }
 
-    private Optional<FailureMemory.Entry> likeOfficialRun(FailureMemory memory) {
+    private TestPlan planWithoutSearch(Step official) {
+        List<Step> steps = new ArrayList<>(List.of(official));
+        if (hasRequirements()) {
+            addQuietRun(steps, official, /* decides= */ true);
+        }
+        return new TestPlan(
+                spec, request, List.copyOf(steps), List.copyOf(omissions), Optional.empty(), Optional.empty());
+    }
+
+    private TestPlan planWithSearch(Step official) throws IOException {
+        // If upstream Maelstrom runs, it alone gives the verdict, except in a graded test that has not named it.
+        boolean overrulesUpstream = spec.isGraded() && spec.engine().isEmpty();
+        boolean searchDecides = !official.isUpstream() || overrulesUpstream;
+
+        Optional<FailureMemory> memory = Optional.empty();
+        Optional<FailureMemory.Entry> rememberedOfficialRun = Optional.empty();
+        if (spec.policy() != Policy.STATELESS) {
+            memory = Optional.of(FailureMemory.recall(engines.context(), spec, request));
+            if (searchDecides && spec.policy() != Policy.REPEAT) {
+                rememberedOfficialRun = findFailedOfficialRun(memory.get());
+            }
+        }
+
+        List<Step> steps = new ArrayList<>(searchSteps(searchDecides, rememberedOfficialRun.isPresent()));
+        addQuietRun(steps, official, searchDecides && hasRequirements());
+        if (official.isUpstream()) {
+            steps.add(official);
+        }
+
+        TestPlan plan =
+                new TestPlan(spec, request, List.copyOf(steps), List.copyOf(omissions), memory, rememberedOfficialRun);
+        Optional<TestOptions> failedRun = rememberedOfficialRun.flatMap(FailureMemory.Entry::run);
+        return failedRun.isPresent() ? plan.with(request.withSeed(failedRun.get().seed())) : plan;
+    }
+
+    /** Returns the first saved failure that is this test's official run with some seed. */
+    private Optional<FailureMemory.Entry> findFailedOfficialRun(FailureMemory memory) {
         return memory.recalled().stream().filter(entry -> entry.isOfAnySeed(spec.options())).findFirst();
     }
 
-    /** The steps on the simulator. If they only warn, the official run is left to upstream Maelstrom. */
-    private List<Step> searchSteps(boolean decide, boolean isOfficialRemembered) {
+    /**
+     * Returns the steps of the search, which all run on the simulator.
+     *
+     * @param decides              whether they decide the test. If not, only upstream Maelstrom makes the official run
+     * @param isOfficialRemembered whether the official run replays a saved failure, and so comes first
+     */
+    private List<Step> searchSteps(boolean decides, boolean isOfficialRemembered) {
         List<Step.Kind> kinds = new ArrayList<>();
         if (isOfficialRemembered) {
             kinds.add(OFFICIAL_RUN);
@@ -119,7 +162,7 @@ public final class Planner {
         if (spec.policy() != Policy.STATELESS && spec.policy() != Policy.REPEAT) {
             kinds.add(REMEMBERED_RUNS);
         }
-        if (decide && !isOfficialRemembered) {
+        if (decides && !isOfficialRemembered) {
             kinds.addAll(List.of(EARLY_RUNS, OFFICIAL_RUN));
         }
         kinds.add(SEARCH);
@@ -130,57 +173,81 @@ public final class Planner {
             kinds.add(REMEMBERED_RUNS);
         }
         kinds.add(SUMMARY);
-        return kinds.stream().map(kind -> new Step(kind, engines.sim(), decide)).toList();
+        return kinds.stream().map(kind -> new Step(kind, engines.sim(), decides)).toList();
     }
 
-    /** A level also begins with it, because its failures are the easiest to understand. */
-    private void addQuietRun(List<Step> steps, Step quiet) {
-        if (!spec.options().without().isEmpty()) { // the model sends every kind of request
+    /**
+     * Appends the quiet run to the steps, if the test can have one. A level also begins with the quiet run, because its
+     * failures are the easiest to understand.
+     */
+    private void addQuietRun(List<Step> steps, Step official, boolean decides) {
+        boolean sendsRequests = spec.options().rate() > 0;
+        if (isOneGivenRun() || !sendsRequests) {
+            return;
+        }
+        Engine engine = official.isUpstream() ? engines.quickest(request) : official.engine();
+        if (omitsSomeRequests()) { // the quiet run would send every kind of request
             omissions.add(Finding.of(Code.NO_QUIET_RUN));
             return;
         }
         if (spec.level().isPresent()) {
-            steps.addFirst(quiet.then(EARLY_QUIET_RUN));
+            steps.addFirst(new Step(EARLY_QUIET_RUN, engine, decides));
         }
-        steps.add(quiet);
+        steps.add(new Step(QUIET_RUN, engine, decides));
     }
 
-    private static boolean needsSimulator(TestSpec spec) {
-        return spec.options().hasPlan() || spec.options().stress() || spec.asksForShrink();
-    }
-
-    private boolean isOneGivenRun() {
-        TestOptions test = spec.options();
-        return test.hasPlan() || test.stress() || test.isQuietRun() || spec.policy() == Policy.DEBUG;
-    }
-
-    /** By default upstream Maelstrom where it is installed, or else the quickest engine. */
+    /** Returns the engine that the user has named, or else upstream Maelstrom if possible, or else the quickest. */
     private Engine chooseEngine() {
         if (spec.engine().isPresent()) {
             return engines.get(spec.engine().get());
         }
-        boolean suitsUpstream =
-                !spec.options().isQuietRun()
-                        && spec.options().without().isEmpty()
-                        && spec.options().optionOfOwnClients().isEmpty();
-        if (engines.maelstrom().isPresent() && suitsUpstream && !spec.avoidsUpstream()) {
-            Optional<String> missing = RealMaelstrom.needs(engines.context());
-            if (missing.isEmpty()) {
+        TestOptions options = spec.options();
+        boolean needsOwnClients =
+                options.isQuietRun() || omitsSomeRequests() || options.optionOfOwnClients().isPresent();
+        if (engines.maelstrom().isPresent() && !needsOwnClients && !spec.avoidsUpstream()) {
+            Optional<String> missingTools = RealMaelstrom.needs(engines.context());
+            if (missingTools.isEmpty()) {
                 return engines.jepsen();
             }
-            omissions.add(Finding.of(Code.BENCH_ALONE).with("reason", missing.get()));
+            omissions.add(Finding.of(Code.BENCH_ALONE).with("reason", missingTools.get()));
         }
         return engines.quickest(request);
     }
 
-    private boolean searches(Step official) {
+    /** Returns whether the test gets a search. Notes an omission if upstream Maelstrom has to run without one. */
+    private boolean decideWhetherToSearch(Step official) {
         if (!spec.policy().searches() || needsSimulator(spec) || isOneGivenRun()) {
             return false;
-        } else if (!official.isUpstream()) {
+        }
+        if (!official.isUpstream()) {
             return official.engine().isRepeatable() && engines.sim().unsimulatedDifference(request).isEmpty();
         }
-        Optional<String> whyNot = engines.sim().whyNotSimulated(request);
-        whyNot.ifPresent(why -> omissions.add(Finding.of(Code.UPSTREAM_ALONE).with("reason", why)));
-        return whyNot.isEmpty();
+        Optional<String> whyNotSimulated = engines.sim().whyNotSimulated(request);
+        if (whyNotSimulated.isPresent()) {
+            omissions.add(Finding.of(Code.UPSTREAM_ALONE).with("reason", whyNotSimulated.get()));
+            return false;
+        }
+        return true;
+    }
+
+    /** Whether the test is a scenario, a stress run, or a run to shrink, which only the simulator can make. */
+    private static boolean needsSimulator(TestSpec spec) {
+        return spec.options().hasPlan() || spec.options().stress() || spec.asksForShrink();
+    }
+
+    /** Whether the user has asked for one special run, to which no other runs are added. */
+    private boolean isOneGivenRun() {
+        TestOptions options = spec.options();
+        return options.hasPlan() || options.stress() || options.isQuietRun() || spec.policy() == Policy.DEBUG;
+    }
+
+    /** Whether the test has {@code --require}, and so asks for more than upstream Maelstrom checks. */
+    private boolean hasRequirements() {
+        return !spec.options().required().isEmpty();
+    }
+
+    /** Whether the test has {@code --without}, so that its clients leave out some kinds of request. */
+    private boolean omitsSomeRequests() {
+        return !spec.options().without().isEmpty();
     }
 }

@@ -11,6 +11,7 @@ import bench.engine.sim.Player;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.history.Journal;
+import bench.node.NodeFailure;
 import bench.program.ShellWords;
 import bench.run.TestOptions;
 import bench.run.result.RaftCheck;
@@ -25,107 +26,145 @@ import bench.search.seeds.Variants;
 import bench.search.swarm.IdEntropyEstimator;
 import bench.search.swarm.SwarmSearch;
 import bench.verify.TestSpec;
-import bench.verify.steps.OfficialRun;
 import bench.workload.UniqueIds;
 
-/** Continues a {@link TestPlan} in a {@link Series}. What the plan's quiet or official run fails, the series fails. */
+/**
+ * Plans a {@link Series}: the long sequence of numbered, simulated runs that {@code --seeds} or a soak makes of a test.
+ *
+ * <p>A series must not pass a program that the plain test would fail. So it also gets <i>checks</i>, which are the
+ * test's quiet or official run, and may get an <i>objection</i>, which fails the program without any failing run.
+ */
 public record SeriesPlanner(SimEngine sim, TestPlan plan) {
 
-    private static final Reason TOO_SHORT = new Reason(Status.INVALID, List.of(Finding.nameOf(Code.SHORT_IDS)));
+    /** The number of a soak's first run. */
+    private static final long FIRST_RUN = 1;
 
-    /** The official run on each seed, or a scenario with another message lost or late for each. */
+    private static final Reason IDS_TOO_SHORT = new Reason(Status.INVALID, List.of(Finding.nameOf(Code.SHORT_IDS)));
+
+    /**
+     * Returns the series for {@code --seeds}: the official run with one seed after another. For a scenario, each run
+     * instead loses or delays a different message.
+     */
     public Series seeds(long firstSeed) {
-        TestOptions test = plan.spec().options();
-        Variants variants = test.hasPlan() ? SingleFaultMutations.of(test, player()) : Variants.only(test);
-        return new Series(variants::run, firstSeed, quietRun().toList(), differenceAsProcess(firstSeed));
+        TestOptions options = plan.spec().options();
+        Variants variants = options.hasPlan() ? SingleFaultMutations.of(options, player()) : Variants.only(options);
+        List<Run> checks = decidingQuietRun().stream().toList();
+        return new Series(variants::run, firstSeed, checks, objectionIfNeedsRealTime(firstSeed));
     }
 
-    /** Runs that take the place of the plan's search. */
+    /** Returns a series that runs these variants in place of the test's search. */
     public Series soak(Variants variants) throws IOException {
         UsageException.refuse(sim.refusalOfMany(plan.request()));
-        return new Series(variants::run, 1, checks(), differenceAsProcess(1));
+        return new Series(variants::run, FIRST_RUN, quietAndOfficialRun(), objectionIfNeedsRealTime(FIRST_RUN));
     }
 
     /**
-     * The plan's own search without an end: run <i>n</i> is its <i>n</i>th.
+     * Returns the test's own search as an endless series: run <i>n</i> is the search's <i>n</i>th randomized run.
      *
-     * @param further tests that get every other run, if there are any
+     * @param furtherFaults variants of the test with more faults. If there are any, they alternate with the search
      */
-    public Series search(List<TestOptions> further) throws IOException {
+    public Series search(List<TestOptions> furtherFaults) throws IOException {
         UsageException.refuse(sim.refusalOfMany(plan.request()));
         TestOptions official = plan.spec().options();
         SwarmSearch swarm = SwarmSearch.of(official, player(), CostModel.of(sim, plan.request()));
+
         boolean hasLongIds = official.newWorkload() instanceof UniqueIds && swarm.shortIds().isEmpty();
         Origin origin = hasLongIds ? Origin.SEARCH_OF_LONG_IDS : Origin.SEARCH;
-        LongFunction<Run> own = number -> new Run(swarm.plan().run((int) number - 1), origin);
-        LongFunction<Run> mixed =
-                number ->
-                        number % 2 == 1
-                                ? own.apply((number + 1) / 2)
-                                : new Variants(further).runWithFurtherFaults(number / 2);
-        return new Series(
-                further.isEmpty() ? own : mixed,
-                1,
-                checks(),
-                differenceAsProcess(1)
-                        .or(() ->
-                                swarm.shortIds()
-                                        .filter(IdEntropyEstimator::areProven)
-                                        .map(ids -> objection(1, TOO_SHORT, ids.describe()))));
+        LongFunction<Run> searchRuns = number -> new Run(swarm.plan().run((int) number - 1), origin);
+        LongFunction<Run> runs =
+                furtherFaults.isEmpty() ? searchRuns : alternate(searchRuns, new Variants(furtherFaults));
+
+        List<Run> checks = quietAndOfficialRun();
+        Optional<Tally.Failure> objection = objectionIfNeedsRealTime(FIRST_RUN).or(() -> objectionIfIdsAreShort(swarm));
+        return new Series(runs, FIRST_RUN, checks, objection);
+    }
+
+    /** Returns a numbering in which runs 1, 3, 5 and so on are those of the search, and the others are variants. */
+    private static LongFunction<Run> alternate(LongFunction<Run> searchRuns, Variants variants) {
+        return number -> {
+            if (number % 2 == 1) {
+                return searchRuns.apply((number + 1) / 2);
+            }
+            return variants.runWithFurtherFaults(number / 2);
+        };
     }
 
     /**
-     * How much {@code --invariants raft} can check of some nodes. Both parts are empty without that option.
+     * How much of a program's Raft {@code --invariants raft} can check.
      *
-     * @param complaint why it can check nothing, so that no run would have a verdict
+     * @param notes     say which rules stay unchecked
+     * @param complaint present if nothing can be checked, so that no run of the series would get a verdict
      */
     public record Coverage(List<Finding> notes, Optional<String> complaint) {}
 
-    /** Makes the plan's own run to find out, because a series keeps no notes. */
+    /**
+     * Returns how much {@code --invariants raft} can check, or an empty coverage without that option. Makes the
+     * official run to find out, because a series does not keep the notes of its runs.
+     */
     public Coverage raftCoverage() {
-        if (!plan.spec().options().checksRaft()) {
+        TestOptions official = plan.spec().options();
+        if (!official.checksRaft()) {
             return new Coverage(List.of(), Optional.empty());
         }
-        RunResult run = player().play(plan.spec().options(), Journal.NOBODY);
-        Optional<Verdict> check = Optional.ofNullable(run.verdicts().get("invariants"));
-        return new Coverage(
-                RaftCheck.notesOn(run),
-                check.filter(_ -> run.ending() == Status.UNKNOWN)
-                        .flatMap(verdict -> verdict.complaints().stream().findFirst()));
+        RunResult run = player().play(official, Journal.NOBODY);
+        Verdict invariants = run.verdicts().get("invariants");
+        List<Finding> notes = RaftCheck.notesOn(run);
+        if (invariants == null || run.ending() != Status.UNKNOWN) {
+            return new Coverage(notes, Optional.empty());
+        }
+        return new Coverage(notes, invariants.complaints().stream().findFirst());
     }
 
-    /** Makes the quiet run, if it can fail the plan's test. Returns that run if it does. */
+    /** Makes the quiet run, if its failure would fail the test. Returns that run if it fails. */
     public Optional<RunResult> failingQuietRun() {
-        return quietRun()
-                .map(run -> player().play(run.test(), Journal.NOBODY))
-                .filter(run -> run.ending().isFailure() && !run.gaveUp())
-                .findFirst();
+        Optional<Run> quietRun = decidingQuietRun();
+        if (quietRun.isEmpty()) {
+            return Optional.empty();
+        }
+        RunResult result = player().play(quietRun.get().test(), Journal.NOBODY);
+        boolean fails = result.ending().isFailure() && !result.gaveUp();
+        return fails ? Optional.of(result) : Optional.empty();
     }
 
-    /** A series cannot go on in real time. */
-    private Optional<Tally.Failure> differenceAsProcess(long number) {
-        return sim.unsimulatedDifference(plan.request())
-                .map(ProcessDifference::asFailure)
-                .map(failure -> objection(number, Reason.broken(), "node " + failure.node() + " " + failure.reason()));
+    /** Returns an objection if the program only works in real time, to which a series cannot fall back. */
+    private Optional<Tally.Failure> objectionIfNeedsRealTime(long runNumber) {
+        Optional<ProcessDifference> difference = sim.unsimulatedDifference(plan.request());
+        if (difference.isEmpty()) {
+            return Optional.empty();
+        }
+        NodeFailure failure = difference.get().asFailure();
+        return Optional.of(objection(runNumber, Reason.broken(), "node " + failure.node() + " " + failure.reason()));
     }
 
-    private Tally.Failure objection(long number, Reason reason, String cause) {
+    /** Returns an objection if the program's unique ids are proven to be too short to avoid collisions. */
+    private Optional<Tally.Failure> objectionIfIdsAreShort(SwarmSearch swarm) {
+        return swarm.shortIds()
+                .filter(IdEntropyEstimator::areProven)
+                .map(ids -> objection(FIRST_RUN, IDS_TOO_SHORT, ids.describe()));
+    }
+
+    private Tally.Failure objection(long runNumber, Reason reason, String cause) {
+        return new Tally.Failure(runNumber, reason, commandToRepeat(runNumber), cause);
+    }
+
+    private String commandToRepeat(long seed) {
         TestSpec spec = plan.spec();
-        String command =
-                spec.level().isEmpty()
-                        ? spec.program().command(spec.options().withSeed(number))
-                        : ShellWords.join(List.of("maelstrom", "challenge", spec.name(), "--bin", spec.bin()));
-        return new Tally.Failure(number, reason, command, cause);
+        if (spec.level().isPresent()) {
+            return ShellWords.join(List.of("maelstrom", "challenge", spec.name(), "--bin", spec.bin()));
+        }
+        return spec.program().command(spec.options().withSeed(seed));
     }
 
-    private List<Run> checks() {
-        Run official = new Run(OfficialRun.withRealPartition(plan.spec().options()), Origin.REQUEST);
-        return Stream.concat(quietRun(), Stream.of(official)).toList();
+    /** Returns the checks of a soak: the quiet run, if it decides the test, and the official run. */
+    private List<Run> quietAndOfficialRun() {
+        Run official = new Run(plan.officialRunWithRealPartition(), Origin.REQUEST);
+        return Stream.concat(decidingQuietRun().stream(), Stream.of(official)).toList();
     }
 
-    private Stream<Run> quietRun() {
-        return plan.step(Step.Kind.QUIET_RUN).filter(Step::decides).stream()
-                .map(_ -> new Run(plan.quietRun(), Origin.REQUEST));
+    /** Returns the quiet run, or empty if the test has none, or if its failure would only be a warning. */
+    private Optional<Run> decidingQuietRun() {
+        boolean decides = plan.step(Step.Kind.QUIET_RUN).filter(Step::decides).isPresent();
+        return decides ? Optional.of(new Run(plan.quietRun(), Origin.REQUEST)) : Optional.empty();
     }
 
     private Player player() {

@@ -4,46 +4,60 @@ import bench.engine.Engine;
 import bench.engine.jepsen.JepsenEngine;
 
 /**
- * One step of a test. {@link Planner} plans those of a test that passes, and {@link Transitions} adds the others.
+ * One step of a test: what to do, and on which engine.
  *
- * @param decides whether its failure fails the test. If not, that is a warning
+ * @param decides whether a failure in this step fails the test. If not, the failure is only a warning, and upstream
+ *                Maelstrom gives the verdict
  */
 public record Step(Kind kind, Engine engine, boolean decides) {
 
     public enum Kind {
-        /** The quiet run with which a level begins. Only a wrong reply or traffic without end fails it. */
+        // Planner chooses among these for a test that passes.
+
+        /** The {@link #QUIET_RUN} at the beginning of a level. Only a wrong reply or endless work fails it. */
         EARLY_QUIET_RUN,
-        /** The runs in which the same test has failed before in this folder. */
+        /** Replays the runs in which the same test has failed before in this folder. */
         REMEMBERED_RUNS,
-        /** The first few runs of the search, if the official run is long. */
+        /** Makes the first few randomized runs before a long official run. */
         EARLY_RUNS,
-        /** The run with the options of the test. */
+        /** Makes the run that has exactly the options of the test. */
         OFFICIAL_RUN,
-        /** The randomized runs. */
+        /** Makes the randomized runs. */
         SEARCH,
-        /** Runs with Go's race detector. */
+        /** Makes runs with Go's race detector. */
         RACE_CHECK,
         /** Reports what the remembered and the randomized runs have shown. */
         SUMMARY,
-        /** One request at a time and no faults, compared with the workload's model. It reuses an early quiet run. */
+        /**
+         * Sends one request at a time without faults, and compares the replies with the workload's model. If there was
+         * an early quiet run, this step reuses its result.
+         */
         QUIET_RUN,
 
-        /** Shrinks and explains the failing run that the steps before it have found. */
+        // Transitions adds these after a step that has not passed.
+
+        /** Shrinks and explains the failing run that an earlier step has found. */
         COUNTEREXAMPLE,
         /** Tests the elections of a Raft that does not serve clients yet. */
         ELECTION_CHECK,
         /** Decides whether a run that had to be stopped fails the test for its traffic. */
         TRAFFIC_CHECK,
-        /** The official run again, because the simulator gave up. */
+        /** Repeats the official run in real time, because the simulator gave up. */
         REAL_TIME_RUN
     }
 
+    /** Returns a step whose failure fails the test. */
+    public static Step deciding(Kind kind, Engine engine) {
+        return new Step(kind, engine, true);
+    }
+
+    /** Whether upstream Maelstrom runs this step, and not one of the bench's own engines. */
     public boolean isUpstream() {
         return engine instanceof JepsenEngine;
     }
 
-    /** Another step on the same engine, whose verdict counts as much. */
-    Step then(Kind other) {
-        return new Step(other, engine, decides);
+    /** Returns a step of another kind on the same engine, which decides the test if this step does. */
+    Step withKind(Kind newKind) {
+        return new Step(newKind, engine, decides);
     }
 }

@@ -6,15 +6,18 @@ import bench.engine.Engine.Request;
 import bench.finding.Finding;
 import bench.run.TestOption;
 import bench.run.TestOptions;
+import bench.run.Testbed;
 import bench.verify.FailureMemory;
 import bench.verify.TestSpec;
 
 /**
- * A test whose node is built, with the steps that it takes if all of them pass.
+ * A test that is ready to run: its program is built, and the steps that it takes if all of them pass are chosen.
  *
- * @param omissions             why it has fewer steps than the bench prefers
- * @param memory                present if it replays and remembers failures
- * @param rememberedOfficialRun a failure that differs from the official run only in its seed, and so serves as that
+ * @param request               the built program with the options of the test, as an engine takes them
+ * @param omissions             findings that say why the test has fewer steps than it usually would
+ * @param memory                present if the test saves its failures, and replays those of earlier tests
+ * @param rememberedOfficialRun a saved failure that differs from the official run only in its seed. Its replay then
+ *                              serves as the official run
  */
 public record TestPlan(
         TestSpec spec,
@@ -24,9 +27,10 @@ public record TestPlan(
         Optional<FailureMemory> memory,
         Optional<FailureMemory.Entry> rememberedOfficialRun) {
 
-    /** The quiet run is the same in every test, so its failure need not be remembered. */
+    /** With a fixed seed, the quiet run is the same in every test, so its failure need not be saved. */
     private static final long QUIET_SEED = 1;
 
+    /** Returns the first step of this kind. */
     public Optional<Step> step(Step.Kind kind) {
         return steps.stream().filter(step -> step.kind() == kind).findFirst();
     }
@@ -35,21 +39,21 @@ public record TestPlan(
         return step(kind).isPresent();
     }
 
-    /** The engine of the last official run. */
+    /** Returns the engine of the last official run. */
     public Engine engine() {
-        return steps.reversed().stream()
-                .filter(step -> step.kind() == Step.Kind.OFFICIAL_RUN)
-                .findFirst()
-                .orElseThrow()
-                .engine();
+        return officialRuns().getLast().engine();
     }
 
-    /** Whether the official run is made on the simulator first, and then by upstream Maelstrom. */
+    /** Whether the official run is made on the simulator first, and then again by upstream Maelstrom. */
     public boolean isConfirmedUpstream() {
-        return steps.stream().filter(step -> step.kind() == Step.Kind.OFFICIAL_RUN).count() > 1;
+        return officialRuns().size() > 1;
     }
 
-    /** Whether a step makes runs of the search. The official run on the simulator does: it has the search's seed. */
+    private List<Step> officialRuns() {
+        return steps.stream().filter(step -> step.kind() == Step.Kind.OFFICIAL_RUN).toList();
+    }
+
+    /** Whether a step belongs to the search for failures. A simulated official run does, as it shares the seed. */
     public boolean isPartOfSearch(Step step) {
         return switch (step.kind()) {
             case REMEMBERED_RUNS, EARLY_RUNS, SEARCH, RACE_CHECK -> true;
@@ -58,12 +62,13 @@ public record TestPlan(
         };
     }
 
-    /** Whether a failure in the search is only a warning, because upstream Maelstrom decides. */
+    /** Whether a failure in the search is only a warning, because upstream Maelstrom gives the verdict. */
     public boolean onlyWarnsOfSearch() {
-        return step(Step.Kind.SEARCH).filter(search -> !search.decides()).isPresent();
+        Optional<Step> search = step(Step.Kind.SEARCH);
+        return search.isPresent() && !search.get().decides();
     }
 
-    /** Decides the official run and the search. */
+    /** Returns the seed that determines the official run and the search. */
     public long seed() {
         return request.options().seed();
     }
@@ -72,25 +77,34 @@ public record TestPlan(
         return omissions.stream().filter(finding -> finding.kind() == kind).toList();
     }
 
+    /** Returns the options of the quiet run: one request at a time, no faults, and at least one client per node. */
     public TestOptions quietRun() {
-        TestOptions test = spec.options().withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true);
-        return test.withSeed(QUIET_SEED)
-                .withClients(Math.max(test.settings().ownClients(), test.get(TestOption.NODE_COUNT)));
+        TestOptions quiet = spec.options().withoutFaults().withoutLimits().with(TestOption.QUIET_RUN, true);
+        int clients = Math.max(quiet.settings().ownClients(), quiet.get(TestOption.NODE_COUNT));
+        return quiet.withSeed(QUIET_SEED).withClients(clients);
     }
 
-    /** The same steps for another run of the node. */
+    /**
+     * Returns the options of the official run, skipping each seed whose first partition separates no nodes. Such a run
+     * may not test what a level requires, and would have to be repeated. A test without requirements keeps its seed.
+     */
+    public TestOptions officialRunWithRealPartition() {
+        TestOptions options = spec.options();
+        boolean needsRealPartition = !options.required().isEmpty() && options.get(TestOption.NODE_COUNT) > 1;
+        while (needsRealPartition && Testbed.beginsWithEmptyPartition(options)) {
+            options = options.withSeed(options.seed() + 1);
+        }
+        return options;
+    }
+
+    /** Returns a plan with the same steps and the same program, but other options. */
     public TestPlan withOptions(TestOptions options) {
         return with(request.withOptions(options));
     }
 
-    /** The same steps for another request, such as one with another build of the node. */
-    public TestPlan with(Request other) {
-        return new TestPlan(
-                spec.withOptions(other.options()).withDifference(other.difference()),
-                other,
-                steps,
-                omissions,
-                memory,
-                rememberedOfficialRun);
+    /** Returns a plan with the same steps for another request, such as one with another build of the program. */
+    public TestPlan with(Request newRequest) {
+        TestSpec newSpec = spec.withOptions(newRequest.options()).withDifference(newRequest.difference());
+        return new TestPlan(newSpec, newRequest, steps, omissions, memory, rememberedOfficialRun);
     }
 }

@@ -17,14 +17,14 @@ import bench.verify.TestSpec.Policy;
 /**
  * Chooses the next steps of a test from the outcome of the last one. It runs nothing, and has no state.
  *
- * @param live the engine that can take over from any other
+ * @param live the bench's real-time engine, which takes over if another engine cannot run the test
  */
 public record Transitions(TestPlan plan, Engine live) {
 
     /**
-     * The steps that remain after one has ended.
+     * Returns the steps that remain after a step has ended. An empty list ends the test.
      *
-     * @param rest those that would follow if it had passed
+     * @param rest the steps that would follow if the step had passed
      */
     public List<Step> next(Step step, Outcome outcome, List<Step> rest) {
         return switch (outcome) {
@@ -32,7 +32,7 @@ public record Transitions(TestPlan plan, Engine live) {
             case FOUND -> concat(summary(step, rest), counterexample(step), rest);
             case OVER_LIMITS -> afterExceededLimit(step, rest);
             case UNFINISHED ->
-                    concat(summary(step, rest), List.of(step.then(ELECTION_CHECK)), afterFailure(step, rest));
+                    concat(summary(step, rest), List.of(step.withKind(ELECTION_CHECK)), afterFailure(step, rest));
             case FAILED -> concat(summary(step, rest), afterFailure(step, rest));
             case STOPPED -> concat(summary(step, rest), afterStop(step, rest));
             case REFUSED -> afterRefusal(step);
@@ -40,70 +40,91 @@ public record Transitions(TestPlan plan, Engine live) {
         };
     }
 
-    /** A search that ends early still reports what it has done. */
+    /** Returns the summary step if the search ends early with this step, so that it still reports what it has done. */
     private List<Step> summary(Step step, List<Step> rest) {
-        return plan.isPartOfSearch(step) ? only(SUMMARY, rest) : List.of();
+        if (!plan.isPartOfSearch(step)) {
+            return List.of();
+        }
+        return rest.stream().filter(later -> later.kind() == SUMMARY).toList();
     }
 
-    /** If the counterexample only exceeds a limit, the search goes on where it has paused. */
+    /**
+     * Returns the step that shrinks a failing run. If the search has found that run, the search follows again: it goes
+     * on where it has paused if the counterexample only exceeds a limit.
+     */
     private static List<Step> counterexample(Step step) {
-        Step counterexample = step.then(COUNTEREXAMPLE);
+        Step counterexample = step.withKind(COUNTEREXAMPLE);
         return step.kind() == SEARCH ? List.of(counterexample, step) : List.of(counterexample);
     }
 
-    /** A wrong answer matters more than an exceeded limit, so the steps that may fail the test with one go on. */
+    /** Returns the steps that may still fail the test with a wrong answer, which matters more than a limit. */
     private List<Step> afterExceededLimit(Step step, List<Step> rest) {
-        boolean searchesOn = rest.stream().anyMatch(plan::isPartOfSearch);
-        return rest.stream()
-                .filter(later ->
-                        switch (later.kind()) {
-                            case SUMMARY -> searchesOn;
-                            case QUIET_RUN -> later.decides();
-                            default -> !later.isUpstream() || !step.decides(); // upstream has no failure to confirm
-                        })
-                .toList();
+        boolean searchContinues = rest.stream().anyMatch(plan::isPartOfSearch);
+        List<Step> remaining = new ArrayList<>();
+        for (Step later : rest) {
+            boolean isStillUseful =
+                    switch (later.kind()) {
+                        case SUMMARY -> searchContinues;
+                        case QUIET_RUN -> later.decides();
+                        default -> !later.isUpstream() || !step.decides(); // upstream need not confirm a failure
+                    };
+            if (isStillUseful) {
+                remaining.add(later);
+            }
+        }
+        return List.copyOf(remaining);
     }
 
-    /** After a step that only warns, upstream Maelstrom has the say. */
+    /** Returns no steps if the failure decides the test. If it is only a warning, upstream Maelstrom still runs. */
     private static List<Step> afterFailure(Step step, List<Step> rest) {
         return step.decides() ? List.of() : rest.stream().filter(Step::decides).toList();
     }
 
+    /**
+     * Returns the steps after a run that had to be stopped. Unless upstream Maelstrom gives the verdict anyway, the
+     * traffic is checked first. If that check does not fail the test, the run is repeated in real time where allowed.
+     */
     private List<Step> afterStop(Step step, List<Step> rest) {
-        List<Step> anyway = afterFailure(step, rest);
-        if (!anyway.isEmpty()) {
-            return anyway;
-        } else if (step.kind() != TRAFFIC_CHECK) {
-            return List.of(step.then(TRAFFIC_CHECK));
+        List<Step> upstreamSteps = afterFailure(step, rest);
+        if (!upstreamSteps.isEmpty()) {
+            return upstreamSteps;
         }
+        if (step.kind() != TRAFFIC_CHECK) {
+            return List.of(step.withKind(TRAFFIC_CHECK));
+        }
+
         TestSpec spec = plan.spec();
-        boolean mayLeaveSimulator =
-                step.engine().isRepeatable() && spec.engine().isEmpty() && spec.policy() != Policy.SEEDED;
+        boolean wasSimulated = step.engine().isRepeatable();
+        boolean mustKeepEngine = spec.engine().isPresent() || spec.policy() == Policy.SEEDED;
+        if (!wasSimulated || mustKeepEngine) {
+            return List.of();
+        }
         Engine realTime = plan.engine().isRepeatable() ? live : plan.engine();
-        return mayLeaveSimulator ? List.of(new Step(REAL_TIME_RUN, realTime, true)) : List.of();
+        return List.of(Step.deciding(REAL_TIME_RUN, realTime));
     }
 
-    /** Upstream Maelstrom lacks some of the faults. Unless it was asked for by name, the bench runs such a level. */
+    /**
+     * Returns the steps after upstream Maelstrom has refused a test, as it lacks some of the faults. The bench then
+     * runs a level itself, unless the user has named the engine.
+     */
     private List<Step> afterRefusal(Step step) {
         if (step.kind() == REAL_TIME_RUN) {
-            return List.of(new Step(OFFICIAL_RUN, live, true));
+            return List.of(Step.deciding(OFFICIAL_RUN, live));
         }
-        return plan.step(EARLY_QUIET_RUN)
-                .filter(_ -> plan.spec().engine().isEmpty())
-                .map(quiet -> List.of(quiet.then(OFFICIAL_RUN)))
-                .orElse(List.of());
-    }
-
-    private static List<Step> only(Step.Kind kind, List<Step> steps) {
-        return steps.stream().filter(step -> step.kind() == kind).toList();
+        // Only a level has an early quiet run, and that step is always on one of the bench's own engines.
+        Optional<Step> earlyQuietRun = plan.step(EARLY_QUIET_RUN);
+        if (earlyQuietRun.isEmpty() || plan.spec().engine().isPresent()) {
+            return List.of();
+        }
+        return List.of(earlyQuietRun.get().withKind(OFFICIAL_RUN));
     }
 
     @SafeVarargs
     private static List<Step> concat(List<Step>... parts) {
-        List<Step> all = new ArrayList<>();
+        List<Step> steps = new ArrayList<>();
         for (List<Step> part : parts) {
-            all.addAll(part);
+            steps.addAll(part);
         }
-        return List.copyOf(all);
+        return List.copyOf(steps);
     }
 }

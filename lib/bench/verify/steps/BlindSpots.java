@@ -6,144 +6,214 @@ import bench.check.Requirement;
 import bench.check.raft.RaftChecker;
 import bench.finding.Code;
 import bench.finding.Finding;
+import bench.history.Journal;
 import bench.report.RunReport;
 import bench.run.TestOptions;
 import bench.run.result.RaftCheck;
+import bench.run.result.RunResult;
 import bench.search.swarm.ChaosRuns;
 import bench.search.swarm.LargerRuns;
 import bench.search.swarm.SwarmResult;
 import bench.verify.SearchResult;
-import bench.verify.TestSpec;
+import bench.verify.TestResult;
 import bench.verify.plan.Step;
 import bench.workload.larger.Dimension;
 import bench.workload.larger.Ranges;
 import bench.workload.larger.Sizes;
 
-/** Tells which kinds of bugs a test without a wrong answer could not have found. */
+/**
+ * Lists the kinds of bugs that a test could not have found, so that a pass does not promise more than it has shown. For
+ * example, a test without {@code --power-loss} says nothing about missing syncs. Each blind spot is a note in the
+ * result.
+ */
 final class BlindSpots {
 
-    /** A bug that shows in one run of ten survives fewer runs in more than one search of ten. */
+    /**
+     * A search with fewer valid runs than this gets a note. It would miss a bug that shows in one run of ten with a
+     * probability of more than 10 %.
+     */
     private static final int FEW_RUNS = 20;
 
-    private BlindSpots() {}
+    private final TestRuns runs;
+    private final TestState state;
+    private final SearchResult search;
+    private final TestOptions options;
+    private final List<Finding> notes = new ArrayList<>();
 
-    /** A test that only exceeds a limit reports that its search found no wrong answer, and so also what it cut. */
-    static List<Finding> of(TestRuns runs, TestState ended) {
-        if (ended.result().isValid()) {
-            return ofPass(runs, ended);
-        }
-        return ended.result().exceedsOnlyLimits() ? runsLeftOut(ended.search()) : List.of();
+    private BlindSpots(TestRuns runs, TestState state) {
+        this.runs = runs;
+        this.state = state;
+        this.search = state.search();
+        this.options = runs.plan.spec().options();
     }
 
-    private static List<Finding> ofPass(TestRuns runs, TestState passed) {
-        SearchResult search = passed.search();
-        TestSpec spec = runs.test.spec();
-        TestOptions test = spec.options();
-        if (test.hasPlan()) { // a scenario claims nothing beyond its own steps, and the rules that it asks for
-            return passed.result().run().stream()
-                    .flatMap(run ->
-                            Stream.concat(
-                                    RaftCheck.notesOn(run).stream(),
-                                    run.findings().stream().filter(note -> note.is(Code.SYNCS_GUESSED))))
-                    .filter(note -> note.kind() == Finding.Kind.UNCHECKED)
-                    .toList();
+    /** Returns the blind spots of a test that has ended in this state. A test with a wrong answer has none. */
+    static List<Finding> of(TestRuns runs, TestState finalState) {
+        BlindSpots spots = new BlindSpots(runs, finalState);
+        TestResult result = finalState.result();
+        if (result.isValid()) {
+            spots.addForPass();
+        } else if (result.exceedsOnlyLimits()) {
+            // Such a test says that its search found no wrong answer, so it must also say what the search left out.
+            spots.addRunsLeftOut();
         }
-        List<Finding> found = new ArrayList<>();
-        if (search.swarm().isEmpty() && !search.showsBug()) {
-            found.add(Finding.of(Code.NO_SEARCH));
-        } else if (!search.showsBug() && search.swarm().get().valid() < FEW_RUNS && spec.randomizedRuns().isEmpty()) {
-            found.add(Finding.of(Code.FEW_RUNS));
-        }
-        found.addAll(runsLeftOut(search));
-        int givenUp = search.swarm().map(swarm -> swarm.givenUp() + swarm.remade()).orElse(0);
-        if (givenUp > 0) {
-            found.add(Finding.of(Code.RUNS_GIVEN_UP).with("runs", Nouns.count(givenUp, "randomized run")));
-        }
-        search.swarm()
-                .filter(swarm -> !search.showsBug() && swarm.warning().isEmpty())
-                .flatMap(swarm -> sizesNotReached(test, swarm.reached()))
-                .ifPresent(found::add);
-        found.addAll(runs.parity.gaps());
-        found.addAll(runs.test.omissions(Finding.Kind.UNCHECKED));
-        if (runs.test.has(Step.Kind.QUIET_RUN) && passed.quietRun().filter(BlindSpots::isComplete).isEmpty()) {
-            found.add(Finding.of(Code.NO_QUIET_RUN));
-        }
-        passed.result().run().ifPresent(run -> found.addAll(run.findings(Finding.Kind.UNCHECKED)));
-        if (search.swarm().isPresent() && search.swarm().get().hasTornWrites()) {
-            found.removeIf(note -> note.is(Code.TORN_WRITES)); // that note is only about the official run
-        }
-        search.swarm()
-                .ifPresent(swarm ->
-                        swarm.raftFindings().stream()
-                                .filter(finding -> finding.kind() == Finding.Kind.UNCHECKED)
-                                .forEach(found::add));
-        if (ChaosRuns.needsConsensus(test)
-                && test.required().contains(Requirement.NO_SERVICES)
-                && runs.engines.sim().invariants().isEmpty()
-                && !test.checksRaft()) {
-            found.add(
-                    Finding.of(Code.NO_INVARIANTS)
-                            .with(
-                                    "advice",
-                                    passed.official()
-                                            .filter(BlindSpots::looksLikeRaft)
-                                            .map(_ -> "these messages look like Raft's, so add --invariants raft")
-                                            .orElse("see \"Invariants\" in the manual's junit.md")));
-        }
-        if (ChaosRuns.needsDurability(test) && search.swarm().isPresent()) {
-            if (!test.losesPower()) {
-                found.add(Finding.of(Code.POWER_LOSS));
-            }
-            whyOnlyBetweenSteps(runs).ifPresent(why -> found.add(Finding.of(Code.KILLS_INSIDE_STEPS).with("why", why)));
-        }
-        return found;
+        return spots.notes;
     }
 
-    private static boolean looksLikeRaft(RunReport official) {
-        RaftChecker raft = new RaftChecker(official.run().test().settings().nodes());
-        official.explainer()
-                .run
-                .replay((nanos, event) -> {
-                    if (!raft.hasSeenLeader()) {
-                        raft.record(nanos, event);
-                    }
-                });
-        return raft.hasSeenLeader();
+    private void addForPass() {
+        if (options.hasPlan()) {
+            state.result().run().ifPresent(this::addForScenario);
+            return;
+        }
+        addMissingOrShortSearch();
+        addRunsLeftOut();
+        addRunsGivenUp();
+        addSizesNotReached();
+        notes.addAll(runs.parity.gaps());
+        notes.addAll(runs.plan.omissions(Finding.Kind.UNCHECKED));
+        addIncompleteQuietRun();
+        addNotesOfRuns();
+        addMissingInvariants();
+        addUntestedDurability();
     }
 
-    private static List<Finding> runsLeftOut(SearchResult search) {
+    /** A scenario claims nothing beyond its own steps. So it only gets notes on the checks that it asks for. */
+    private void addForScenario(RunResult run) {
+        addUnchecked(RaftCheck.notesOn(run));
+        addUnchecked(run.findings().stream().filter(note -> note.is(Code.SYNCS_GUESSED)).toList());
+    }
+
+    private void addUnchecked(List<Finding> findings) {
+        findings.stream().filter(finding -> finding.kind() == Finding.Kind.UNCHECKED).forEach(notes::add);
+    }
+
+    private void addMissingOrShortSearch() {
+        if (search.showsBug()) {
+            return;
+        }
+        boolean hasUserChosenSize = runs.plan.spec().randomizedRuns().isPresent();
+        if (search.swarm().isEmpty()) {
+            notes.add(Finding.of(Code.NO_SEARCH));
+        } else if (search.swarm().get().valid() < FEW_RUNS && !hasUserChosenSize) {
+            notes.add(Finding.of(Code.FEW_RUNS));
+        }
+    }
+
+    /** Notes the randomized runs that were not made, because large messages had used up the search's budget. */
+    private void addRunsLeftOut() {
         int count = search.swarm().map(SwarmResult::leftOut).orElse(0);
-        return count == 0
-                ? List.of()
-                : List.of(Finding.of(Code.LARGE_MESSAGES).with("runs", Nouns.count(count, "randomized run")));
-    }
-
-    private static Optional<String> whyOnlyBetweenSteps(TestRuns runs) {
-        if (!runs.engines.sim().sharesJvm(runs.test.request())) {
-            return Optional.of("the nodes run as separate processes, not as in-process Java");
+        if (count > 0) {
+            notes.add(Finding.of(Code.LARGE_MESSAGES).with("runs", Nouns.count(count, "randomized run")));
         }
-        return runs.test.spec().options().canAim() ? Optional.empty() : Optional.of("--sim-version is below 3");
     }
 
-    /** Slow services come with the overlapping requests, and count as reached only if the nodes use any. */
-    private static Optional<Finding> sizesNotReached(TestOptions test, Sizes reached) {
-        Ranges ranges = test.ranges();
-        List<String> options = new LargerRuns(test).turnedOffBy();
-        if (!options.isEmpty() && ranges.ends().has(Dimension.OVERLAP)) {
-            return Optional.of(Finding.of(Code.NO_LARGER_RUNS).with("options", Nouns.list(options)));
+    /** Notes the randomized runs on which the simulator gave up, even if they were then valid as processes. */
+    private void addRunsGivenUp() {
+        int count = search.swarm().map(swarm -> swarm.givenUp() + swarm.remade()).orElse(0);
+        if (count > 0) {
+            notes.add(Finding.of(Code.RUNS_GIVEN_UP).with("runs", Nouns.count(count, "randomized run")));
         }
-        String missed =
-                ranges.describeRuns(
-                        ranges.ends()
-                                .only(each ->
-                                        each != Dimension.SERVICE_LATENCY
-                                                && reached.get(each) < ranges.ends().get(each)));
-        return missed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(Finding.of(Code.SIZES_NOT_REACHED).with("sizes", missed));
     }
 
-    private static boolean isComplete(RunReport quiet) {
-        return quiet.run().failure().isEmpty() && !quiet.run().advice().containsKey(Requirement.LIVENESS.toString());
+    /** Notes the sizes, such as the number of overlapping requests, that a search without failures has not reached. */
+    private void addSizesNotReached() {
+        if (search.swarm().isEmpty() || search.showsBug()) {
+            return;
+        }
+        SwarmResult swarm = search.swarm().get();
+        if (swarm.warning().isPresent()) {
+            return;
+        }
+
+        Ranges ranges = options.ranges();
+        Sizes goal = ranges.ends();
+        List<String> blockingOptions = new LargerRuns(options).turnedOffBy();
+        if (!blockingOptions.isEmpty() && goal.has(Dimension.OVERLAP)) {
+            notes.add(Finding.of(Code.NO_LARGER_RUNS).with("options", Nouns.list(blockingOptions)));
+            return;
+        }
+
+        // Service latency is left out: it comes with the overlapping requests, and is never reached by nodes that use
+        // no service.
+        Sizes missed =
+                goal.only(dimension ->
+                        dimension != Dimension.SERVICE_LATENCY && swarm.reached().get(dimension) < goal.get(dimension));
+        String description = ranges.describeRuns(missed);
+        if (!description.isEmpty()) {
+            notes.add(Finding.of(Code.SIZES_NOT_REACHED).with("sizes", description));
+        }
+    }
+
+    private void addIncompleteQuietRun() {
+        if (!runs.plan.has(Step.Kind.QUIET_RUN)) {
+            return;
+        }
+        boolean isComplete = state.quietRun().isPresent() && hasServedAllRequests(state.quietRun().get().run());
+        if (!isComplete) {
+            notes.add(Finding.of(Code.NO_QUIET_RUN));
+        }
+    }
+
+    private static boolean hasServedAllRequests(RunResult run) {
+        return run.failure().isEmpty() && !run.advice().containsKey(Requirement.LIVENESS.toString());
+    }
+
+    /** Adds the blind spots that the deciding run and the randomized runs have noted themselves. */
+    private void addNotesOfRuns() {
+        state.result().run().ifPresent(run -> addUnchecked(run.findings()));
+        if (search.swarm().isEmpty()) {
+            return;
+        }
+        SwarmResult swarm = search.swarm().get();
+        if (swarm.hasTornWrites()) {
+            notes.removeIf(note -> note.is(Code.TORN_WRITES)); // the search has tested what the official run has not
+        }
+        addUnchecked(swarm.raftFindings());
+    }
+
+    /** Notes that the nodes implement consensus themselves, but that nothing has checked its internal rules. */
+    private void addMissingInvariants() {
+        boolean implementsConsensus =
+                ChaosRuns.needsConsensus(options) && options.required().contains(Requirement.NO_SERVICES);
+        boolean checksInvariants = !runs.engines.sim().invariants().isEmpty() || options.checksRaft();
+        if (!implementsConsensus || checksInvariants) {
+            return;
+        }
+        boolean isRaft = state.official().isPresent() && looksLikeRaft(state.official().get());
+        String advice =
+                isRaft
+                        ? "these messages look like Raft's, so add --invariants raft"
+                        : "see \"Invariants\" in the manual's junit.md";
+        notes.add(Finding.of(Code.NO_INVARIANTS).with("advice", advice));
+    }
+
+    /** Whether the Raft checker recognizes a leader in the messages of a run. */
+    private static boolean looksLikeRaft(RunReport report) {
+        RaftChecker checker = new RaftChecker(report.run().test().settings().nodes());
+        Journal untilFirstLeader =
+                (nanos, event) -> {
+                    if (!checker.hasSeenLeader()) {
+                        checker.record(nanos, event);
+                    }
+                };
+        report.explainer().run.replay(untilFirstLeader);
+        return checker.hasSeenLeader();
+    }
+
+    /** If the nodes must keep their data through kills, notes the kinds of crash that the search has not tried. */
+    private void addUntestedDurability() {
+        if (!ChaosRuns.needsDurability(options) || search.swarm().isEmpty()) {
+            return;
+        }
+        if (!options.losesPower()) {
+            notes.add(Finding.of(Code.POWER_LOSS));
+        }
+
+        Finding noKillsInsideHandlers = Finding.of(Code.KILLS_INSIDE_STEPS);
+        if (!runs.engines.sim().sharesJvm(runs.plan.request())) {
+            notes.add(noKillsInsideHandlers.with("why", "the nodes run as separate processes, not as in-process Java"));
+        } else if (!options.canAim()) {
+            notes.add(noKillsInsideHandlers.with("why", "--sim-version is below 3"));
+        }
     }
 }

@@ -9,13 +9,19 @@ import bench.search.pool.SimulationPool;
 import bench.search.swarm.SwarmSearch;
 
 /**
- * Lets a search begin on the other cores while its official run is made and explained. Its runs count in their usual
- * order, so the result does not depend on how far they get.
+ * Starts the randomized runs of a search on the idle cores, while the official run is still being made and explained.
+ * The search step later takes over the pool of threads, with the runs that are in it.
+ *
+ * <p>This only saves time. The runs count in their usual order, so the result does not depend on how far they get.
  */
 final class EarlySearch implements AutoCloseable {
 
     private final SimulationPool pool;
+
+    /** Until this latch opens, one thread of the pool stays idle, which leaves a core for the official run. */
     private final CountDownLatch lentThread;
+
+    /** The thread that drives the search. It is shut down when the pool is handed over. */
     private final ExecutorService searcher = Executors.newSingleThreadExecutor();
 
     EarlySearch(SimulationPool pool) {
@@ -24,33 +30,46 @@ final class EarlySearch implements AutoCloseable {
     }
 
     /**
-     * Whether other runs cannot disturb the official one. Any other program may use a fixed file or port, or may move
-     * to processes in the middle of a test.
+     * Whether other runs of this program can safely be made beside its official run. That holds only for an in-process
+     * script on the helper that uses neither files nor libraries of its own. Any other program may use a fixed file or
+     * port, or may have to move to processes in the middle of a test.
      */
-    static boolean suits(SimEngine engine, Request request) {
-        return engine.runtime(request) instanceof NodeRuntime.SharedJvm jvm
-                && engine.isDeterministic(request)
-                && !engine.context().isDebugged()
-                && !ClassFiles.usesFiles(jvm.build().jar(), _ -> true)
-                && jvm.build().libraries().stream().allMatch(ClassFiles::belongToBench);
+    static boolean isSafeFor(SimEngine engine, Request request) {
+        if (!(engine.runtime(request) instanceof NodeRuntime.SharedJvm script)) {
+            return false;
+        }
+        if (!engine.isDeterministic(request) || engine.context().isDebugged()) {
+            return false;
+        }
+        boolean usesFiles = ClassFiles.usesFiles(script.build().jar(), _ -> true);
+        return !usesFiles && script.build().libraries().stream().allMatch(ClassFiles::belongToBench);
     }
 
-    /** Any thread may call it. A run that throws does so again for whoever continues the search. */
+    /**
+     * Starts the search in the background, unless the pool has been handed over. Any thread may call this. An exception
+     * of a run is not reported here, but thrown again when the search step gets to that run.
+     *
+     * @param count how many runs the user has asked for, if any
+     */
     synchronized void begin(SwarmSearch search, OptionalInt count) {
         if (!searcher.isShutdown()) {
             searcher.submit(() -> search.playAhead(count, pool));
         }
     }
 
-    /** Hands over the search and its pool, with the runs that have begun. Empty if that is closed or taken. */
+    /**
+     * Stops driving the search, and hands over the pool with the runs that have begun. The caller must close the pool.
+     * Returns empty if the pool has been taken or closed before.
+     */
     synchronized Optional<SimulationPool> takePool() {
-        Optional<SimulationPool> open = searcher.isShutdown() ? Optional.empty() : Optional.of(pool);
+        boolean wasTaken = searcher.isShutdown();
         searcher.shutdownNow();
-        searcher.close();
+        searcher.close(); // waits until the thread has ended
         lentThread.countDown();
-        return open;
+        return wasTaken ? Optional.empty() : Optional.of(pool);
     }
 
+    /** Cancels the runs, unless their pool has been handed over. */
     @Override
     public void close() {
         takePool().ifPresent(SimulationPool::close);

@@ -4,16 +4,11 @@ import module java.base;
 import bench.finding.Code;
 import bench.finding.Finding;
 
-/** What an {@link ElectionCheck} has found so far, item by item. */
+/**
+ * The checklist that the author of an unfinished Raft sees: which properties of its elections hold, fail, or have not
+ * been tested. {@link ElectionCheck} fills it in.
+ */
 final class ElectionChecklist {
-
-    private final Map<Item, String> lines = new EnumMap<>(Item.class);
-
-    /** Present if a node has won an election, but has sent no heartbeat. */
-    private Optional<String> silentWinner = Optional.empty();
-
-    /** The fields without which the votes cannot be counted, if there are such. */
-    private String unread = "";
 
     enum Item {
         MAJORITY("A candidate gets a majority"),
@@ -29,39 +24,57 @@ final class ElectionChecklist {
         }
     }
 
+    /** The line to show for each item that has a result. */
+    private final Map<Item, String> results = new EnumMap<>(Item.class);
+
+    /** The node that has won an election but has sent no heartbeat, if there is one. */
+    private Optional<String> silentWinner = Optional.empty();
+
+    /** Names the message fields that are needed to count votes, but could not be read. Empty if there are none. */
+    private String unreadFields = "";
+
+    /** Marks an item as passed, with the fact that shows it, such as "n1 in term 1, at 0.8 s". */
     void pass(Item item, String fact) {
-        lines.put(item, "✓ " + item.title + ": " + fact);
+        results.put(item, "✓ " + item.title + ": " + fact);
     }
 
     void fail(Item item) {
-        lines.put(item, "✗ " + item.title + ": fails");
+        results.put(item, "✗ " + item.title + ": fails");
     }
 
+    /** Notes that the winner sends no heartbeats, and marks the items that need heartbeats as not written yet. */
     void awaitHeartbeatsOf(String winner) {
         silentWinner = Optional.of(winner);
-        EnumSet.range(Item.HEARTBEATS, Item.REPLACEMENT)
-                .forEach(item -> lines.put(item, "- " + item.title + ": not yet"));
+        for (Item item : EnumSet.range(Item.HEARTBEATS, Item.REPLACEMENT)) {
+            results.put(item, "- " + item.title + ": not yet");
+        }
     }
 
+    /** Notes that the votes cannot be counted, because the checker cannot read these fields of the messages. */
     void cannotRead(List<String> fields) {
-        unread = String.join("; ", fields);
+        unreadFields = String.join("; ", fields);
     }
 
+    /** Returns a heading, and one line for each item. */
     List<String> lines() {
-        return Stream.concat(
-                        Stream.of("While clients get error 10, the elections of three nodes are tested alone:"),
-                        Stream.of(Item.values())
-                                .map(item -> lines.getOrDefault(item, "- " + item.title + ": not tested")))
-                .toList();
+        List<String> lines = new ArrayList<>();
+        lines.add("While clients get error 10, the elections of three nodes are tested alone:");
+        for (Item item : Item.values()) {
+            lines.add(results.getOrDefault(item, "- " + item.title + ": not tested"));
+        }
+        return lines;
     }
 
-    /** What to do if no item has failed. */
+    /**
+     * Returns the finding that tells the author what to do next, for when no item has failed. Exactly one of its four
+     * values is set, and selects the sentences in {@code findings.txt}.
+     */
     Finding nextStage() {
-        boolean isComplete = lines.size() == Item.values().length;
+        boolean isComplete = results.size() == Item.values().length;
         return Finding.of(Code.RAFT_UNFINISHED)
-                .with("unread", unread)
-                .with("incomplete", !isComplete && unread.isEmpty())
-                .with("winner", silentWinner.filter(_ -> isComplete).orElse(""))
+                .with("unread", unreadFields)
+                .with("incomplete", !isComplete && unreadFields.isEmpty())
+                .with("winner", isComplete ? silentWinner.orElse("") : "")
                 .with("leads", isComplete && silentWinner.isEmpty());
     }
 }

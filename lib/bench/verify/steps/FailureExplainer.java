@@ -2,10 +2,13 @@ package bench.verify.steps;
 
 import module java.base;
 import bench.engine.CostModel;
+import bench.engine.Engine.Request;
+import bench.engine.sim.Player;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.report.RunReport;
 import bench.rules.Rule;
+import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.search.Deadline;
 import bench.search.RecordedRun;
@@ -13,93 +16,114 @@ import bench.search.shrink.CounterexampleSearch;
 import bench.search.shrink.StallRemover;
 import bench.verify.Counterexample;
 import bench.verify.RetainedRuns;
+import bench.verify.SearchResult;
 import bench.verify.TestEvent;
 import bench.verify.TestResult;
 import bench.verify.plan.Outcome;
-import bench.verify.steps.TestState.After;
+import bench.verify.steps.TestState.StepResult;
 
-/** The steps that follow a failing run: they shrink it and explain it. */
+/** The step that follows a failing run: it shrinks the run to a small counterexample, and explains that to the user. */
 record FailureExplainer(TestRuns runs, RememberedRuns remembered) {
 
-    /** Explains the failure of the search, or else that of the last run that was shown. */
-    After explain(TestState state) throws IOException, InterruptedException {
-        Optional<RecordedRun> ofSearch = state.search().failure();
-        RecordedRun failed = ofSearch.orElseGet(() -> recorded(state.result().run().orElseThrow()));
-        Optional<Deadline> deadline = runs.test.spec().shrinkTime().map(Deadline::in);
-        BooleanSupplier isLate = () -> deadline.isPresent() && deadline.get().isOver();
-        TestResult shown =
-                show(shrink(failed, isLate), failed, isLate).withFiguresOf(state.result()).foundBy(state.search());
-        boolean followsWholeRun = !state.result().isValid() && !state.result().run().orElseThrow().test().hasPlan();
-        TestResult result =
-                !followsWholeRun
-                        ? shown
-                        : shown.after(ofSearch.isEmpty() ? state.result() : state.result().ledBy(shown.findings()));
+    /** Explains the failing run that the search has found, or else the last run that the user was shown. */
+    StepResult explain(TestState state) throws IOException, InterruptedException {
+        TestResult earlier = state.result();
+        SearchResult search = state.search();
+        RecordedRun failed = search.failure().orElseGet(() -> withSchedule(earlier.run().orElseThrow()));
+        Optional<Deadline> deadline = runs.plan.spec().shrinkTime().map(Deadline::in);
+        BooleanSupplier isOutOfTime = () -> deadline.isPresent() && deadline.get().isOver();
+
+        Counterexample counterexample = shrink(failed, isOutOfTime);
+        TestResult result = show(counterexample, failed, isOutOfTime).withMetricsOf(earlier).foundBy(search);
+
+        // If an official or quiet run has failed before, scripts that read the result still get to see that run.
+        boolean hasWholeRunFailed = !earlier.isValid() && !earlier.run().orElseThrow().test().hasPlan();
+        if (hasWholeRunFailed) {
+            TestResult whole = search.failure().isPresent() ? earlier.ledBy(result.findings()) : earlier;
+            result = result.inPlaceOf(whole);
+        }
+
+        // After an exceeded limit, the search goes on to look for a wrong answer.
         Outcome outcome = Outcome.of(result);
-        return state.with(result)
-                .with(outcome == Outcome.OVER_LIMITS ? state.search().withoutFailure() : state.search())
-                .after(outcome);
+        SearchResult nextSearch = outcome == Outcome.OVER_LIMITS ? search.withoutFailure() : search;
+        return state.with(result).with(nextSearch).endStep(outcome);
     }
 
-    /** A journal that is incomplete does not have the whole schedule. */
-    private RecordedRun recorded(RunResult stored) {
-        return stored.store().orElseThrow().recording().failure().isEmpty()
-                ? RecordedRun.ofStored(stored)
-                : RecordedRun.of(stored.test(), runs.player(stored.test()));
-    }
-
-    private Counterexample shrink(RecordedRun run, BooleanSupplier isLate) {
-        if (!Counterexample.getsShrunk(runs.test.spec(), run.result())) {
-            return new Counterexample(run.result(), Optional.empty(), false, false);
+    /** Reads the schedule of a stored run from its journal. If the journal is incomplete, simulates the run again. */
+    private RecordedRun withSchedule(RunResult stored) {
+        boolean isJournalComplete = stored.store().orElseThrow().recording().failure().isEmpty();
+        if (isJournalComplete) {
+            return RecordedRun.ofStored(stored);
         }
-        runs.listener.on(new TestEvent.ShrinkingBegan(run.result()));
-        Counterexample small =
-                Counterexample.of(
-                        runs.test.spec(),
-                        run.result(),
-                        CounterexampleSearch.withWork(
-                                run,
-                                runs.player(run.test()),
-                                runs.shrinkListener(run.result()),
-                                CostModel.of(runs.engines.sim(), runs.test.request().withOptions(run.test())),
-                                isLate));
+        return RecordedRun.of(stored.test(), runs.player(stored.test()));
+    }
+
+    /** Shrinks a failing run. A run that should not be shrunk becomes a counterexample as it is. */
+    private Counterexample shrink(RecordedRun failed, BooleanSupplier isOutOfTime) {
+        RunResult original = failed.result();
+        if (!Counterexample.getsShrunk(runs.plan.spec(), original)) {
+            return new Counterexample(original, Optional.empty(), /* mayBeSmaller= */ false, /* isOutOfTime= */ false);
+        }
+
+        runs.listener.on(new TestEvent.ShrinkingBegan(original));
+        Player player = runs.player(failed.test());
+        CostModel costs = CostModel.of(runs.engines.sim(), runs.request(failed.test()));
+        CounterexampleSearch search =
+                CounterexampleSearch.withWork(failed, player, runs.shrinkListener(original), costs, isOutOfTime);
+        Counterexample counterexample = Counterexample.of(runs.plan.spec(), original, search);
         runs.listener.on(new TestEvent.Idle());
-        return small;
+        return counterexample;
     }
 
-    /** Stores and explains the run of a counterexample, and gives the verdict on it. */
-    private TestResult show(Counterexample small, RecordedRun failed, BooleanSupplier isLate)
+    /** Replays, explains and stores a counterexample, and returns the verdict on that replay. */
+    private TestResult show(Counterexample counterexample, RecordedRun failed, BooleanSupplier isOutOfTime)
             throws IOException, InterruptedException {
-        RunResult replay = replay(small, isLate);
-        if (small.isShownBy(replay)) {
-            remembered.keepScenario(small);
-            replay = neededSizes(small, replay).map(replay::with).orElse(replay);
+        RunResult replay = replay(counterexample, isOutOfTime);
+        if (counterexample.isShownBy(replay)) {
+            remembered.keepScenario(counterexample);
+            replay = withNoteOnSizes(replay, counterexample);
         }
-        RunReport report = runs.explainAsPartOf(small.original(), replay).storeResults();
-        TestEvent.Shrunk shrunk = new TestEvent.Shrunk(small, report, runs.race(report));
+
+        RunReport report = runs.reporter.explainShrunk(counterexample.original(), replay).storeResults();
+        TestEvent.Shrunk shrunk = new TestEvent.Shrunk(counterexample, report, runs.reporter.findRace(report));
         runs.listener.on(shrunk);
-        runs.storePage(report);
-        TestResult shown = runs.resultOf(report).with(RetainedRuns.of(Optional.of(report), Optional.of(shrunk)));
-        return !shown.isValid() ? shown : shown.and(List.of(failed.describeIn(Code.VALID_REPLAY)));
+        runs.reporter.storePage(report);
+
+        TestResult result = runs.resultOf(report).with(RetainedRuns.of(Optional.of(report), Optional.of(shrunk)));
+        if (result.isValid()) { // the failure did not repeat, so report what is known of the original run
+            return result.and(List.of(failed.describeIn(Code.VALID_REPLAY)));
+        }
+        return result;
     }
 
-    /** Says what sizes a failure needed, if shrinking has looked for them. */
-    private Optional<Finding> neededSizes(Counterexample small, RunResult replay) {
+    /** Returns a stored run of the counterexample. Simulates one, unless the original is stored and was not shrunk. */
+    private RunResult replay(Counterexample counterexample, BooleanSupplier isOutOfTime)
+            throws IOException, InterruptedException {
+        if (counterexample.shrunk().isPresent()) {
+            Request request = runs.request(counterexample.test());
+            TestOptions withFewStalls = StallRemover.withFewStalls(runs.engines.sim(), request, isOutOfTime);
+            return runs.simulate(withFewStalls);
+        }
+        if (counterexample.original().store().isEmpty()) {
+            return runs.simulate(counterexample.test());
+        }
+        runs.reporter.awaitPages(); // the original's report may still be being written, and is about to be replaced
+        return counterexample.original();
+    }
+
+    /**
+     * Adds a note on the sizes that a failure needs, such as the number of overlapping requests. There is none under
+     * simulator versions whose shrinking does not reduce these sizes.
+     */
+    private static RunResult withNoteOnSizes(RunResult replay, Counterexample counterexample) {
         if (!replay.test().follows(Rule.SHRINK_SIZES)) {
-            return Optional.empty();
+            return replay;
         }
-        String certainty = small.shrunk().isPresent() && !small.mayBeSmaller() ? "needed" : "so-far";
-        return replay.describeSizes().map(sizes -> Finding.of(Code.NEEDED_SIZES).with(certainty, sizes));
-    }
-
-    private RunResult replay(Counterexample small, BooleanSupplier isLate) throws IOException, InterruptedException {
-        if (small.shrunk().isPresent()) {
-            return runs.simulate(
-                    StallRemover.withFewStalls(
-                            runs.engines.sim(), runs.test.request().withOptions(small.test()), isLate));
-        } else if (small.original().store().isEmpty()) {
-            return runs.simulate(small.test());
+        Optional<String> sizes = replay.describeSizes();
+        if (sizes.isEmpty()) {
+            return replay;
         }
-        runs.awaitPages();
-        return small.original();
+        boolean isMinimal = counterexample.shrunk().isPresent() && !counterexample.mayBeSmaller();
+        return replay.with(Finding.of(Code.NEEDED_SIZES).with(isMinimal ? "needed" : "so-far", sizes.get()));
     }
 }

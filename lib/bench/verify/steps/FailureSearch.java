@@ -6,12 +6,14 @@ import bench.engine.CostModel;
 import bench.engine.Engine.Request;
 import bench.engine.SimEngine;
 import bench.finding.Code;
+import bench.history.Journal;
 import bench.run.result.RunResult;
 import bench.search.RecordedRun;
 import bench.search.SearchProgress;
 import bench.search.pool.SimulationPool;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
+import bench.search.swarm.SwarmSearch.Until;
 import bench.verify.FailureMemory;
 import bench.verify.SearchResult;
 import bench.verify.TestEvent;
@@ -19,11 +21,15 @@ import bench.verify.TestResult;
 import bench.verify.TestSpec.Policy;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
-import bench.verify.steps.TestState.After;
+import bench.verify.steps.RememberedRuns.Replay;
+import bench.verify.steps.TestState.StepResult;
 
 /**
- * The steps that look for a failure that the official run may miss: in remembered runs, in a {@link SwarmSearch}, and
- * for a Go node with a {@link RaceCheck}. Once a run has exceeded a limit, they look only for wrong answers.
+ * The steps that look for a failure that the official run may miss: they replay saved failures, make the randomized
+ * runs of a {@link SwarmSearch}, and for a Go program run the race detector.
+ *
+ * <p>A wrong answer matters more than an exceeded limit on messages or latency. So once a run has exceeded a limit,
+ * these steps go on, and look only for wrong answers.
  */
 final class FailureSearch {
 
@@ -33,155 +39,207 @@ final class FailureSearch {
     private final Request request;
     private final int cores;
 
-    /** Each step goes on where the last one has ended. */
+    /** The randomized runs. All steps share this search, and each continues where the last one has stopped. */
     private final Supplier<SwarmSearch> swarm;
 
-    private final Supplier<RaceCheck> races;
+    /** Created on first use, which starts the build with the race detector. */
+    private final Supplier<RaceCheck> raceCheck;
+
+    /** Present if randomized runs were started beside the official run. */
     private Optional<EarlySearch> earlySearch = Optional.empty();
 
-    /** Plays some of the randomized runs. */
-    private interface Part {
-        SwarmResult play(SimulationPool pool, SearchProgress progress) throws InterruptedException;
+    /** Makes some of the randomized runs on a pool of threads. */
+    private interface Batch {
+        SwarmResult run(SimulationPool pool, SearchProgress progress) throws InterruptedException;
     }
 
     FailureSearch(TestRuns runs, RememberedRuns remembered, int cores) {
         this.runs = runs;
         this.remembered = remembered;
         this.engine = runs.engines.sim();
-        this.request = runs.test.request();
+        this.request = runs.plan.request();
         this.cores = cores;
-        this.swarm =
-                new Lazy<>(
-                        () -> SwarmSearch.of(request.options(), engine.player(request), CostModel.of(engine, request)));
-        this.races = new Lazy<>(() -> new RaceCheck(runs, request, runs.test.spec().policy() != Policy.QUICK));
+        this.swarm = new Lazy<>(this::newSwarm);
+        this.raceCheck = new Lazy<>(this::newRaceCheck);
     }
 
-    /** The first wrong answer ends the replays, and leads any exceeded limit. */
-    After replayRemembered(TestState state) {
-        SearchResult search = state.search();
-        Optional<RememberedRuns.Replay> leading = Optional.empty();
-        for (FailureMemory.Entry entry : remembered.others()) {
-            RememberedRuns.Replay replay = remembered.replay(entry);
-            if (replay.failure().isEmpty()) {
-                search = search.withRemembered(Optional.of(replay.finding()));
-            } else if (!replay.failure().get().result().cause().isOnlyLimits()) {
-                leading = Optional.of(replay);
-                break;
-            } else if (leading.isEmpty() && state.result().isValid()) {
-                leading = Optional.of(replay);
-            }
-        }
-        if (leading.isEmpty()) {
-            return state.with(search).after(Outcome.PASSED);
-        }
-        RecordedRun failure = leading.get().failure().orElseThrow();
-        if (!runs.parity.admits(failure.result())) {
-            return state.after(Outcome.DIFFERS);
-        }
-        runs.noticeFallbacks(engine, request.withOptions(failure.result().test()));
-        return state.with(search.withRemembered(Optional.of(leading.get().finding())).withFailure(failure))
-                .after(Outcome.FOUND);
+    private SwarmSearch newSwarm() {
+        return SwarmSearch.of(request.options(), engine.player(request), CostModel.of(engine, request));
     }
 
-    /**
-     * An exceeded limit waits for the official run, which comes next and measures it better. If the very first
-     * request of the quiet run has looped, all these runs wait for it: they would only pay for that loop again.
-     */
-    After playEarlyRuns(TestState state) throws InterruptedException {
-        boolean hasLooped =
-                state.quietRun().filter(quiet -> quiet.run().hasLooped() && quiet.run().operations() == 1).isPresent();
-        if (hasLooped || swarm.get().plan().earlyRuns() == 0) {
-            return state.after(Outcome.PASSED);
-        }
-        int count = runs.test.spec().randomizedRuns().orElse(swarm.get().plan().size());
-        SearchResult found = play(state, (pool, progress) -> swarm.get().playEarlyRuns(count, pool, progress));
-        return found.hasWrongAnswer()
-                ? conclude(state, found)
-                : state.with(state.search().withCounts(found.counts())).after(Outcome.PASSED);
-    }
-
-    /** It waits for the official run's nodes, because a node that starts has {@code System.out} to itself. */
-    void beginHeadStart() {
-        if (cores > 1 && EarlySearch.suits(engine, request)) {
-            SwarmSearch search = swarm.get();
-            EarlySearch ahead = new EarlySearch(newPool());
-            earlySearch = Optional.of(ahead);
-            runs.onceStarted(() -> ahead.begin(search, runs.test.spec().randomizedRuns()));
-        }
-    }
-
-    /** Cancels the runs that no step has taken over. */
-    void cancelHeadStart() {
-        earlySearch.ifPresent(EarlySearch::close);
-    }
-
-    After playAll(TestState state) throws InterruptedException {
-        if (runs.test.has(Step.Kind.RACE_CHECK)) {
-            races.get(); // its build goes on beside the runs
-        }
-        boolean isOverLimits = !state.result().isValid();
-        SearchResult found =
-                play(
-                        state,
-                        (pool, progress) ->
-                                swarm.get()
-                                        .play(
-                                                runs.test.spec().randomizedRuns(),
-                                                isOverLimits
-                                                        ? SwarmSearch.Until.WRONG_ANSWER
-                                                        : SwarmSearch.Until.FAILURE,
-                                                pool,
-                                                progress));
-        return conclude(state, isOverLimits && !found.hasWrongAnswer() ? found.withoutFailure() : found);
-    }
-
-    After checkRaces(TestState state) throws IOException, InterruptedException {
-        return conclude(state, races.get().addTo(state.search(), cores));
-    }
-
-    /** A failing run is explained later. Any other evidence becomes part of the verdict here. */
-    After summarize(TestState state) {
-        SearchResult search = state.search();
-        boolean passes = search.failure().isEmpty() && state.result().isValid(); // a failing run has been admitted
-        if (passes && !runs.parity.admitsPass()) {
-            return state.after(Outcome.DIFFERS);
-        }
-        SearchResult reported = search.showsBug() || !state.result().isValid() ? search.withoutFixes() : search;
-        runs.listener.on(new TestEvent.Searched(reported));
-        TestResult withEvidence = state.result().and(reported.problems()).foundBy(reported);
-        return (search.failure().isPresent() ? state : state.with(withEvidence)).after(Outcome.PASSED);
-    }
-
-    /** Each call closes its pool, also that of a head start, so that the threads give their cores back. */
-    private SearchResult play(TestState state, Part part) throws InterruptedException {
-        SearchProgress progress = (done, _) -> runs.listener.on(new TestEvent.Searching(done));
-        progress.update(state.search().counts().judged(), 0);
-        try (SimulationPool pool = earlySearch.flatMap(EarlySearch::takePool).orElseGet(this::newPool)) {
-            SwarmResult played = part.play(pool, progress);
-            runs.noticeFallbacks(engine, request);
-            return state.search().withSwarm(played);
-        } finally {
-            runs.listener.on(new TestEvent.Idle());
-        }
+    private RaceCheck newRaceCheck() {
+        boolean waitsForLibrary = runs.plan.spec().policy() != Policy.QUICK;
+        return new RaceCheck(runs, request, waitsForLibrary);
     }
 
     private SimulationPool newPool() {
         return new SimulationPool(cores, () -> engine.player(request));
     }
 
-    /** A failing run counts, and is remembered, once it has failed alone. */
-    private After conclude(TestState state, SearchResult found) {
+    /**
+     * Replays the saved failures, up to the first that still has a wrong answer. If there is no such failure, the step
+     * finds the first that exceeds a limit, unless the test has exceeded a limit already.
+     */
+    StepResult replayRemembered(TestState state) {
+        SearchResult search = state.search();
+        Optional<Replay> worst = Optional.empty();
+        for (FailureMemory.Entry entry : remembered.besidesOfficialRun()) {
+            Replay replay = remembered.replay(entry);
+            if (replay.failure().isEmpty()) {
+                search = search.withRemembered(replay.finding());
+                continue;
+            }
+            boolean hasWrongAnswer = !replay.failure().get().result().cause().isOnlyLimits();
+            if (hasWrongAnswer) {
+                worst = Optional.of(replay);
+                break;
+            }
+            if (worst.isEmpty() && state.result().isValid()) {
+                worst = Optional.of(replay);
+            }
+        }
+        if (worst.isEmpty()) {
+            return state.with(search).endStep(Outcome.PASSED);
+        }
+
+        RecordedRun failure = worst.get().failure().orElseThrow();
+        if (!runs.parity.admits(failure.result())) {
+            return state.endStep(Outcome.DIFFERS);
+        }
+        runs.noticeFallbacks(engine, request.withOptions(failure.test()));
+        return state.with(search.withRemembered(worst.get().finding()).withFailure(failure)).endStep(Outcome.FOUND);
+    }
+
+    /**
+     * Makes the first few randomized runs, which come before a long official run. Only a wrong answer counts here. An
+     * exceeded limit is left to the official run, which comes next and measures it better.
+     */
+    StepResult makeEarlyRuns(TestState state) throws InterruptedException {
+        // If a node loops at its very first request, each of these runs would only wait for that loop again.
+        if (hasLoopedAtFirstRequest(state) || swarm.get().plan().earlyRuns() == 0) {
+            return state.endStep(Outcome.PASSED);
+        }
+
+        int count = runs.plan.spec().randomizedRuns().orElse(swarm.get().plan().size());
+        SearchResult found = runBatch(state, (pool, progress) -> swarm.get().playEarlyRuns(count, pool, progress));
+        if (found.hasWrongAnswer()) {
+            return conclude(state, found);
+        }
+        return state.with(state.search().withCounts(found.counts())).endStep(Outcome.PASSED);
+    }
+
+    private static boolean hasLoopedAtFirstRequest(TestState state) {
+        if (state.quietRun().isEmpty()) {
+            return false;
+        }
+        RunResult quietRun = state.quietRun().get().run();
+        return quietRun.hasLooped() && quietRun.operations() == 1;
+    }
+
+    /**
+     * Lets the randomized runs begin beside the official run, if that is safe for the program. They wait until the
+     * official run's nodes have started, because a starting node needs {@code System.out} to itself.
+     */
+    void beginEarlySearch() {
+        if (cores > 1 && EarlySearch.isSafeFor(engine, request)) {
+            SwarmSearch search = swarm.get();
+            EarlySearch early = new EarlySearch(newPool());
+            earlySearch = Optional.of(early);
+            runs.onceNodesHaveStarted(() -> early.begin(search, runs.plan.spec().randomizedRuns()));
+        }
+    }
+
+    /** Cancels the runs of the early search, unless a step has taken them over. */
+    void cancelEarlySearch() {
+        earlySearch.ifPresent(EarlySearch::close);
+    }
+
+    /** Makes the remaining randomized runs, up to the first failure that counts. */
+    StepResult makeRandomizedRuns(TestState state) throws InterruptedException {
+        if (runs.plan.has(Step.Kind.RACE_CHECK)) {
+            raceCheck.get(); // starts the build, which then goes on beside the runs
+        }
+
+        // If the test has failed by now and still searches, it has only exceeded a limit.
+        boolean isOverLimits = !state.result().isValid();
+        Until until = isOverLimits ? Until.WRONG_ANSWER : Until.FAILURE;
+        OptionalInt count = runs.plan.spec().randomizedRuns();
+        SearchResult found = runBatch(state, (pool, progress) -> swarm.get().play(count, until, pool, progress));
+
+        boolean isNothingWorse = isOverLimits && !found.hasWrongAnswer();
+        return conclude(state, isNothingWorse ? found.withoutFailure() : found);
+    }
+
+    /** Makes the runs with Go's race detector. */
+    StepResult checkRaces(TestState state) throws IOException, InterruptedException {
+        return conclude(state, raceCheck.get().addTo(state.search(), cores));
+    }
+
+    /**
+     * Reports the result of the search to the listener. Evidence without a failing run, such as a data race, becomes
+     * part of the verdict here. A failing run does so later, when it is explained.
+     */
+    StepResult summarize(TestState state) {
+        SearchResult search = state.search();
+        TestResult result = state.result();
+
+        // A failing run has been through the parity gate already, but a pass has not.
+        boolean isPass = search.failure().isEmpty() && result.isValid();
+        if (isPass && !runs.parity.admitsPass()) {
+            return state.endStep(Outcome.DIFFERS);
+        }
+
+        boolean hasAnyFailure = search.showsBug() || !result.isValid();
+        SearchResult reported = hasAnyFailure ? search.withoutFixes() : search;
+        runs.listener.on(new TestEvent.Searched(reported));
+        if (search.failure().isPresent()) {
+            return state.endStep(Outcome.PASSED);
+        }
+        return state.with(result.and(reported.problems()).foundBy(reported)).endStep(Outcome.PASSED);
+    }
+
+    /**
+     * Runs a batch on the pool of the early search, or else on a new pool. Closes the pool afterwards, so that its
+     * threads give their cores back.
+     */
+    private SearchResult runBatch(TestState state, Batch batch) throws InterruptedException {
+        SearchProgress progress = (judgedRuns, _) -> runs.listener.on(new TestEvent.Searching(judgedRuns));
+        progress.update(state.search().counts().judged(), /* failures= */ 0);
+        try (SimulationPool pool = earlySearch.flatMap(EarlySearch::takePool).orElseGet(this::newPool)) {
+            SwarmResult result = batch.run(pool, progress);
+            runs.noticeFallbacks(engine, request);
+            return state.search().withSwarm(result);
+        } finally {
+            runs.listener.on(new TestEvent.Idle());
+        }
+    }
+
+    /** Ends a step with what it has found. A failing run counts, and is saved, only if it also fails on its own. */
+    private StepResult conclude(TestState state, SearchResult found) {
         if (found.failure().isEmpty()) {
-            return state.with(found).after(found.showsBug() ? Outcome.FAILED : Outcome.PASSED);
+            return state.with(found).endStep(found.showsBug() ? Outcome.FAILED : Outcome.PASSED);
         }
-        RunResult run = found.failure().map(RecordedRun::result).orElseThrow();
-        if (!runs.parity.admits(run)) {
-            return state.after(Outcome.DIFFERS);
-        } else if (cores > 1 && !runs.failsAlone(run)) {
-            runs.notice(found.failure().get().describeIn(Code.FAILS_BESIDE_OTHERS));
-            return state.after(Outcome.DISTURBED);
+
+        RecordedRun failure = found.failure().get();
+        if (!runs.parity.admits(failure.result())) {
+            return state.endStep(Outcome.DIFFERS);
         }
-        remembered.keep(run);
-        return state.with(found).after(Outcome.FOUND);
+        if (cores > 1) {
+            boolean failsAlone = failsAgainAlone(failure.result());
+            if (!failsAlone) {
+                runs.notice(failure.describeIn(Code.FAILS_BESIDE_OTHERS));
+                return state.endStep(Outcome.DISTURBED);
+            }
+        }
+        remembered.keep(failure.result());
+        return state.with(found).endStep(Outcome.FOUND);
+    }
+
+    /** Repeats a failing run while no other run is in progress, and returns whether it fails in the same way. */
+    private boolean failsAgainAlone(RunResult run) {
+        try (var _ = runs.context.activities().begin("repeating the failing run")) {
+            RunResult repeated = runs.player(run.test()).play(run.test(), Journal.NOBODY);
+            return run.failsLike(repeated);
+        }
     }
 }

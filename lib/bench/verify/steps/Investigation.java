@@ -7,6 +7,7 @@ import bench.engine.CostModel;
 import bench.engine.Engine;
 import bench.engine.sim.Player;
 import bench.report.RunReport;
+import bench.report.explain.Explanation;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.scenario.Scenario;
@@ -25,10 +26,18 @@ import bench.verify.TestEvent;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
 
-/** The steps with which a command looks into one failing run on the simulator. */
+/**
+ * The tools with which a command such as {@code why} or {@code test --shrink} looks into one simulated run: it can
+ * replay the run, shrink it, explain it, and find the step that makes it fail. The command chooses what to call.
+ */
 public final class Investigation {
 
-    /** The step of a run after which it is bound to fail. */
+    /**
+     * The step of a run after which the run is bound to fail.
+     *
+     * @param answer when that step happens, and how many continuations fail before and after it
+     * @param steps  the events of the run, in which that moment can be looked up
+     */
     public record DecisiveStep(NoReturn.Answer answer, Steps steps) {}
 
     private final TestRuns runs;
@@ -38,97 +47,99 @@ public final class Investigation {
     }
 
     private Player player() {
-        return runs.player(runs.test.request().options());
+        return runs.player(runs.plan.request().options());
     }
 
-    /** Replays the run, and records its schedule. */
+    /** Simulates the run, and records its schedule for shrinking. */
     public RecordedRun record() {
-        return RecordedRun.of(runs.test.request().options(), player());
+        return RecordedRun.of(runs.plan.request().options(), player());
     }
 
     /**
-     * The smallest scenario that fails as this run does, and that can be found in the test's time for shrinking.
+     * Returns the smallest scenario that fails like this run, as far as the time limit for shrinking allows. If no
+     * scenario is seen to fail, returns the run's own scenario.
      *
-     * @param isStored whether its run will be stored. A seed promises that history, so its keys and values stay
+     * @param isStored whether the run of the result will be stored. A seed must give the same stored history in every
+     *                 release, so keys and values are then not replaced by smaller ones
      */
     public ShrinkResult shrink(RecordedRun large, boolean isStored) {
-        Duration time = runs.test.spec().shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
+        Duration time = runs.plan.spec().shrinkTime().orElse(Duration.ofSeconds(TestSpec.DEFAULT_SHRINK_SECONDS));
         CounterexampleSearch search =
                 CounterexampleSearch.until(large, player(), runs.shrinkListener(large.result()), Deadline.in(time));
-        Optional<ShrinkResult> result = isStored ? search.shrink() : search.shrink().map(search::withSmallNumbers);
+
+        Optional<ShrinkResult> shrunk = search.shrink();
+        if (!isStored) {
+            shrunk = shrunk.map(search::withSmallNumbers);
+        }
         runs.listener.on(new TestEvent.Idle());
-        return result.orElseGet(() -> new ShrinkResult(large.scenario(), large.scenario(), 0, 0));
+        return shrunk.orElseGet(() -> new ShrinkResult(large.scenario(), large.scenario(), 0, 0));
     }
 
-    /** Explains a run, and leaves no files. */
-    public RunReport explain(TestOptions test) throws IOException {
+    /** Simulates and explains a run in a temporary folder, so that it leaves no files. */
+    public RunReport explain(TestOptions options) throws IOException {
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
-            RunReport report =
-                    runs.explain(
-                            runs.engines
-                                    .sim()
-                                    .run(runs.test.request().withOptions(test), scratch.path(), Engine.Observer.NONE));
+            RunResult run = runs.engines.sim().run(runs.request(options), scratch.path(), Engine.Observer.NONE);
+            RunReport report = runs.reporter.explain(run);
             if (report.failsByCost()) {
-                report.profile().get(); // while a long journal still has its file
+                report.profile().get(); // compute the lazy profile now, while the journal's file still exists
             }
             return report;
         }
     }
 
-    /** Makes and explains a run, in a folder of the store. */
-    public RunReport replay(TestOptions test) throws IOException, InterruptedException {
-        return runs.explain(runs.simulate(test));
+    /** Simulates and explains a run in a new folder of the store. */
+    public RunReport replay(TestOptions options) throws IOException, InterruptedException {
+        return runs.reporter.explain(runs.simulate(options));
     }
 
+    /** Writes the results and the HTML report of a run from {@link #replay} into its folder. */
     public RunReport store(RunReport replayed) throws IOException {
-        return runs.store(replayed);
+        return runs.reporter.store(replayed);
     }
 
+    /** Returns the race behind a failure, if the run fails only when its threads stall. */
     public Optional<Race> race(RunReport report) {
-        return runs.race(report);
+        return runs.reporter.findRace(report);
     }
 
+    /** Returns the result of the whole command, with this status and with the run that the user was shown, if any. */
     public TestResult result(Status ending, Optional<RunReport> shown) {
-        return runs.finish(
-                shown.map(runs::resultOf).orElseGet(runs::withoutRun).withEnding(ending),
-                SearchResult.empty(runs.test.spec().options().seed()));
+        TestResult result = shown.map(runs::resultOf).orElseGet(runs::resultWithoutRun);
+        SearchResult noSearch = SearchResult.empty(runs.plan.spec().options().seed());
+        return runs.finish(result.withEnding(ending), noSearch);
     }
 
-    /** Tries the runs of the scenario in which at most this many messages are lost or late. */
+    /** Tries all runs of the scenario in which at most this many messages are lost or late, within the given time. */
     public ExhaustiveResult exhaust(int messages, Duration time, Consumer<ExhaustiveResult.Level> progress)
             throws InterruptedException {
         try (SimulationPool pool = new SimulationPool(runs.context.processors(), this::player)) {
-            return new Exhaustive(pool, runs.test.spec().options(), Deadline.in(time)::isOver, progress)
-                    .explore(messages);
+            Exhaustive search = new Exhaustive(pool, runs.plan.spec().options(), Deadline.in(time)::isOver, progress);
+            return search.explore(messages);
         }
     }
 
-    /** A run as a scenario, with its leading finding as title and its verdict as expectation. */
+    /** Returns a run as a scenario, whose title is the run's first error, and which expects the run's verdict. */
     public Scenario scenario(RunReport report) {
-        String title =
-                report.findings().errors().stream()
-                        .findFirst()
-                        .map(error -> String.join("\n", error.text()))
-                        .orElse("");
-        return new Scenario(title, report.run().test(), runs.test.spec().args(), report.run().reason().toString());
+        List<Explanation> errors = report.findings().errors();
+        String title = errors.isEmpty() ? "" : String.join("\n", errors.getFirst().text());
+        return new Scenario(title, report.run().test(), runs.plan.spec().args(), report.run().reason().toString());
     }
 
-    /** Continues a scenario from each moment in many ways, and counts those that fail like the original run. */
+    /**
+     * Finds the step after which a scenario is bound to fail. It continues the scenario from each moment in many ways,
+     * and counts the continuations that fail like the original run.
+     */
     public DecisiveStep findDecisiveStep(TestOptions scenario, RunResult original) throws InterruptedException {
         Steps steps = new Steps();
         player().play(scenario, steps);
-        // A run on the helper's scheduler is so short that a second core does not pay off.
-        boolean isInJvm = CostModel.of(runs.engines.sim(), runs.test.request()) == CostModel.IN_JVM;
-        try (SimulationPool pool = new SimulationPool(isInJvm ? 1 : runs.context.processors(), this::player)) {
-            return new DecisiveStep(
-                    new NoReturn(
-                                    scenario,
-                                    steps,
-                                    pool,
-                                    original::failsLike,
-                                    isInJvm ? NoReturn.Effort.IN_JVM : NoReturn.Effort.FOR_PROCESSES)
-                            .find(),
-                    steps);
+
+        // A run of a script on the helper's scheduler is so short that a second core does not pay off.
+        boolean isHelperScript = CostModel.of(runs.engines.sim(), runs.plan.request()) == CostModel.IN_JVM;
+        int threads = isHelperScript ? 1 : runs.context.processors();
+        NoReturn.Effort effort = isHelperScript ? NoReturn.Effort.IN_JVM : NoReturn.Effort.FOR_PROCESSES;
+        try (SimulationPool pool = new SimulationPool(threads, this::player)) {
+            NoReturn.Answer answer = new NoReturn(scenario, steps, pool, original::failsLike, effort).find();
+            return new DecisiveStep(answer, steps);
         }
     }
 }

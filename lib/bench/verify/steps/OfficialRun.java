@@ -3,14 +3,11 @@ package bench.verify.steps;
 import module java.base;
 import bench.check.Status;
 import bench.engine.Engine;
+import bench.engine.Engine.Request;
 import bench.finding.Code;
 import bench.finding.Finding;
 import bench.node.NodeFailure;
-import bench.report.RunReport;
 import bench.report.explain.Explanations;
-import bench.run.TestOption;
-import bench.run.TestOptions;
-import bench.run.Testbed;
 import bench.run.result.RunResult;
 import bench.verify.FailureMemory;
 import bench.verify.TestEvent;
@@ -18,127 +15,158 @@ import bench.verify.TestResult;
 import bench.verify.TestSpec;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
-import bench.verify.steps.TestState.After;
+import bench.verify.steps.TestState.StepResult;
 
-/** The steps that make the official run of a test, and that decide what to do if it had to be stopped. */
-public record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch search) {
+/**
+ * The steps that make the official run of a test, which is the run with exactly the test's options. The run is repeated
+ * with other seeds if {@code --test-count} asks for that, or if it has not tested what its level is about.
+ */
+record OfficialRun(TestRuns runs, RememberedRuns remembered, FailureSearch search) {
 
-    /** Skips the seeds whose run may lack a real partition: a test with requirements would have to repeat it. */
-    public static TestOptions withRealPartition(TestOptions official) {
-        boolean needsOne = !official.required().isEmpty() && official.get(TestOption.NODE_COUNT) > 1;
-        TestOptions test = official;
-        while (needsOne && Testbed.beginsWithEmptyPartition(test)) {
-            test = test.withSeed(test.seed() + 1);
+    /**
+     * How many inconclusive runs in a row end a test without a verdict. On two nodes, half of all partitions separate
+     * nothing, so this happens by chance in one test of a million.
+     */
+    private static final int MAX_INCONCLUSIVE_RUNS = 20;
+
+    /** Makes the official run on the step's engine. */
+    StepResult run(Step step, TestState state) throws IOException, InterruptedException {
+        if (runs.plan.isPartOfSearch(step)) {
+            return runAsPartOfSearch(step, state);
         }
-        return test;
+        Optional<TestResult> admitted = repeatAsRequested(step, runs.plan.seed(), _ -> {});
+        if (admitted.isEmpty()) {
+            return state.endStep(Outcome.DIFFERS);
+        }
+
+        TestResult result = admitted.get();
+        if (result.ending() == Status.REFUSED && runs.plan.isConfirmedUpstream()) {
+            return state.endStep(Outcome.PASSED); // upstream lacks one of the faults, so the simulator's verdict stands
+        }
+        return replaceVerdict(state, result);
     }
 
-    After run(Step step, TestState state) throws IOException, InterruptedException {
-        if (runs.test.isPartOfSearch(step)) {
-            return runInSearch(step, state);
+    /** Makes the simulated official run of a test with a search. It may replay a saved failure, or become one. */
+    private StepResult runAsPartOfSearch(Step step, TestState state) throws IOException, InterruptedException {
+        Optional<FailureMemory.Entry> savedFailure = runs.plan.rememberedOfficialRun();
+        long seed = savedFailure.isPresent() ? runs.plan.seed() : runs.plan.officialRunWithRealPartition().seed();
+        boolean isLikelyToFail = savedFailure.isPresent() || !state.result().isValid();
+        if (!isLikelyToFail) {
+            search.beginEarlySearch();
         }
-        if (!(runs.official(step, runs.test.seed(), _ -> {}).orElse(null) instanceof TestResult result)) {
-            return state.after(Outcome.DIFFERS);
-        }
-        boolean lacksFault = result.ending() == Status.REFUSED && runs.test.isConfirmedUpstream();
-        return lacksFault ? state.after(Outcome.PASSED) : replace(state, result);
-    }
 
-    /** The run of a search is remembered if it fails, and may be a remembered one. */
-    private After runInSearch(Step step, TestState state) throws IOException, InterruptedException {
-        Optional<FailureMemory.Entry> replayed = runs.test.rememberedOfficialRun();
-        long seed = replayed.isPresent() ? runs.test.seed() : withRealPartition(runs.test.spec().options()).seed();
-        if (replayed.isEmpty() && state.result().isValid()) { // otherwise this run is likely to fail
-            search.beginHeadStart();
+        Optional<TestResult> admitted = repeatAsRequested(step, seed, this::onVerdictInSearch);
+        if (admitted.isEmpty()) {
+            return state.endStep(Outcome.DIFFERS);
         }
-        Optional<TestResult> admitted =
-                runs.official(
-                        step,
-                        seed,
-                        run -> {
-                            if (run.ending() != Status.VALID) {
-                                search.cancelHeadStart();
-                            }
-                            remembered.keep(run);
-                        });
-        if (!(admitted.orElse(null) instanceof TestResult result)) {
-            return state.after(Outcome.DIFFERS);
-        }
-        TestState next =
-                state.withOfficialRun(result)
-                        .with(
-                                state.search()
-                                        .withRemembered(
-                                                replayed.flatMap(entry -> remembered.afterOfficialRun(entry, result))));
-        if (state.result().isValid()) {
-            return replace(next, result);
-        }
-        // A remembered run has exceeded a limit.
-        return next.with(result.isValid() ? state.result().withFiguresOf(result) : result)
-                .after(runs.outcomeOf(result));
-    }
+        TestResult result = admitted.get();
 
-    After restartInRealTime(Step step, TestState state) throws IOException, InterruptedException {
-        runs.listener.on(TestEvent.Restart.REAL_TIME);
-        NodeFailure failure = state.result().run().flatMap(RunResult::failure).orElseThrow();
-        Engine engine =
-                step.isUpstream()
-                        ? step.engine()
-                        : runs.engines.liveBecause(
-                                Finding.of(Code.REAL_TIME)
-                                        .at(List.of(failure.node()), OptionalLong.empty())
-                                        .with("failure", failure.firstClause()));
-        return replace(
-                state, runs.official(new Step(step.kind(), engine, true), runs.test.seed(), _ -> {}).orElseThrow());
-    }
-
-    /** Lets a run take the place of the verdict so far. */
-    private After replace(TestState state, TestResult result) {
-        return state.withOfficialRun(result).with(result.and(warnings(state.result()))).after(runs.outcomeOf(result));
-    }
-
-    /** What remains of an earlier verdict. Nothing does if an engine has refused the test, or has given up. */
-    private Explanations warnings(TestResult earlier) {
-        if (!earlier.isValid() && runs.test.onlyWarnsOfSearch()) {
-            return Explanations.of(List.of(Finding.of(Code.FAILS_IN_SIMULATION)));
-        }
-        boolean stands = earlier.isValid() || earlier.run().filter(RunResult::isRunaway).isPresent();
-        return stands ? earlier.findings().asWarnings() : Explanations.NONE;
-    }
-
-    /** Traffic without end fails a graded test. Upstream Maelstrom accepts any amount, so otherwise it is a warning. */
-    After checkTraffic(TestState state) throws IOException, InterruptedException {
-        TestSpec spec = runs.test.spec();
-        RunResult run = state.result().run().orElseThrow();
-        if (spec.isGraded()) {
-            Optional<TestResult> runaway = run.isRunaway() ? Optional.of(state.result()) : runawayWithoutFaults(run);
-            if (runaway.isPresent()) {
-                return state.with(runaway.get().withEnding(Status.INVALID)).after(Outcome.FAILED);
+        TestState next = state.withOfficialRun(result);
+        if (savedFailure.isPresent()) {
+            Optional<Finding> fate = remembered.afterOfficialRun(savedFailure.get(), result);
+            if (fate.isPresent()) {
+                next = next.with(state.search().withRemembered(fate.get()));
             }
         }
-        if (spec.level().isPresent() && spec.engine().isEmpty() && run.hasExhaustedMessageLimit()) {
-            Finding flood =
-                    Finding.of(Code.FLOOD)
-                            .with("limit", run.test().limits().maxMsgsPerOp())
-                            .with("reached", run.stats().serverMessagesPerOp(Math.max(1, run.operations())));
-            runs.notice(flood); // real time would measure only the load
-            return state.with(state.result().and(List.of(flood))).after(Outcome.FAILED);
+        if (state.result().isValid()) {
+            return replaceVerdict(next, result);
         }
-        return state.after(Outcome.STOPPED);
+
+        // The replay of a saved failure has exceeded a limit. That stays the verdict, unless the official run fails.
+        TestResult verdict = result.isValid() ? state.result().withMetricsOf(result) : result;
+        return next.with(verdict).endStep(runs.outcomeOf(result));
     }
 
-    /** During a fault, leaked timers look like the retries of a correct node. A run without faults tells them apart. */
-    private Optional<TestResult> runawayWithoutFaults(RunResult run) throws IOException, InterruptedException {
-        TestOptions test = runs.test.spec().options();
-        if (run.failure().orElseThrow().kind() != NodeFailure.Kind.OVERLOAD || test.nemesis().isEmpty()) {
-            return Optional.empty();
+    /** Stops the early search and saves the failure as soon as a run is known to fail, before it is explained. */
+    private void onVerdictInSearch(RunResult run) {
+        if (run.ending() != Status.VALID) {
+            search.cancelEarlySearch();
         }
-        RunReport report = runs.store(runs.explain(runs.simulate(test.withoutFaults())));
-        if (!report.run().isRunaway()) {
-            return Optional.empty();
+        remembered.keep(run);
+    }
+
+    /** Repeats the official run in real time, after the simulator has given up on it. */
+    StepResult restartInRealTime(Step step, TestState state) throws IOException, InterruptedException {
+        runs.listener.on(TestEvent.Restart.REAL_TIME);
+        NodeFailure failure = state.result().run().flatMap(RunResult::failure).orElseThrow();
+        Engine engine = step.isUpstream() ? step.engine() : runs.engines.liveBecause(whyRealTime(failure));
+
+        Step inRealTime = Step.deciding(step.kind(), engine);
+        TestResult result = repeatAsRequested(inRealTime, runs.plan.seed(), _ -> {}).orElseThrow();
+        return replaceVerdict(state, result);
+    }
+
+    private static Finding whyRealTime(NodeFailure failure) {
+        return Finding.of(Code.REAL_TIME)
+                .at(List.of(failure.node()), OptionalLong.empty())
+                .with("failure", failure.firstClause());
+    }
+
+    /**
+     * Makes as many official runs as {@code --test-count} asks for, but stops at the first that is not valid. If
+     * upstream Maelstrom will make them all, the simulator makes only one.
+     *
+     * @param onVerdict gets each run as soon as it has been checked
+     * @return the result of the last run, or empty if the {@link ParityGate} has not admitted a run
+     */
+    private Optional<TestResult> repeatAsRequested(Step step, long seed, Consumer<RunResult> onVerdict)
+            throws IOException, InterruptedException {
+        TestSpec spec = runs.plan.spec();
+        boolean leavesRepetitionsToUpstream = runs.plan.isConfirmedUpstream() && step.engine().isRepeatable();
+        int count = leavesRepetitionsToUpstream ? 1 : spec.testCount();
+
+        for (int number = 1; true; number++) {
+            // With a search, the seeds count down, so that the last run has the seed of the search.
+            int seedOffset = spec.policy().searches() ? count - number : number - 1;
+            Optional<TestResult> result = repeatUntilConclusive(step, seed + seedOffset, onVerdict);
+            if (number == count || result.isEmpty() || !result.get().isValid()) {
+                return result;
+            }
+            runs.listener.on(TestEvent.Restart.REPETITION);
         }
-        runs.listener.on(TestEvent.Restart.WITHOUT_FAULTS);
-        runs.listener.on(new TestEvent.RunEnded(runs.engines.sim(), report, false));
-        return Optional.of(runs.resultOf(report));
+    }
+
+    /**
+     * Tries one seed after another until a run has failed, or has tested what its level is about. A test without
+     * requirements gets only one run, as on upstream Maelstrom. So does the upstream run that confirms a simulated one.
+     */
+    private Optional<TestResult> repeatUntilConclusive(Step step, long firstSeed, Consumer<RunResult> onVerdict)
+            throws IOException, InterruptedException {
+        boolean hasRequirements = !runs.plan.spec().options().required().isEmpty();
+        boolean isConfirmation = step.isUpstream() && runs.plan.isConfirmedUpstream();
+        boolean mustBeConclusive = hasRequirements && !isConfirmation;
+
+        for (int attempt = 1; true; attempt++) {
+            Request request = runs.plan.request().withSeed(firstSeed + attempt - 1);
+            Optional<TestResult> admitted = runs.runAndShow(step.engine(), request, onVerdict);
+            if (admitted.isEmpty() || !mustBeConclusive || isConclusive(admitted.get())) {
+                return admitted;
+            }
+            if (attempt == MAX_INCONCLUSIVE_RUNS) {
+                Finding neverConclusive = Finding.of(Code.NEVER_CONCLUSIVE).with("runs", attempt);
+                runs.notice(neverConclusive);
+                return Optional.of(admitted.get().and(List.of(neverConclusive)).withEnding(Status.UNKNOWN));
+            }
+            runs.listener.on(TestEvent.Restart.INCONCLUSIVE);
+        }
+    }
+
+    private static boolean isConclusive(TestResult result) {
+        return result.ending().isFailure() || result.findings().with(Finding.Kind.UNTESTED).isEmpty();
+    }
+
+    /** Makes the result of an official run the verdict of the test. The verdict so far may leave warnings. */
+    private StepResult replaceVerdict(TestState state, TestResult result) {
+        TestResult verdict = result.and(warningsFrom(state.result()));
+        return state.withOfficialRun(result).with(verdict).endStep(runs.outcomeOf(result));
+    }
+
+    /** Returns the warnings that a replaced verdict leaves: none if its engine had refused the test or given up. */
+    private Explanations warningsFrom(TestResult replaced) {
+        if (!replaced.isValid() && runs.plan.onlyWarnsOfSearch()) {
+            return Explanations.of(List.of(Finding.of(Code.FAILS_IN_SIMULATION)));
+        }
+        boolean hadEndlessTraffic = replaced.run().filter(RunResult::isRunaway).isPresent();
+        return replaced.isValid() || hadEndlessTraffic ? replaced.findings().asWarnings() : Explanations.NONE;
     }
 }

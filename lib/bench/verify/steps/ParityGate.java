@@ -16,20 +16,25 @@ import bench.verify.TestSpec;
 import bench.verify.plan.TestPlan;
 
 /**
- * Decides whether a verdict from the bench's JVM counts, or the test must begin again on processes. A test always
- * begins in this JVM, and asks before it gives a verdict. So it does not matter when the {@link ParityCheck} ends.
+ * Decides whether the verdict on in-process runs of a Java program counts, or whether the test must begin again with
+ * separate processes.
  *
- * <p>Those processes are simulated, unless they too differ from the real one. The test then uses real time, or ends
- * with status 255 if it must stay on the simulator.
+ * <p>In-process runs are fast, but a program may behave differently there than as a real process. So a {@link
+ * ParityCheck} compares the two, while the test is already running in-process. The test asks this gate before it gives
+ * any verdict, and the gate waits for the comparison. The result therefore does not depend on which of them is faster.
+ *
+ * <p>After a difference, the test uses simulated processes. If these also differ from a real process, it uses real
+ * time, or ends with status 255 if it must stay on the simulator.
  */
 public final class ParityGate implements AutoCloseable {
 
     private final SimEngine sim;
     private final TestPlan plan;
 
-    /** Empty if every verdict counts. */
+    /** Empty if there is nothing to compare, so that every verdict counts. */
     private final Optional<ParityCheck> check;
 
+    /** The difference that the last comparison has found, if any. */
     private Optional<ProcessDifference> difference = Optional.empty();
 
     private ParityGate(SimEngine sim, TestPlan plan, Optional<ParityCheck> check) {
@@ -38,22 +43,32 @@ public final class ParityGate implements AutoCloseable {
         this.check = check;
     }
 
+    /** Returns the gate for a test, and starts its parity check if the test has in-process runs. */
     public static ParityGate begin(SimEngine sim, TestPlan plan) throws IOException {
-        boolean isNeeded =
-                plan.steps().stream().anyMatch(step -> step.engine().isRepeatable())
-                        && !isExempt(sim, plan)
-                        && plan.spec().difference().isEmpty()
-                        && sim.sharesJvm(plan.request());
-        return isNeeded
-                ? new ParityGate(sim, plan, Optional.of(new ParityCheck(sim, plan.request())))
-                : open(sim, plan);
+        if (!needsCheck(sim, plan)) {
+            return withoutCheck(sim, plan);
+        }
+        return new ParityGate(sim, plan, Optional.of(new ParityCheck(sim, plan.request())));
     }
 
-    public static ParityGate open(SimEngine sim, TestPlan plan) {
+    /** Returns a gate that admits every verdict. */
+    public static ParityGate withoutCheck(SimEngine sim, TestPlan plan) {
         return new ParityGate(sim, plan, Optional.empty());
     }
 
-    /** A scenario has requests of its own, and a debugger would stop in the trials. */
+    private static boolean needsCheck(SimEngine sim, TestPlan plan) {
+        boolean usesSimulator = plan.steps().stream().anyMatch(step -> step.engine().isRepeatable());
+        boolean isKnownToDiffer = plan.spec().difference().isPresent();
+        if (!usesSimulator || isKnownToDiffer || isExempt(sim, plan)) {
+            return false;
+        }
+        return sim.sharesJvm(plan.request());
+    }
+
+    /**
+     * Whether a test gets no parity check, even if it runs in-process. A scenario has other requests than the check
+     * would send, and a debugger would stop at its breakpoints in the check's runs.
+     */
     private static boolean isExempt(SimEngine sim, TestPlan plan) {
         return plan.spec().options().hasPlan()
                 || plan.spec().policy() == TestSpec.Policy.DEBUG
@@ -61,55 +76,73 @@ public final class ParityGate implements AutoCloseable {
     }
 
     /**
-     * A simulated run as it counts. If a script on the helper hangs, the fault is its own: it has no threads that real
-     * time could help, and its process is checked. One process says nothing about load.
+     * Returns a simulated run as it counts for the verdict, which differs from the run itself in two cases.
+     *
+     * <p>If the program is known to work only in real time, the run counts as not simulatable.
+     *
+     * <p>If an in-process script on the helper hangs, that counts as the script's own fault, and not as a limit of the
+     * simulator: the script has no threads that real time could help, and the parity check tries it as a process. That
+     * does not hold for an overload, about which a single process says nothing.
      */
     RunResult confirm(RunResult run) {
-        if (sim.unsimulatedDifference(plan.request()).orElse(null) instanceof ProcessDifference unsimulated) {
-            return run.brokenBy(unsimulated.asFailure());
+        Optional<ProcessDifference> unsimulated = sim.unsimulatedDifference(plan.request());
+        if (unsimulated.isPresent()) {
+            return run.brokenBy(unsimulated.get().asFailure());
         }
-        if (run.failure().orElse(null) instanceof NodeFailure failure
-                && failure.kind() != NodeFailure.Kind.OVERLOAD
-                && !isExempt(sim, plan)
-                && sim.runtime(plan.request()) instanceof NodeRuntime.SharedJvm) {
-            return run.brokenBy(failure.confirmed());
+        if (run.failure().isEmpty() || isExempt(sim, plan)) {
+            return run;
         }
-        return run;
+
+        NodeFailure failure = run.failure().get();
+        if (failure.kind() == NodeFailure.Kind.OVERLOAD) {
+            return run;
+        }
+        boolean isHelperScript = sim.runtime(plan.request()) instanceof NodeRuntime.SharedJvm;
+        return isHelperScript ? run.brokenBy(failure.confirmed()) : run;
     }
 
+    /** Whether a pass counts. For that, a single node must behave the same as a process. */
     boolean admitsPass() {
-        return passes(ParityCheck::ofOneNode);
+        return findsNoDifference(ParityCheck::ofOneNode);
     }
 
-    /** Whether any verdict on runs with these options counts. */
-    public boolean admitsAny(TestOptions runs) {
-        return runs.get(TestOption.NODE_COUNT) > 1 ? passes(ParityCheck::ofCluster) : admitsPass();
+    /** Whether any verdict on runs with these options counts. With several nodes, their messages are compared, too. */
+    public boolean admitsAny(TestOptions options) {
+        boolean isCluster = options.get(TestOption.NODE_COUNT) > 1;
+        return isCluster ? findsNoDifference(ParityCheck::ofCluster) : admitsPass();
     }
 
-    /** Whether the verdict on this run counts. A race does in any case, since processes would not show it. */
+    /** Whether the verdict on this run counts. */
     boolean admits(RunResult run) {
         if (!run.ending().isFailure()) {
             return admitsPass();
-        } else if (run.gaveUp()) {
-            return true; // it has no verdict
         }
-        boolean isAlike = run.wasStopped() ? passes(ParityCheck::ofHangingNode) : admitsAny(run.test());
-        return isAlike || RaceDiagnosis.of(sim, plan.request().withOptions(run.test())).isPresent();
+        if (run.gaveUp()) {
+            return true; // the run has no verdict that could be wrong
+        }
+        boolean behavesAlike = run.wasStopped() ? findsNoDifference(ParityCheck::ofHangingNode) : admitsAny(run.test());
+        if (behavesAlike) {
+            return true;
+        }
+        // A race between threads counts in spite of a difference, because processes would not show it.
+        return RaceDiagnosis.of(sim, plan.request().withOptions(run.test())).isPresent();
     }
 
-    private boolean passes(Function<ParityCheck, Optional<ProcessDifference>> comparison) {
+    /** Waits for one of the check's comparisons, and keeps the difference that it finds for {@link #onProcesses}. */
+    private boolean findsNoDifference(Function<ParityCheck, Optional<ProcessDifference>> comparison) {
         difference = check.flatMap(comparison);
         return difference.isEmpty();
     }
 
-    /** The test as it must begin again, after a verdict was not admitted. */
+    /** Returns the test as it must begin again on processes. Call this only after a verdict was not admitted. */
     public TestSpec onProcesses(TestSpec spec) {
         return spec.withDifference(Optional.of(difference.orElseThrow()));
     }
 
-    /** A note if the process did not get far enough. The next test tries it again. */
+    /** Returns a note if the real process did not get far enough to be compared. The next test tries it again. */
     List<Finding> gaps() {
-        return check.isPresent() && check.get().isIncomplete() ? List.of(Finding.of(Code.NO_PARITY)) : List.of();
+        boolean isIncomplete = check.isPresent() && check.get().isIncomplete();
+        return isIncomplete ? List.of(Finding.of(Code.NO_PARITY)) : List.of();
     }
 
     @Override

@@ -3,6 +3,7 @@ package bench.verify.steps;
 import module java.base;
 import bench.engine.Engines;
 import bench.finding.Finding;
+import bench.verify.RetainedRuns;
 import bench.verify.SearchResult;
 import bench.verify.TestEvent;
 import bench.verify.TestListener;
@@ -11,10 +12,24 @@ import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
 import bench.verify.plan.TestPlan;
 import bench.verify.plan.Transitions;
-import bench.verify.steps.TestState.After;
+import bench.verify.steps.TestState.StepResult;
 
-/** Carries out one step of a test after another, as {@link Transitions} chooses them. */
+/**
+ * The main loop of a test. It carries out the first step of a plan, lets {@link Transitions} choose the remaining steps
+ * from the outcome, and repeats that until no step is left.
+ */
 public final class PlanRunner {
+
+    /** How a plan has ended: with a result, or with a reason to begin the test again. */
+    public sealed interface Ending {}
+
+    public record Finished(TestResult result) implements Ending {}
+
+    /** A run has failed only in parallel with others, so the test must begin again with one run at a time. */
+    public record NeedsSerialRuns() implements Ending {}
+
+    /** The program behaves differently in-process, so the test must begin again with separate processes. */
+    public record NeedsProcesses() implements Ending {}
 
     private final TestPlan plan;
     private final Transitions transitions;
@@ -23,16 +38,6 @@ public final class PlanRunner {
     private final OfficialRun official;
     private final FailureSearch search;
     private final FailureExplainer explainer;
-
-    public sealed interface Ending {}
-
-    public record Finished(TestResult result) implements Ending {}
-
-    /** The test must begin again with one run at a time. */
-    public record Disturbed() implements Ending {}
-
-    /** The test must begin again on processes. */
-    public record Differs() implements Ending {}
 
     public PlanRunner(Engines engines, TestPlan plan, TestListener listener, ParityGate parity, int cores) {
         this.plan = plan;
@@ -47,44 +52,53 @@ public final class PlanRunner {
 
     public Ending run() throws IOException, InterruptedException {
         runs.listener.on(new TestEvent.Built(plan));
-        plan.omissions(Finding.Kind.FALLBACK).forEach(runs::noticeOnceStarted);
+        plan.omissions(Finding.Kind.FALLBACK).forEach(runs::noticeWhenRelevant);
         runs.noticeFallbacks(plan.steps().getFirst().engine(), plan.request());
-        TestState state =
-                new TestState(runs.withoutRun(), SearchResult.empty(plan.seed()), Optional.empty(), Optional.empty());
+
+        TestState state = TestState.initial(runs.resultWithoutRun(), SearchResult.empty(plan.seed()));
+        List<Step> remaining = plan.steps();
         try {
-            for (List<Step> steps = plan.steps(); !steps.isEmpty(); ) {
-                After after = carryOut(steps.getFirst(), state);
-                if (after.outcome() == Outcome.DISTURBED) {
-                    return new Disturbed();
-                } else if (after.outcome() == Outcome.DIFFERS) {
-                    return new Differs();
+            while (!remaining.isEmpty()) {
+                Step step = remaining.getFirst();
+                StepResult result = carryOut(step, state);
+                if (result.outcome() == Outcome.DISTURBED) {
+                    return new NeedsSerialRuns();
                 }
-                state = after.state();
-                steps = transitions.next(steps.getFirst(), after.outcome(), steps.subList(1, steps.size()));
+                if (result.outcome() == Outcome.DIFFERS) {
+                    return new NeedsProcesses();
+                }
+                state = result.state();
+                remaining = transitions.next(step, result.outcome(), remaining.subList(1, remaining.size()));
             }
         } finally {
-            search.cancelHeadStart();
-            runs.awaitPages();
+            search.cancelEarlySearch();
+            runs.reporter.awaitPages();
         }
-        TestResult result =
-                state.result().with(state.result().runs().endingWith(state)).and(state.raftWarningsOfOtherRuns());
-        return new Finished(runs.finish(result.and(BlindSpots.of(runs, state)), state.search()));
+        return new Finished(finalResult(state));
     }
 
-    private After carryOut(Step step, TestState state) throws IOException, InterruptedException {
+    private StepResult carryOut(Step step, TestState state) throws IOException, InterruptedException {
         return switch (step.kind()) {
             case EARLY_QUIET_RUN -> quiet.beforeOtherRuns(step, state);
             case REMEMBERED_RUNS -> search.replayRemembered(state);
-            case EARLY_RUNS -> search.playEarlyRuns(state);
+            case EARLY_RUNS -> search.makeEarlyRuns(state);
             case OFFICIAL_RUN -> official.run(step, state);
-            case SEARCH -> search.playAll(state);
+            case SEARCH -> search.makeRandomizedRuns(state);
             case RACE_CHECK -> search.checkRaces(state);
             case SUMMARY -> search.summarize(state);
             case QUIET_RUN -> quiet.afterOtherRuns(step, state);
             case COUNTEREXAMPLE -> explainer.explain(state);
             case ELECTION_CHECK -> new ElectionCheck(runs).run(state);
-            case TRAFFIC_CHECK -> official.checkTraffic(state);
+            case TRAFFIC_CHECK -> new TrafficCheck(runs).run(state);
             case REAL_TIME_RUN -> official.restartInRealTime(step, state);
         };
+    }
+
+    /** Returns the last verdict, completed with the warnings and notes that are about the test as a whole. */
+    private TestResult finalResult(TestState state) {
+        TestResult verdict = state.result();
+        RetainedRuns retained = verdict.runs().endingWith(state.official(), state.search());
+        TestResult withWarnings = verdict.with(retained).and(state.raftWarningsOfOtherRuns());
+        return runs.finish(withWarnings.and(BlindSpots.of(runs, state)), state.search());
     }
 }

@@ -4,73 +4,116 @@ import module java.base;
 import bench.check.Status;
 import bench.engine.Engine.Request;
 import bench.report.RunReport;
+import bench.report.explain.Explanation;
 import bench.report.explain.Explanations;
 import bench.run.result.RunResult;
 import bench.verify.TestEvent;
 import bench.verify.TestResult;
 import bench.verify.plan.Outcome;
 import bench.verify.plan.Step;
-import bench.verify.steps.TestState.After;
+import bench.verify.steps.TestState.StepResult;
 
-/** The steps that make and judge the quiet run of a test. It is stored only if it fails. */
+/**
+ * The steps that make and judge the quiet run of a test. That run sends one request at a time without faults, and
+ * compares each reply with the workload's model, so its failures are the easiest to understand. It is stored and shown
+ * only if it fails.
+ */
 record QuietCheck(TestRuns runs) {
 
-    /** A crash or a warning counts only after the other runs, which have fallbacks and may say the same. */
-    After beforeOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
-        RunReport trial = runs.unstored(step.engine(), request());
-        RunResult run = trial.run();
-        if (run.ending() == Status.VALID && trial.findings().problems().isEmpty()) {
+    /**
+     * Makes the quiet run at the beginning of a level. Only a wrong reply or endless work fails the test here. A crash
+     * or a warning waits until after the other runs, which can fall back to another engine, and may report the same.
+     */
+    StepResult beforeOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
+        RunReport report = runs.runWithoutStoring(step.engine(), request());
+        RunResult run = report.run();
+        if (run.ending() == Status.VALID && report.findings().problems().isEmpty()) {
             runs.listener.on(new TestEvent.ModelMatched(run.operations()));
         }
-        TestState tried = state.withQuietRun(trial);
-        boolean fails = run.ending() == Status.INVALID || run.isRunaway() || step.decides() && failsByLoop(run);
-        Optional<After> failure = fails ? failure(step, tried) : Optional.empty();
-        return failure.orElse(tried.after(Outcome.PASSED));
-    }
 
-    /** Each run of a search would pay for the loop again. Somebody who names a run by its seed still gets that run. */
-    private boolean failsByLoop(RunResult run) {
-        return run.hasLooped() && runs.test.has(Step.Kind.SEARCH) && !runs.parity.confirm(run).gaveUp();
-    }
-
-    /** Adds what the quiet run says against a node that has given no wrong answer in the others. */
-    After afterOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
-        RunReport trial =
-                state.quietRun().isPresent() ? state.quietRun().get() : runs.unstored(step.engine(), request());
-        TestState tried = state.withQuietRun(trial);
-        if (trial.run().gaveUp()) {
-            return tried.after(Outcome.PASSED);
+        TestState next = state.withQuietRun(report);
+        if (run.ending() == Status.INVALID || run.isRunaway() || failsByLoop(step, run)) {
+            Optional<StepResult> failure = repeatAndShow(step, next);
+            if (failure.isPresent()) {
+                return failure.get();
+            }
         }
-        boolean fails = trial.run().ending().isFailure() && !runs.test.spec().options().required().isEmpty();
-        Optional<After> failure = fails ? failure(step, tried) : Optional.empty();
-        return failure.orElseGet(() -> tried.with(withWarnings(state.result(), trial)).after(Outcome.PASSED));
+        return next.endStep(Outcome.PASSED);
     }
 
-    private TestResult withWarnings(TestResult others, RunReport trial) {
-        Set<String> known =
-                others.findings().problems().stream().map(each -> each.finding().code()).collect(Collectors.toSet());
-        Explanations warnings =
-                new Explanations(
-                        trial.findings().asWarnings().ranked().stream()
-                                .filter(each -> !known.contains(each.finding().code()))
-                                .map(each -> each.withOperations(List.of()).withMessages(List.of()))
-                                .toList());
+    /**
+     * Whether an endless loop in the early quiet run fails the test at once. It does if a search would follow, each of
+     * whose runs would wait for that loop again. Without a search, a user who names a run by its seed gets that run.
+     */
+    private boolean failsByLoop(Step step, RunResult run) {
+        if (!step.decides() || !run.hasLooped() || !runs.plan.has(Step.Kind.SEARCH)) {
+            return false;
+        }
+        boolean maySimulatorBeToBlame = runs.parity.confirm(run).gaveUp();
+        return !maySimulatorBeToBlame;
+    }
+
+    /**
+     * Judges the quiet run of a node that has given no wrong answer in the other runs. A failure fails a test that has
+     * requirements. In any other case, the problems of the quiet run become warnings.
+     */
+    StepResult afterOtherRuns(Step step, TestState state) throws IOException, InterruptedException {
+        Optional<RunReport> early = state.quietRun();
+        RunReport report = early.isPresent() ? early.get() : runs.runWithoutStoring(step.engine(), request());
+        TestState next = state.withQuietRun(report);
+        if (report.run().gaveUp()) {
+            return next.endStep(Outcome.PASSED);
+        }
+
+        boolean hasRequirements = !runs.plan.spec().options().required().isEmpty();
+        if (report.run().ending().isFailure() && hasRequirements) {
+            Optional<StepResult> failure = repeatAndShow(step, next);
+            if (failure.isPresent()) {
+                return failure.get();
+            }
+        }
+
+        Explanations warnings = newWarnings(report, state.result());
         if (!warnings.ranked().isEmpty()) {
             runs.listener.on(new TestEvent.Warned(warnings));
         }
-        return others.and(warnings);
+        return next.with(state.result().and(warnings)).endStep(Outcome.PASSED);
+    }
+
+    /** Returns the problems of the quiet run as warnings, except for those that the other runs have shown, too. */
+    private static Explanations newWarnings(RunReport quietRun, TestResult otherRuns) {
+        Set<String> knownCodes = new HashSet<>();
+        otherRuns.findings().problems().forEach(problem -> knownCodes.add(problem.finding().code()));
+
+        List<Explanation> warnings = new ArrayList<>();
+        for (Explanation warning : quietRun.findings().asWarnings().ranked()) {
+            if (!knownCodes.contains(warning.finding().code())) {
+                // The quiet run is not stored, so its operations and messages cannot be referred to.
+                warnings.add(warning.withOperations(List.of()).withMessages(List.of()));
+            }
+        }
+        return new Explanations(warnings);
+    }
+
+    /**
+     * Repeats a failing quiet run, this time storing and showing it. Returns how the step ends, or empty if the
+     * repetition is valid. That can happen in real time, where a failure counts only if it occurs both times.
+     */
+    private Optional<StepResult> repeatAndShow(Step step, TestState state) throws IOException, InterruptedException {
+        Optional<TestResult> admitted = runs.runAndShow(step.engine(), request(), _ -> {});
+        if (admitted.isEmpty()) {
+            return Optional.of(state.endStep(Outcome.DIFFERS));
+        }
+
+        // The metrics of a result are those of the official run, so this result gets none.
+        TestResult result = admitted.get().withMetricsOf(runs.resultWithoutRun());
+        if (result.isValid()) {
+            return Optional.empty();
+        }
+        return Optional.of(state.with(result).endStep(runs.outcomeOf(result)));
     }
 
     private Request request() {
-        return runs.test.request().withOptions(runs.test.quietRun());
-    }
-
-    /** Makes the run again, and shows it. In real time, it counts only if it fails both times. */
-    private Optional<After> failure(Step step, TestState state) throws IOException, InterruptedException {
-        if (!(runs.single(step.engine(), request(), _ -> {}).orElse(null) instanceof TestResult shown)) {
-            return Optional.of(state.after(Outcome.DIFFERS));
-        }
-        TestResult result = shown.withFiguresOf(runs.withoutRun());
-        return result.isValid() ? Optional.empty() : Optional.of(state.with(result).after(runs.outcomeOf(result)));
+        return runs.request(runs.plan.quietRun());
     }
 }

@@ -17,16 +17,24 @@ import bench.program.BuildException;
 import bench.program.Builder;
 import bench.rules.Rule;
 import bench.run.TestOption;
+import bench.run.TestOptions;
 import bench.search.RecordedRun;
 import bench.search.pool.SimulationPool;
 import bench.search.races.DataRace;
 import bench.search.races.RaceResult;
 import bench.search.races.RaceSearch;
+import bench.search.swarm.RunKind;
 import bench.search.swarm.SwarmResult;
 import bench.search.swarm.SwarmSearch;
 import bench.verify.SearchResult;
 
-/** The last part of the search for a Go node: makes a race build beside the randomized runs, and then runs it. */
+/**
+ * Looks for data races in a Go program, as the last part of a search. It builds the program with Go's race detector
+ * while the randomized runs are being made, and then runs that build.
+ *
+ * <p>A data race is only a warning, with two exceptions that fail the test: a race on a map, which is fatal in Go, and
+ * a race that is shown to cause a violation when goroutines stall at its lines.
+ */
 final class RaceCheck {
 
     private final TestRuns runs;
@@ -35,9 +43,13 @@ final class RaceCheck {
     private final SimEngine engine;
     private final Request request;
     private final PatchedGo program;
-    private final BackgroundTask<RaceBuild.Binary> build;
+    private final BackgroundTask<RaceBuild.Binary> raceBuild;
 
-    /** @param waitsForLibrary whether to wait if Go's library has not been compiled for the race detector yet */
+    /**
+     * Starts the build with the race detector in the background.
+     *
+     * @param waitsForLibrary whether to wait if Go's standard library has not been compiled for the race detector yet
+     */
     RaceCheck(TestRuns runs, Request request, boolean waitsForLibrary) {
         this.runs = runs;
         this.builder = runs.engines.builder();
@@ -45,38 +57,49 @@ final class RaceCheck {
         this.engine = runs.engines.sim();
         this.request = request;
         this.program = (PatchedGo) engine.runtime(request);
-        this.build =
+        this.raceBuild =
                 BackgroundTask.start(
                         () -> new RaceBuild(context, builder.cache()).build(program.source(), waitsForLibrary));
     }
 
-    /** Makes the runs. A data race is a warning, unless it is on a map, or stalls at its lines cause a violation. */
-    SearchResult addTo(SearchResult soFar, int cores) throws IOException, InterruptedException {
+    /** Makes the runs, and adds what they show to a search. If the race detector cannot run, only tells the user. */
+    SearchResult addTo(SearchResult search, int cores) throws IOException, InterruptedException {
         RaceResult races;
-        try (var _ = context.activities().begin("building and running with the race detector");
-                SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
-            races =
-                    new RaceSearch(program.launch(), build.await(), context.patience())
-                            .play(
-                                    request.options().reset(TestOption.POWER_LOSS),
-                                    pool); // a race build reports no syncs
+        try {
+            races = runRaceDetector(cores);
         } catch (GoPatchException e) {
             runs.notice(Finding.of(Code.NO_RACE_DETECTOR).with("reason", e.getMessage()));
-            return soFar;
+            return search;
         }
         if (races.whyNoRun().isPresent()) {
             runs.notice(Finding.of(Code.NO_RACE_DETECTOR).with("failure", races.whyNoRun().get()));
-            return soFar;
+            return search;
         }
-        Optional<RecordedRun> harm = races.isFatal() ? Optional.empty() : provoke(races, cores);
-        Code code = races.isFatal() ? Code.MAP_RACE : harm.isPresent() ? Code.HARMFUL_RACE : Code.DATA_RACE;
-        return soFar.withRaces(
-                races,
-                races.all().stream()
-                        .limit(1)
-                        .map(race -> Finding.of(code).withStack(List.of(frame(race.earlier()), frame(race.later()))))
-                        .toList(),
-                harm);
+
+        if (races.isFatal()) {
+            return search.withRaces(races, describeFirstRace(races, Code.MAP_RACE), Optional.empty());
+        }
+        Optional<RecordedRun> failingRun = provokeViolation(races, cores);
+        Code code = failingRun.isPresent() ? Code.HARMFUL_RACE : Code.DATA_RACE;
+        return search.withRaces(races, describeFirstRace(races, code), failingRun);
+    }
+
+    private RaceResult runRaceDetector(int cores) throws IOException, InterruptedException {
+        try (var _ = context.activities().begin("building and running with the race detector");
+                SimulationPool pool = new SimulationPool(cores, () -> engine.player(request))) {
+            RaceSearch search = new RaceSearch(program.launch(), raceBuild.await(), context.patience());
+            TestOptions options = request.options().reset(TestOption.POWER_LOSS); // a race build reports no syncs
+            return search.play(options, pool);
+        }
+    }
+
+    /** Returns one finding with the two lines of the first race, or no finding if there is no race. */
+    private List<Finding> describeFirstRace(RaceResult races, Code code) {
+        if (races.all().isEmpty()) {
+            return List.of();
+        }
+        DataRace first = races.all().getFirst();
+        return List.of(Finding.of(code).withStack(List.of(frame(first.earlier()), frame(first.later()))));
     }
 
     private Frame frame(DataRace.Access access) {
@@ -84,36 +107,43 @@ final class RaceCheck {
     }
 
     /**
-     * Looks for a violation that these races cause, in stressed runs whose goroutines stall at the racing lines. Empty
-     * if there is none, which does not prove the races harmless.
+     * Looks for a violation that these races cause, in stressed runs whose goroutines stall at the racing lines.
+     * Returns the failing run, or empty if there is none. That does not prove the races harmless.
      */
-    private Optional<RecordedRun> provoke(RaceResult result, int cores) throws InterruptedException {
-        StallingBuild stalls = new StallingBuild(context, builder.cache(), program.source());
-        boolean addsClients = request.options().follows(Rule.PROVOKE_RACES_IN_LARGER_RUNS);
-        List<DataRace> races = addsClients ? result.all() : result.races();
-        List<String> lines =
-                races.stream()
-                        .flatMap(race -> Stream.of(race.earlier(), race.later()))
-                        .flatMap(access -> stalls.name(access.file(), access.line()).stream())
-                        .distinct()
-                        .sorted()
-                        .toList();
+    private Optional<RecordedRun> provokeViolation(RaceResult races, int cores) throws InterruptedException {
+        // Some races appear only with more clients than the test has. Only the larger runs have that many.
+        boolean usesLargerRuns = request.options().follows(Rule.PROVOKE_RACES_IN_LARGER_RUNS);
+        boolean usesUsualRuns = !races.races().isEmpty();
+        Predicate<RunKind> isWorthRunning = kind -> kind.isLarger() ? usesLargerRuns : usesUsualRuns;
+
+        List<String> lines = racingLines(usesLargerRuns ? races.all() : races.races());
         if (lines.isEmpty()) {
             return Optional.empty();
         }
-        boolean hasOwnRaces = !result.races().isEmpty(); // or runs of the usual sizes have nothing to show
         Request stalling = request.withOptions(request.options().with(TestOption.STALL_AT, lines));
+
         try (var _ = context.activities().begin("stalling goroutines at the lines of a data race");
                 SimulationPool pool = new SimulationPool(cores, () -> engine.player(stalling))) {
             SwarmSearch search =
                     SwarmSearch.of(stalling.options(), engine.player(stalling), CostModel.of(engine, stalling));
-            int count = runs.test.spec().randomizedRuns().orElse(search.plan().size());
-            return search.playStressedRuns(count, kind -> kind.isLarger() ? addsClients : hasOwnRaces, pool)
-                    .failure()
-                    .map(SwarmResult.Failure::run);
+            int count = runs.plan.spec().randomizedRuns().orElse(search.plan().size());
+            SwarmResult result = search.playStressedRuns(count, isWorthRunning, pool);
+            return result.failure().map(SwarmResult.Failure::run);
         } catch (BuildException e) {
             runs.notice(Finding.of(Code.NO_STALLS).with("reason", e.getMessage()));
             return Optional.empty();
         }
+    }
+
+    /** Returns the lines of these races as {@code --stall-at} names them, sorted and without duplicates. */
+    private List<String> racingLines(List<DataRace> races) {
+        StallingBuild stallingBuild = new StallingBuild(context, builder.cache(), program.source());
+        SortedSet<String> lines = new TreeSet<>();
+        for (DataRace race : races) {
+            for (DataRace.Access access : List.of(race.earlier(), race.later())) {
+                stallingBuild.name(access.file(), access.line()).ifPresent(lines::add);
+            }
+        }
+        return List.copyOf(lines);
     }
 }

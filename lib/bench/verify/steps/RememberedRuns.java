@@ -15,116 +15,150 @@ import bench.verify.FailureMemory;
 import bench.verify.FailureMemory.Entry;
 import bench.verify.TestResult;
 
-/** Decides what a test's {@link FailureMemory} keeps and forgets. If the test has none, nothing is kept. */
+/**
+ * Decides which failing runs a test saves in its {@link FailureMemory}, replays the saved ones, and forgets those that
+ * are fixed. If the test has no such memory, nothing is saved.
+ */
 record RememberedRuns(TestRuns runs) {
 
     /**
-     * What has become of a remembered failure.
+     * The result of replaying a saved failure.
      *
-     * @param failure its run, if that still fails
+     * @param finding tells the user whether the failure is fixed, still occurs, or could not be judged
+     * @param failure the replayed run, if it still fails
      */
     record Replay(Finding finding, Optional<RecordedRun> failure) {}
 
-    /** A change of the memory's files. */
+    /** A change to the files of the memory. */
     private interface Change {
         void applyTo(FailureMemory memory) throws IOException;
     }
 
-    /** Those that the official run does not replay. */
-    List<Entry> others() {
-        return runs.test.memory().stream()
-                .flatMap(memory -> memory.recalled().stream())
-                .filter(entry -> !runs.test.rememberedOfficialRun().equals(Optional.of(entry)))
-                .toList();
+    /** Returns the saved failures, except for the one that the official run replays. */
+    List<Entry> besidesOfficialRun() {
+        List<Entry> saved = runs.plan.memory().map(FailureMemory::recalled).orElse(List.of());
+        Optional<Entry> official = runs.plan.rememberedOfficialRun();
+        return saved.stream().filter(entry -> !official.equals(Optional.of(entry))).toList();
     }
 
-    /** Replays a failure, and forgets it if it is fixed. */
+    /** Replays a saved failure, and forgets it if it is fixed. */
     Replay replay(Entry entry) {
-        Optional<RecordedRun> run = entry.run().map(this::play);
-        if (run.filter(this::fails).isPresent()) {
+        Optional<RecordedRun> run = entry.run().map(this::simulate);
+        if (run.isPresent() && fails(run.get())) {
             return new Replay(stillFails(entry), run);
         }
-        return new Replay(settle(entry, run.filter(RememberedRuns::isUndecided).isPresent()), Optional.empty());
-    }
-
-    /** What the official run says about the failure that it has replayed. Empty if another seed has failed first. */
-    Optional<Finding> afterOfficialRun(Entry entry, TestResult official) {
-        RunResult run = official.run().orElseThrow();
-        if (official.isValid()) {
-            return Optional.of(settle(entry, false));
-        } else if (!entry.isOf(run.test())) {
-            return Optional.empty();
-        }
-        return Optional.of(run.ending().isFailure() && !run.gaveUp() ? stillFails(entry) : undecided(entry));
+        boolean isRunUndecided = run.isPresent() && isUndecided(run.get());
+        return new Replay(forgetIfFixed(entry, isRunUndecided), Optional.empty());
     }
 
     /**
-     * Forgets a failure whose run no longer fails, unless a replay had no verdict, or its scenario still fails. The
-     * latter is only a warning: a scenario was shrunk to fit the old code, and may leave new code too little time.
+     * Returns what the official run says about the saved failure whose seed it has used, and forgets that failure if it
+     * is fixed. Returns empty if a repetition with another seed has failed before the saved seed got its turn.
      */
-    private Finding settle(Entry entry, boolean isRunUndecided) {
-        Optional<RecordedRun> scenario = entry.scenario().map(this::play);
-        if (scenario.filter(this::fails).isPresent() && !failsOnlyForItsSize(entry)) {
-            return Finding.of(Code.REMEMBERED_SCENARIO_FAILS).with(new Detail.Remembered(entry.scenarioFile()));
-        } else if (isRunUndecided
-                || scenario.filter(RememberedRuns::isUndecided).isPresent()
-                || !runs.parity.admitsPass()) {
+    Optional<Finding> afterOfficialRun(Entry entry, TestResult official) {
+        RunResult run = official.run().orElseThrow();
+        if (official.isValid()) {
+            return Optional.of(forgetIfFixed(entry, /* isRunUndecided= */ false));
+        }
+        if (!entry.isOf(run.test())) {
+            return Optional.empty();
+        }
+        return Optional.of(isFaultOfNode(run) ? stillFails(entry) : undecided(entry));
+    }
+
+    /**
+     * Replays the scenario of a failure whose original run no longer fails, and forgets the failure if that passes,
+     * too. The failure stays if either replay had no verdict. A scenario that still fails is only a warning: it was
+     * shrunk to fit the old code, and may leave new code too little time.
+     *
+     * @return the finding that tells the user which of these happened
+     */
+    private Finding forgetIfFixed(Entry entry, boolean isRunUndecided) {
+        Optional<RecordedRun> scenario = entry.scenario().map(this::simulate);
+        if (scenario.isPresent() && fails(scenario.get())) {
+            boolean failsOnlyForItsSize = passesWithAllNodes(entry);
+            if (!failsOnlyForItsSize) {
+                return Finding.of(Code.REMEMBERED_SCENARIO_FAILS).with(new Detail.Remembered(entry.scenarioFile()));
+            }
+        }
+
+        boolean lacksVerdict = isRunUndecided || (scenario.isPresent() && isUndecided(scenario.get()));
+        if (lacksVerdict || !runs.parity.admitsPass()) {
             return undecided(entry);
         }
-        change(Code.NOT_FORGOTTEN, memory -> memory.forget(entry));
+        changeMemory(Code.NOT_FORGOTTEN, memory -> memory.forget(entry));
         return Finding.of(Code.REMEMBERED_FAILURE_FIXED);
     }
 
-    /** A program need not work with fewer nodes than its test has, even if its buggy version did. */
-    private boolean failsOnlyForItsSize(Entry entry) {
-        TestOptions small = entry.scenario().orElseThrow();
-        List<String> nodes = entry.run().orElse(small).settings().nodes();
-        return nodes.size() > small.settings().nodes().size()
-                && !fails(play(ScenarioRepair.withAllNodes(small, nodes)));
+    /**
+     * Whether shrinking has removed nodes from a scenario, and it no longer fails once they are back. A correct program
+     * need not work with fewer nodes than its test has, even if its buggy version did.
+     */
+    private boolean passesWithAllNodes(Entry entry) {
+        TestOptions scenario = entry.scenario().orElseThrow();
+        List<String> allNodes = entry.run().orElse(scenario).settings().nodes();
+        if (allNodes.size() <= scenario.settings().nodes().size()) {
+            return false;
+        }
+        RecordedRun withAllNodes = simulate(ScenarioRepair.withAllNodes(scenario, allNodes));
+        return !fails(withAllNodes);
     }
 
-    /** Remembers a run that has failed alone. Not so for stalls: an edit moves their lines. */
+    /** Saves a run if it has failed. A run with {@code --stall-at} is not saved, because an edit moves those lines. */
     void keep(RunResult run) {
-        if (run.ending().isFailure() && !run.gaveUp() && run.test().stallAt().isEmpty()) {
-            change(Code.NOT_REMEMBERED, memory -> memory.keep(run.test()));
+        if (isFaultOfNode(run) && run.test().stallAt().isEmpty()) {
+            changeMemory(Code.NOT_REMEMBERED, memory -> memory.keep(run.test()));
         }
     }
 
-    /** Adds the scenario to a run that is remembered, once its shrinking has ended. */
-    void keepScenario(Counterexample small) {
-        small.shrunk()
-                .ifPresent(shrunk ->
-                        change(
-                                Code.NOT_REMEMBERED,
-                                memory ->
-                                        memory.keepScenario(
-                                                small.original().test(), shrunk.after(), runs.test.spec().args())));
+    /** Adds the shrunk scenario, if there is one, to the saved run from which it was made. */
+    void keepScenario(Counterexample counterexample) {
+        if (counterexample.shrunk().isEmpty()) {
+            return;
+        }
+        TestOptions original = counterexample.original().test();
+        TestOptions scenario = counterexample.shrunk().get().after();
+        changeMemory(Code.NOT_REMEMBERED, memory -> memory.keepScenario(original, scenario, runs.plan.spec().args()));
     }
 
-    private void change(Code ifItFails, Change change) {
+    /** Changes the memory, if the test has one. An I/O error does not end the test, but is reported with this code. */
+    private void changeMemory(Code codeOfError, Change change) {
+        Optional<FailureMemory> memory = runs.plan.memory();
+        if (memory.isEmpty()) {
+            return;
+        }
         try {
-            if (runs.test.memory().isPresent()) {
-                change.applyTo(runs.test.memory().get());
-            }
+            change.applyTo(memory.get());
         } catch (IOException e) {
-            runs.notice(Finding.of(ifItFails).with("error", e));
+            runs.notice(Finding.of(codeOfError).with("error", e));
         }
     }
 
-    private RecordedRun play(TestOptions test) {
+    private RecordedRun simulate(TestOptions options) {
         try (var _ = runs.context.activities().begin("replaying a failure")) {
-            return RecordedRun.of(test, runs.player(test));
+            return RecordedRun.of(options, runs.player(options));
         }
     }
 
-    private boolean fails(RecordedRun run) {
-        return SwarmSearch.status(run.result(), runs.test.spec().options()).isFailure();
+    /** Whether a run has failed, and not merely because the simulator gave up. */
+    private static boolean isFaultOfNode(RunResult run) {
+        return run.ending().isFailure() && !run.gaveUp();
     }
 
-    /** Once its bug is fixed, a short run may give the checkers too little to judge. That is no doubt about the fix. */
-    private static boolean isUndecided(RecordedRun recorded) {
-        RunResult run = recorded.result().asVariant();
-        return run.gaveUp() || run.ending() == Status.UNKNOWN && !run.test().hasPlan() && !run.hasNothingToJudge();
+    /** Whether a replay fails by the standard of the search, which is more lenient than that of an official run. */
+    private boolean fails(RecordedRun replay) {
+        return SwarmSearch.status(replay.result(), runs.plan.spec().options()).isFailure();
+    }
+
+    /** Whether a replay that did not fail still leaves it open whether the bug is fixed. */
+    private static boolean isUndecided(RecordedRun replay) {
+        RunResult run = replay.result().asVariant();
+        if (run.gaveUp()) {
+            return true;
+        }
+        // Once its bug is fixed, a short run may give the checkers too little to judge. That casts no doubt on the fix.
+        boolean isTooShortToJudge = run.test().hasPlan() || run.hasNothingToJudge();
+        return run.ending() == Status.UNKNOWN && !isTooShortToJudge;
     }
 
     private static Finding stillFails(Entry entry) {

@@ -11,53 +11,72 @@ import bench.verify.TestResult;
 import bench.verify.plan.Outcome;
 
 /**
- * What the steps of a test have found so far. Each step gets it, and returns a changed copy.
+ * What the steps of a test have found so far. Each step gets the state, and returns a changed copy.
  *
- * @param result   the verdict, if the test ended here
- * @param quietRun present once it has been made
- * @param official likewise
+ * @param result   the verdict that the test would have if it ended now
+ * @param search   what the search for failures has found
+ * @param quietRun the run with one request at a time and no faults; empty until it has been made
+ * @param official the run with the test's own options; empty until it has been made
  */
-public record TestState(
-        TestResult result, SearchResult search, Optional<RunReport> quietRun, Optional<RunReport> official) {
+record TestState(TestResult result, SearchResult search, Optional<RunReport> quietRun, Optional<RunReport> official) {
 
-    /** What a step returns. */
-    record After(Outcome outcome, TestState state) {}
+    /** What a step returns: how it has ended, and the state for the next step. */
+    record StepResult(Outcome outcome, TestState state) {}
 
-    TestState with(TestResult other) {
-        return new TestState(other, search, quietRun, official);
+    /** Returns the state before the first run. */
+    static TestState initial(TestResult result, SearchResult search) {
+        return new TestState(result, search, Optional.empty(), Optional.empty());
     }
 
-    TestState with(SearchResult other) {
-        return new TestState(result, other, quietRun, official);
+    /** Returns the result of a step that ends in this state. */
+    StepResult endStep(Outcome outcome) {
+        return new StepResult(outcome, this);
+    }
+
+    TestState with(TestResult newResult) {
+        return new TestState(newResult, search, quietRun, official);
+    }
+
+    TestState with(SearchResult newSearch) {
+        return new TestState(result, newSearch, quietRun, official);
     }
 
     TestState withQuietRun(RunReport run) {
         return new TestState(result, search, Optional.of(run), official);
     }
 
-    /** Upstream Maelstrom's run shows no latency, so a simulated one stays. */
+    /** Sets the official run. A run of upstream Maelstrom shows no latency, so it does not replace an earlier run. */
     TestState withOfficialRun(TestResult run) {
-        return official.isPresent() && run.ranOn(EngineKind.JEPSEN)
-                ? this
-                : new TestState(result, search, quietRun, run.runs().deciding());
+        if (official.isPresent() && run.ranOn(EngineKind.JEPSEN)) {
+            return this;
+        }
+        return new TestState(result, search, quietRun, run.runs().deciding());
     }
 
-    /** The warnings on Raft that the result lacks, because another run than the deciding one has shown them. */
+    /** Returns the warnings on Raft that the result lacks, because they come from other runs than the deciding one. */
     List<Finding> raftWarningsOfOtherRuns() {
-        List<Finding> all = new ArrayList<>();
-        Stream.concat(official.stream(), quietRun.stream()).forEach(report -> all.addAll(report.run().findings()));
-        search.swarm().ifPresent(swarm -> all.addAll(swarm.raftFindings()));
-        boolean explainsElections =
+        List<Finding> warnings = new ArrayList<>();
+        missingFromResult(Code.RAFT_HALF_READ).ifPresent(warnings::add);
+
+        boolean reportsFailedElection =
                 result.findings().errors().stream()
                         .anyMatch(error -> error.finding().code().equals(ElectionGrader.ANOMALY));
-        return Stream.of(Code.RAFT_HALF_READ, Code.NEEDLESS_ELECTIONS)
-                .filter(code -> code != Code.NEEDLESS_ELECTIONS || !explainsElections)
-                .filter(code -> result.findings().ranked().stream().noneMatch(known -> known.finding().is(code)))
-                .flatMap(code -> all.stream().filter(finding -> finding.is(code)).limit(1))
-                .toList();
+        if (!reportsFailedElection) { // that error would make a warning on elections redundant
+            missingFromResult(Code.NEEDLESS_ELECTIONS).ifPresent(warnings::add);
+        }
+        return warnings;
     }
 
-    After after(Outcome outcome) {
-        return new After(outcome, this);
+    /** Returns the first finding with this code in any run, unless the result has such a finding already. */
+    private Optional<Finding> missingFromResult(Code code) {
+        boolean isInResult = result.findings().ranked().stream().anyMatch(known -> known.finding().is(code));
+        if (isInResult) {
+            return Optional.empty();
+        }
+        List<Finding> ofAllRuns = new ArrayList<>();
+        official.ifPresent(report -> ofAllRuns.addAll(report.run().findings()));
+        quietRun.ifPresent(report -> ofAllRuns.addAll(report.run().findings()));
+        search.swarm().ifPresent(swarm -> ofAllRuns.addAll(swarm.raftFindings()));
+        return ofAllRuns.stream().filter(finding -> finding.is(code)).findFirst();
     }
 }
