@@ -11,121 +11,183 @@ import bench.history.Cause;
 import bench.node.stack.Task;
 import bench.node.stack.Wait;
 import bench.report.cost.Profile.SourceLine;
-import bench.report.cost.Route;
+import bench.report.cost.Route.Waker;
 import bench.report.cost.Sample;
 import bench.report.explain.Run;
 import bench.report.explain.source.MessageIndex.Sent;
+import bench.report.explain.source.SourceFiles.Line;
 
-/** Replays the start of a few nodes of a simulated run, for the lines of its profile. */
+/**
+ * Replays the start of a few nodes of a simulated run, to add source lines to the profile of its messages. For each
+ * replayed message, the resulting {@link Sample} says which line sent it, which timer or wait came before it, and
+ * whether it was of any use to its receiver.
+ */
 public final class CostSampler {
-    private final Sample sample =
-            new Sample(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashSet<>());
+
     private final MessageIndex messages;
     private final SourceFiles files;
-    private final Map<SourceFiles.Line, SourceLine> quoted = new HashMap<>();
 
-    private CostSampler(MessageIndex messages, SourceFiles files, List<Turn> turns) {
+    /** The result, whose collections are filled in step by step. */
+    private final Sample sample =
+            new Sample(new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashMap<>(), new HashSet<>());
+
+    /** The lines that have been quoted so far. Many messages come from the same line. */
+    private final Map<Line, SourceLine> quotedLines = new HashMap<>();
+
+    /** Identifies a handler, timer or thread among those of all nodes. */
+    private record TaskId(String node, long number) {}
+
+    private CostSampler(MessageIndex messages, SourceFiles files) {
         this.messages = messages;
         this.files = files;
-        for (Sent message : messages.all()) {
-            quoteFirst(messages.specificFrames(message)).ifPresent(line -> sample.sentAt().put(message.id(), line));
-            quoteFirst(message.timer())
-                    .ifPresent(line ->
-                            sample.wakers().put(message.id(), new Route.Waker(Route.Waker.TIMER, Optional.of(line))));
-        }
-        for (Turn turn : Turn.joined(turns, Turn::cause)) {
-            if (turn.message().isPresent()) {
-                messages.message(turn.message().getAsLong()).ifPresent(message -> note(message, turn));
-            }
-        }
-        Map<Map.Entry<String, Long>, Route.Waker> byTask = new HashMap<>();
-        for (Turn turn : turns) {
-            Optional<Route.Waker> waker =
-                    turn.followsStall()
-                            ? Optional.ofNullable(byTask.get(Map.entry(turn.node(), turn.task().number())))
-                            : wakerOf(
-                                    turn,
-                                    Optional.ofNullable(byTask.get(Map.entry(turn.node(), turn.task().parent()))));
-            byTask.compute(Map.entry(turn.node(), turn.task().number()), (_, _) -> waker.orElse(null));
-            waker.ifPresent(known -> turn.sent().forEach(id -> sample.wakers().put(id, known)));
-        }
     }
 
     /**
-     * Empty if the program's stacks cannot be recorded, or that takes too much work. Then the profile has no lines.
+     * Replays a part of a run, and returns what it shows. Returns {@link Sample#NONE} if the program's stacks cannot be
+     * recorded, or if that takes too much work. The profile then has no source lines.
      *
-     * @param examples the messages that the replay should reach, the most important first
+     * @param examples the ids of the messages that the replay should reach, the most important first
      */
     public static Sample of(SimEngine engine, Request request, Run run, List<Long> examples) {
         Replayer replayer = new Replayer(engine, request);
-        if (examples.isEmpty() || engine.context().isDebugged() || replayer.refusal().isPresent()) {
+        if (examples.isEmpty() || engine.context().isDebugged() || replayer.whyNoStacks().isPresent()) {
             return Sample.NONE;
         }
-        ReplayPlan plan =
-                new ReplayPlan(run::replay, examples, ReplayPlan.Scope.SAMPLE, Optional.empty(), replayer.costs());
+
+        CostModel costs = replayer.costs();
+        ReplayPlan plan = new ReplayPlan(run::replay, examples, ReplayPlan.Scope.SAMPLE, Optional.empty(), costs);
         plan.limitStateReading();
         RecordedStacks stacks;
         try {
-            stacks = replayer.play(plan, Optional.empty()).stacks();
+            stacks = replayer.replayOriginalBuild(plan, Optional.empty()).stacks();
         } catch (IOException | UncheckedIOException e) {
             return Sample.NONE;
         }
         if (plan.replayBudget().isExhausted()) {
             return Sample.NONE;
         }
+
         SourceFiles files = replayer.files();
-        boolean hasTasks = replayer.costs() == CostModel.IN_JVM || replayer.costs().hasSimulatedThreads();
-        return new CostSampler(
-                        new MessageIndex(plan::events, run.graph, stacks, files),
-                        files,
-                        hasTasks ? stacks.turns() : List.of())
-                .sample;
-    }
-
-    /** @param ofParent what has last woken the task that made this one. It counts if this one was to run at once */
-    private Optional<Route.Waker> wakerOf(Turn turn, Optional<Route.Waker> ofParent) {
-        if (turn.trigger().endedWait().orElse(null) instanceof Wait wait) {
-            boolean isTimeout = turn.cause() == Cause.TIMER && wait.target() instanceof Wait.Reply;
-            return Optional.of(
-                    new Route.Waker(
-                            (isTimeout ? "the timeout of " : "") + wait.call(), quoteFirst(files.own(wait.stack()))));
-        } else if (!turn.task().setAt().isEmpty()) {
-            return Optional.of(new Route.Waker(Route.Waker.TIMER, quoteFirst(files.own(turn.task().setAt()))));
+        CostSampler sampler = new CostSampler(new MessageIndex(plan::events, run.graph, stacks, files), files);
+        sampler.addSendingLines();
+        boolean reportsTasks = replayer.costs() == CostModel.IN_JVM || replayer.costs().hasSimulatedThreads();
+        if (reportsTasks) { // only in-process Java does
+            List<Turn> turns = stacks.turns();
+            sampler.addUsefulness(turns);
+            sampler.addWakers(turns);
         }
-        return turn.task().equals(Task.UNKNOWN) ? Optional.empty() : ofParent;
+        return sampler.sample;
     }
 
-    private Optional<SourceLine> quoteFirst(List<SourceFiles.Line> stack) {
-        return stack.stream().findFirst().map(line -> quoted.computeIfAbsent(line, this::quote));
+    /** Notes for each message the line that sent it, and the line of the timer that caused it, if one did. */
+    private void addSendingLines() {
+        for (Sent message : messages.all()) {
+            Optional<SourceLine> sender = quoteInnermost(messages.specificFrames(message));
+            sender.ifPresent(line -> sample.sentAt().put(message.id(), line));
+
+            Optional<SourceLine> timer = quoteInnermost(message.timer());
+            if (timer.isPresent()) {
+                sample.wakers().put(message.id(), new Waker(Waker.TIMER, timer));
+            }
+        }
     }
 
-    private SourceLine quote(SourceFiles.Line line) {
+    /** Notes for each received message whether its receiver had any use for it. */
+    private void addUsefulness(List<Turn> turns) {
+        for (Turn turn : Turn.joined(turns, Turn::cause)) {
+            if (turn.message().isPresent()) {
+                Optional<Sent> received = messages.message(turn.message().getAsLong());
+                received.ifPresent(message -> addUsefulness(message, turn));
+            }
+        }
+    }
+
+    private void addUsefulness(Sent received, Turn handling) {
+        // A reply that runs no code came too late. But an error may end its handler without a further line.
+        if (received.isReply() && !received.type().equals("error")) {
+            boolean wasIgnored = handling.lines().isEmpty() && handling.sent().isEmpty();
+            sample.isTimedOut().put(received.id(), wasIgnored);
+        }
+
+        boolean isAcknowledgement = received.isReply() && received.isBare();
+        if (handling.change() != Turn.Change.UNKNOWN && !isAcknowledgement) {
+            boolean isUseless = handling.change() == Turn.Change.NONE && sendsNothingNew(handling, received);
+            sample.isUseless().put(received.id(), isUseless);
+        }
+    }
+
+    /** Whether all messages that a node sent while it handled a message only acknowledge or forward that message. */
+    private boolean sendsNothingNew(Turn handling, Sent received) {
+        return handling.sent().stream()
+                .flatMap(id -> messages.message(id).stream())
+                .allMatch(sent -> isAcknowledgementOrForward(sent, received));
+    }
+
+    /**
+     * Whether a message is a bare acknowledgement to a node, or another message of the received type, as in a flood.
+     * Anything else may be the answer to a question, or a question itself.
+     */
+    private boolean isAcknowledgementOrForward(Sent sent, Sent received) {
+        if (sent.isReply()) {
+            return sent.isBare() && sent.isToNode();
+        }
+        Optional<Sent> reply = messages.replyTo(sent);
+        boolean getsDataBack = reply.isPresent() && !reply.get().isBare();
+        return sent.type().equals(received.type()) && !getsDataBack;
+    }
+
+    /** Notes for each message its waker: the timer or the waiting call whose end let the message be sent. */
+    private void addWakers(List<Turn> turns) {
+        Map<TaskId, Optional<Waker>> lastWakers = new HashMap<>();
+        for (Turn turn : turns) {
+            TaskId task = new TaskId(turn.node(), turn.task().number());
+            TaskId parent = new TaskId(turn.node(), turn.task().parent());
+
+            // A stall is the simulator's doing, so a task that goes on after one keeps the waker that it had.
+            Optional<Waker> waker =
+                    turn.followsStall()
+                            ? lastWakers.getOrDefault(task, Optional.empty())
+                            : wakerOf(turn, lastWakers.getOrDefault(parent, Optional.empty()));
+            lastWakers.put(task, waker);
+            if (waker.isPresent()) {
+                turn.sent().forEach(id -> sample.wakers().put(id, waker.get()));
+            }
+        }
+    }
+
+    /**
+     * Returns what has woken the task of a turn: the end of a wait, or a timer. A task that was to run at once inherits
+     * the waker of the task that created it.
+     */
+    private Optional<Waker> wakerOf(Turn turn, Optional<Waker> wakerOfParent) {
+        if (turn.trigger().endedWait().isPresent()) {
+            Wait wait = turn.trigger().endedWait().get();
+            boolean isRpcTimeout = turn.cause() == Cause.TIMER && wait.target() instanceof Wait.Reply;
+            String text = (isRpcTimeout ? "the timeout of " : "") + wait.call();
+            return Optional.of(new Waker(text, quoteInnermost(files.userLines(wait.stack()))));
+        }
+
+        Task task = turn.task();
+        boolean isTimer = !task.setAt().isEmpty();
+        if (isTimer) {
+            return Optional.of(new Waker(Waker.TIMER, quoteInnermost(files.userLines(task.setAt()))));
+        }
+        return task.equals(Task.UNKNOWN) ? Optional.empty() : wakerOfParent;
+    }
+
+    private Optional<SourceLine> quoteInnermost(List<Line> stack) {
+        if (stack.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(quotedLines.computeIfAbsent(stack.getFirst(), this::quote));
+    }
+
+    /** Returns a line without its indentation, and adds it and its neighbours to the sample's listing. */
+    private SourceLine quote(Line line) {
         String file = files.frame(line).file();
-        files.around(line)
-                .forEach(near -> sample.listing().add(new SourceLine(file, near.number(), files.printable(near))));
+        for (Line near : files.around(line)) {
+            sample.listing().add(new SourceLine(file, near.number(), files.printable(near)));
+        }
         return new SourceLine(file, line.number(), files.printable(line).strip());
-    }
-
-    private void note(Sent message, Turn turn) {
-        boolean isReply = message.isReply();
-        if (isReply && !message.type().equals("error")) { // an error may end its handler without a further line
-            sample.isTimedOut().put(message.id(), turn.lines().isEmpty() && turn.sent().isEmpty());
-        }
-        if (turn.change() != Turn.Change.UNKNOWN && !(isReply && message.isBare())) {
-            sample.isUseless()
-                    .put(
-                            message.id(),
-                            turn.change() == Turn.Change.NONE
-                                    && turn.sent().stream()
-                                            .flatMap(id -> messages.message(id).stream())
-                                            .allMatch(next -> tellsNothingNew(next, message)));
-        }
-    }
-
-    /** An acknowledgement, or more of the same type, as in a flood. Anything else may be the answer to a question. */
-    private boolean tellsNothingNew(Sent next, Sent received) {
-        return next.isReply()
-                ? next.isBare() && next.isToNode()
-                : next.type().equals(received.type()) && messages.replyTo(next).filter(it -> !it.isBare()).isEmpty();
     }
 }

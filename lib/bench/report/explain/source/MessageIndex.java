@@ -14,31 +14,51 @@ import bench.report.explain.source.SourceFiles.Line;
 import bench.report.graph.LinkedMessage;
 import bench.report.graph.MessageGraph;
 
-/** The replayed messages of a run, with their stacks. */
+/**
+ * The messages of a replayed run, each with the lines of the user's program that sent it. It joins the journal of the
+ * run with the stacks that the replay has recorded.
+ *
+ * <p>It also counts which types of message pass through each line. That tells the interesting line, such as the one in
+ * the handler for {@code read}, from a line in a {@code send} function that all messages share.
+ */
 final class MessageIndex implements Journal {
 
     private static final String INIT_OK = "init_ok";
 
+    /** Maelstrom's error code for a timeout. */
+    private static final String TIMEOUT_CODE = "0";
+
     private final MessageGraph graph;
     private final RecordedStacks stacks;
     private final SourceFiles files;
+
+    /** The messages by their ids, in the order in which they were sent. */
     private final SequencedMap<Long, Sent> messages = new LinkedHashMap<>();
-    private final Set<Long> received = new HashSet<>();
+
+    private final Set<Long> receivedIds = new HashSet<>();
+
+    /** For each line, the types of the messages whose stack contains it. */
     private final Map<Line, Set<String>> typesByLine = new HashMap<>();
+
+    /** For each call, the types of the messages whose stack contains it. */
     private final Map<Call, Set<String>> typesByCall = new HashMap<>();
+
+    /** When each node was last killed. */
     private final Map<String, Long> killedNanos = new HashMap<>();
 
-    /** By deaf node, the stack of the line that made it so. */
-    private final Map<String, List<Line>> refused = new LinkedHashMap<>();
+    /** For each node that has printed a line which Maelstrom does not accept, the stack that printed it. */
+    private final Map<String, List<Line>> refusedOutputStacks = new LinkedHashMap<>();
 
+    /** The time of the last event. */
     private long endNanos;
 
     /**
-     * A message.
+     * A message that was sent.
      *
-     * @param isBare whether it has only the fields of the protocol
-     * @param stack  the user's frames that sent it, innermost first
-     * @param timer  if a timer has woken a process to send it: where that was set, or waited for
+     * @param isTimeout whether it is an error that reports a timeout
+     * @param isBare    whether it has no other fields than {@code type}, {@code msg_id} and {@code in_reply_to}
+     * @param stack     the lines of the user's program that sent it, innermost first
+     * @param timer     if a timer has woken a process to send it, the stack that set or awaited the timer; else empty
      */
     record Sent(
             long id,
@@ -52,6 +72,7 @@ final class MessageIndex implements Journal {
             List<Line> timer,
             boolean isReply) {
 
+        /** Returns what a sentence calls this message: its type in quotes, if it has one. */
         String describeType() {
             return type.isEmpty() ? "the message" : "\"" + Printable.brief(type) + "\"";
         }
@@ -60,15 +81,27 @@ final class MessageIndex implements Journal {
             return !Message.isClient(dest) && !Service.NAMES.contains(dest);
         }
 
-        private Stream<Call> calls() {
-            return IntStream.range(0, stack.size())
-                    .mapToObj(i -> new Call(stack.get(i), i == 0 ? Optional.empty() : Optional.of(stack.get(i - 1))));
+        /** Returns the calls in the stack, innermost first. */
+        private List<Call> calls() {
+            List<Call> calls = new ArrayList<>();
+            Optional<Line> callee = Optional.empty();
+            for (Line line : stack) {
+                calls.add(new Call(line, callee));
+                callee = Optional.of(line);
+            }
+            return calls;
         }
     }
 
-    /** One line can hold several calls, such as a request, and the reply in its callback. */
+    /**
+     * A line of a stack, with the line that it called. One line can hold several calls, such as an rpc and the reply in
+     * its callback, and the callee tells them apart.
+     *
+     * @param callee empty for the innermost line
+     */
     private record Call(Line line, Optional<Line> callee) {}
 
+    /** Reads the journal that {@code events} replays, and takes the stacks of its messages out of {@code stacks}. */
     MessageIndex(Consumer<Journal> events, MessageGraph graph, RecordedStacks stacks, SourceFiles files) {
         this.graph = graph;
         this.stacks = stacks;
@@ -81,11 +114,11 @@ final class MessageIndex implements Journal {
         endNanos = nanos;
         switch (event) {
             case Event.Send send -> add(nanos, send);
-            case Event.Recv recv -> received.add(recv.id());
+            case Event.Recv recv -> receivedIds.add(recv.id());
             case Event.NodeChange(String node, Event.State state, _) when state == Event.State.KILLED ->
                     killedNanos.put(node, nanos);
             case Event.NodeChange(String node, Event.State state, String why) when state == Event.State.DEAF ->
-                    refused.putIfAbsent(node, files.own(stacks.ofRefusedLine(node, why)));
+                    refusedOutputStacks.putIfAbsent(node, files.userLines(stacks.ofRefusedLine(node, why)));
             default -> {}
         }
     }
@@ -93,30 +126,31 @@ final class MessageIndex implements Journal {
     private void add(long nanos, Event.Send send) {
         LinkedMessage linked = graph.get(send.id());
         RecordedStacks.Write write = stacks.take(send);
-        List<Line> timer = linked.attribution().cause() == Cause.TIMER ? files.own(write.wokeAt()) : List.of();
-        Sent sent =
-                new Sent(
-                        send.id(),
-                        nanos,
-                        send.src(),
-                        send.dest(),
-                        linked.type(),
-                        linked.header().code().equals("0"),
-                        Header.NAMES.containsAll(Json.tree(send.body()).propertyNames()),
-                        files.own(write.stack()),
-                        timer,
-                        linked.request().isPresent());
+        String type = linked.type();
+        boolean isTimeout = linked.header().code().equals(TIMEOUT_CODE);
+        boolean isBare = Header.NAMES.containsAll(Json.tree(send.body()).propertyNames());
+        boolean isReply = linked.request().isPresent();
+        List<Line> timer = linked.attribution().cause() == Cause.TIMER ? files.userLines(write.wokeAt()) : List.of();
+        List<Line> stack = files.userLines(write.stack());
+
+        Sent sent = new Sent(send.id(), nanos, send.src(), send.dest(), type, isTimeout, isBare, stack, timer, isReply);
         messages.put(sent.id, sent);
-        if (!sent.type.equals("error")) { // any handler may answer with one
-            sent.stack.forEach(line -> typesByLine.computeIfAbsent(line, _ -> new HashSet<>()).add(sent.type));
-            sent.calls().forEach(call -> typesByCall.computeIfAbsent(call, _ -> new HashSet<>()).add(sent.type));
+
+        if (type.equals("error")) {
+            return; // any handler may answer with an error, and that does not make its lines shared
+        }
+        for (Call call : sent.calls()) {
+            typesByLine.computeIfAbsent(call.line, _ -> new HashSet<>()).add(type);
+            typesByCall.computeIfAbsent(call, _ -> new HashSet<>()).add(type);
         }
     }
 
+    /** Returns all messages, in the order in which they were sent. */
     Collection<Sent> all() {
         return messages.values();
     }
 
+    /** Returns the message with this id, or empty if the replay has not covered it. */
     Optional<Sent> message(long id) {
         return Optional.ofNullable(messages.get(id));
     }
@@ -126,19 +160,7 @@ final class MessageIndex implements Journal {
     }
 
     boolean wasReceived(Sent message) {
-        return received.contains(message.id);
-    }
-
-    /** By deaf node, the line that printed what made it so. A function that replies, too, is shared, and skipped. */
-    Map<String, Line> refusedOutput() {
-        Map<String, Line> lines = new LinkedHashMap<>();
-        refused.forEach((node, stack) ->
-                stack.stream()
-                        .filter(line ->
-                                typesByLine.getOrDefault(line, Set.of()).stream().noneMatch(it -> it.endsWith("_ok")))
-                        .findFirst()
-                        .ifPresent(line -> lines.put(node, line)));
-        return lines;
+        return receivedIds.contains(message.id);
     }
 
     long endNanos() {
@@ -151,27 +173,57 @@ final class MessageIndex implements Journal {
     }
 
     /**
-     * The frames of a message that the fewest types of message pass, innermost first. This leaves out a shared
-     * {@code send} or {@code reply} function, and the main loop. A reply has none if even that of init passes them.
+     * Returns, by node, the line of the program that printed something which Maelstrom does not accept. Lines through
+     * which replies pass are skipped, because they belong to a shared function for output.
+     */
+    Map<String, Line> refusedOutput() {
+        Map<String, Line> lines = new LinkedHashMap<>();
+        refusedOutputStacks.forEach((node, stack) -> {
+            Optional<Line> innermost = stack.stream().filter(line -> !sendsReplies(line)).findFirst();
+            innermost.ifPresent(line -> lines.put(node, line));
+        });
+        return lines;
+    }
+
+    private boolean sendsReplies(Line line) {
+        return typesAt(line).stream().anyMatch(type -> type.endsWith("_ok"));
+    }
+
+    /**
+     * Returns the lines of a message's stack that are specific to its type, innermost first: the line through which the
+     * fewest types of message pass, and those of its callers that send no other type. This leaves out a shared {@code
+     * send} or {@code reply} function, and the main loop.
+     *
+     * <p>A reply has no such lines if {@code init_ok} passes through even its most specific line.
      */
     List<Line> specificFrames(Sent message) {
-        // A request may share its line with the reply in its callback, so there the callee counts, too.
-        Function<Call, Set<String>> types =
-                call ->
-                        !message.isReply
-                                ? typesByCall.getOrDefault(call, Set.of())
-                                : typesByLine.getOrDefault(call.line, Set.of());
-        Optional<Call> sender =
-                message.calls()
-                        .min(Comparator.comparingInt(call -> types.apply(call).size()))
-                        .filter(call -> !message.isReply || !types.apply(call).contains(INIT_OK));
-        return sender.isEmpty()
-                ? List.of()
-                : message.stack.stream()
-                        .dropWhile(line -> !line.equals(sender.get().line))
-                        .distinct()
-                        .filter(line ->
-                                line.equals(sender.get().line) || typesByLine.getOrDefault(line, Set.of()).size() <= 1)
-                        .toList();
+        Optional<Call> mostSpecific =
+                message.calls().stream().min(Comparator.comparingInt(call -> countTypes(call, message)));
+        if (mostSpecific.isEmpty()) {
+            return List.of();
+        }
+        Line sender = mostSpecific.get().line;
+        if (message.isReply && typesAt(sender).contains(INIT_OK)) {
+            return List.of();
+        }
+
+        return message.stack.stream()
+                .dropWhile(line -> !line.equals(sender))
+                .distinct()
+                .filter(line -> line.equals(sender) || typesAt(line).size() <= 1)
+                .toList();
+    }
+
+    /** Returns how many types of message share a call in the stack of this message. */
+    private int countTypes(Call call, Sent message) {
+        if (message.isReply) {
+            return typesAt(call.line).size();
+        }
+        // A request may share its line with the reply in its callback, so the callee counts, too.
+        return typesByCall.getOrDefault(call, Set.of()).size();
+    }
+
+    private Set<String> typesAt(Line line) {
+        return typesByLine.getOrDefault(line, Set.of());
     }
 }

@@ -10,36 +10,51 @@ import bench.report.explain.source.SourceFiles.Line;
 import bench.report.explain.trace.Replay;
 import bench.report.explain.trace.Trace;
 
-/** What a replay has recorded, without the lines of libraries, and with the names under which files are shown. */
+/**
+ * Gives a trace the stacks and executed lines that a replay has recorded, reduced to the user's own source files. Lines
+ * of libraries are left out, and each file has the short name under which the user sees it.
+ */
 final class OwnLines implements Replay {
+
     private final MessageIndex messages;
     private final SourceFiles files;
     private final List<Turn> turns;
     private final List<Stall> stalls;
     private final boolean hasOwnLoop;
 
-    /** By the frames that were handed out. */
-    private final Map<Frame, Line> lines = new HashMap<>();
+    /** For each frame that was handed out, its line in the real file, so that the frame can be quoted later. */
+    private final Map<Frame, Line> linesByShownFrame = new HashMap<>();
+
+    /** A cache for {@link #toShownFrame}, because the same lines are executed in many turns. */
+    private final Map<Frame, Optional<Frame>> shownByRecordedFrame = new HashMap<>();
 
     OwnLines(RecordedStacks stacks, MessageIndex messages, SourceFiles files) {
         this.messages = messages;
         this.files = files;
         this.hasOwnLoop = stacks.hasOwnLoop();
-        Map<Frame, Optional<Frame>> known = new HashMap<>();
-        this.turns =
-                stacks.turns().stream()
-                        .map(turn ->
-                                turn.withLines(recorded ->
-                                        known.computeIfAbsent(
-                                                recorded,
-                                                _ -> shown(files.own(List.of(recorded))).stream().findFirst())))
-                        .toList();
-        this.stalls = stacks.stalls().stream().map(stall -> stall.with(shown(files.own(stall.stack())))).toList();
+        this.turns = stacks.turns().stream().map(turn -> turn.withLines(this::toShownFrame)).toList();
+        this.stalls = stacks.stalls().stream().map(this::withShownFrames).toList();
     }
 
-    private List<Frame> shown(List<Line> own) {
-        own.forEach(line -> lines.put(files.frame(line), line));
-        return own.stream().map(files::frame).toList();
+    /** Returns a recorded frame as it is shown, or empty if it is not in the user's files. */
+    private Optional<Frame> toShownFrame(Frame recorded) {
+        return shownByRecordedFrame.computeIfAbsent(
+                recorded, _ -> toShownFrames(files.userLines(List.of(recorded))).stream().findFirst());
+    }
+
+    private Stall withShownFrames(Stall stall) {
+        return stall.with(toShownFrames(files.userLines(stall.stack())));
+    }
+
+    /** Returns these lines as the frames that are shown, and remembers which line each frame stands for. */
+    private List<Frame> toShownFrames(List<Line> lines) {
+        List<Frame> frames = new ArrayList<>();
+        for (Line line : lines) {
+            Frame frame = files.frame(line);
+            linesByShownFrame.put(frame, line);
+            frames.add(frame);
+        }
+        return List.copyOf(frames);
     }
 
     @Override
@@ -59,17 +74,20 @@ final class OwnLines implements Replay {
 
     @Override
     public List<Frame> sentAt(long message) {
-        return shown(messages.message(message).map(messages::specificFrames).orElse(List.of()));
+        List<Line> sendingLines = messages.message(message).map(messages::specificFrames).orElse(List.of());
+        return toShownFrames(sendingLines);
     }
 
     @Override
-    public SourceExcerpt quote(String event, Frame line, List<Long> ids) {
-        return files.quote("%s at %s.".formatted(event, files.name(lines.get(line))), lines.get(line), ids);
+    public SourceExcerpt quote(String event, Frame frame, List<Long> messageIds) {
+        Line line = linesByShownFrame.get(frame);
+        return files.quote("%s at %s.".formatted(event, files.name(line)), line, messageIds);
     }
 
     @Override
     public List<Trace.Code> code(Collection<Frame> executed) {
-        return files.listing(executed.stream().distinct().map(lines::get).toList()).stream()
+        List<Line> lines = executed.stream().distinct().map(linesByShownFrame::get).toList();
+        return files.listing(lines).stream()
                 .sorted(Comparator.comparing(Trace.Code::file).thenComparingInt(Trace.Code::line))
                 .toList();
     }

@@ -16,93 +16,122 @@ import bench.node.external.ExternalSimNode;
 import bench.node.go.CoverageBuild;
 import bench.node.go.GoParser;
 import bench.node.preload.hook.StackHook;
+import bench.program.Cache;
 import bench.run.TestOptions;
 
-/** Starts a {@link StackReplay} of a request's program, with the hook that its language needs. */
+/**
+ * Replays a part of a simulated run while the nodes record their stacks. It starts the nodes in the way that their
+ * language needs for that, such as with a hook in a Python process, and leaves the replay to {@link StackReplay}.
+ */
 record Replayer(SimEngine engine, Request request) {
 
-    /** The original run has shown that a node loops, so the replay stops it after this much processor time. */
-    private static final Duration LOOP_PATIENCE = Duration.ofMillis(200);
+    /** If the original run has shown that a node loops, the replay stops that node after this much processor time. */
+    private static final Duration KNOWN_LOOP_TIMEOUT = Duration.ofMillis(200);
 
-    /** In this JVM, a long turn gets this many times its usual time, so that the work budget ends it, and no clock. */
-    private static final int IN_JVM_PATIENCE_FACTOR = 6;
+    /**
+     * An in-process node gets this many times the usual timeout for one turn. A long turn is then ended by the replay's
+     * work budget, which is the same on every machine, and not by the clock.
+     */
+    private static final int IN_PROCESS_TIMEOUT_FACTOR = 6;
 
-    /** @param isSame whether no node behaved differently */
-    record Recording(RecordedStacks stacks, boolean isSame) {}
+    /**
+     * What a replay has recorded.
+     *
+     * @param matchesRun whether all nodes behaved as they did in the original run
+     */
+    record Recording(RecordedStacks stacks, boolean matchesRun) {}
 
     CostModel costs() {
         return CostModel.of(engine, request);
     }
 
+    /** Returns the source files of the program. */
     SourceFiles files() {
         if (engine.runtime(request) instanceof PatchedGo go) {
-            GoParser parser = new GoParser(engine.context(), engine.programs().builder().cache(), go.source().folder());
+            GoParser parser = new GoParser(engine.context(), cache(), go.source().folder());
             return SourceFiles.of(go.source(), engine.context()).outlinedBy(parser);
         }
         return SourceFiles.of(request, engine.context());
     }
 
-    /** Why the program's stacks cannot be recorded, as the end of a sentence; empty if they can. */
-    Optional<String> refusal() {
+    /** Returns why the program's stacks cannot be recorded, as the end of a sentence, or empty if they can. */
+    Optional<String> whyNoStacks() {
         if (engine.runtime(request) instanceof ThreadedJvm jvm && jvm.fallback().hasRepeated(request.options())) {
             return Optional.of("the nodes of this run are Java processes");
         }
-        if (!(engine.runtime(request) instanceof Preloaded process) || StackHook.existsFor(process.launch())) {
+        boolean lacksHook =
+                engine.runtime(request) instanceof Preloaded process && !StackHook.existsFor(process.launch());
+        if (!lacksHook) {
             return Optional.empty();
+        }
+        if (costs() == CostModel.MANAGED) {
+            return Optional.of("the nodes run as Java or .NET processes");
         }
         return Optional.of(
-                costs() == CostModel.MANAGED
-                        ? "the nodes run as Java or .NET processes"
-                        : "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)");
+                "stacks cannot be recorded for this kind of program (C, C++ and Rust need debug information)");
     }
 
-    /** Records as much as it can for a trace. The lines of a {@link CoverageBuild} count only with equal messages. */
-    Recording record(ReplayPlan plan, Optional<String> loopingTurn) throws IOException {
-        if (coveredGo().orElse(null) instanceof NodeFactory nodes) {
-            Recording covered = play(nodes, plan, loopingTurn);
-            if (covered.isSame || plan.replayBudget().isExhausted()) {
-                return covered;
+    /**
+     * Replays a run for a trace, and records as much as possible. For Go, it first tries a {@link CoverageBuild}, which
+     * also reports each executed line. If that build behaves differently, the original build is replayed instead.
+     *
+     * @param loopingTurn identifies the turn in which a node looped in the original run, if one did
+     */
+    Recording replayForTrace(ReplayPlan plan, Optional<String> loopingTurn) throws IOException {
+        Optional<NodeFactory> withCoverage = buildGoWithCoverage();
+        if (withCoverage.isPresent()) {
+            Recording recording = replay(withCoverage.get(), plan, loopingTurn);
+            if (recording.matchesRun || plan.replayBudget().isExhausted()) {
+                return recording;
             }
         }
-        return play(plan, loopingTurn);
+        return replayOriginalBuild(plan, loopingTurn);
     }
 
-    /** Another build may change a long run, and would stall in other places, since these depend on its addresses. */
-    private Optional<NodeFactory> coveredGo() throws IOException {
-        TestOptions options = request.options();
-        boolean isShort = options.hasPlan() || options.isQuietRun();
-        if (!(engine.runtime(request) instanceof PatchedGo go)
-                || !isShort
-                || options.rules().stress().stallsThreads()) {
+    /**
+     * Returns the nodes of a coverage build, if this is a short run of a Go program without stalls. Another build may
+     * well change a long run. It would also stall in other places, because those depend on the addresses of its code.
+     */
+    private Optional<NodeFactory> buildGoWithCoverage() throws IOException {
+        if (!(engine.runtime(request) instanceof PatchedGo go)) {
             return Optional.empty();
         }
-        return new CoverageBuild(engine.context(), engine.programs().builder().cache(), go.source())
-                .build(options.losesPower())
-                .map(program -> ExternalSimNode.patchedGo(go.launch().of(program)));
+        TestOptions options = request.options();
+        boolean isShort = options.hasPlan() || options.isQuietRun();
+        if (!isShort || options.rules().stress().stallsThreads()) {
+            return Optional.empty();
+        }
+        CoverageBuild build = new CoverageBuild(engine.context(), cache(), go.source());
+        return build.build(options.losesPower()).map(program -> ExternalSimNode.patchedGo(go.launch().of(program)));
     }
 
-    /** Replays the same build that made the run. */
-    Recording play(ReplayPlan plan, Optional<String> loopingTurn) throws IOException {
+    /** Replays the build that made the run. A process with the preloaded library gets a hook that reports stacks. */
+    Recording replayOriginalBuild(ReplayPlan plan, Optional<String> loopingTurn) throws IOException {
         if (!(engine.runtime(request) instanceof Preloaded process)) {
-            return play(engine.player(request).nodes(), plan, loopingTurn);
+            return replay(engine.player(request).nodes(), plan, loopingTurn);
         }
-        try (StackHook hook = StackHook.open(process.launch(), engine.context(), engine.programs().builder().cache())) {
+        try (StackHook hook = StackHook.open(process.launch(), engine.context(), cache())) {
             Path library = engine.programs().libraryOf(process, request.options().losesPower());
-            Recording recording =
-                    play(ExternalSimNode.preloaded(process.launch(), library, Optional.of(hook)), plan, loopingTurn);
+            NodeFactory nodes = ExternalSimNode.preloaded(process.launch(), library, Optional.of(hook));
+            Recording recording = replay(nodes, plan, loopingTurn);
             hook.report();
             return recording;
         }
     }
 
-    private Recording play(NodeFactory nodes, ReplayPlan plan, Optional<String> loopingTurn) {
-        Player player = new Player(nodes, loopingTurn.isPresent() ? LOOP_PATIENCE : patience());
+    private Recording replay(NodeFactory nodes, ReplayPlan plan, Optional<String> loopingTurn) {
+        Player player = new Player(nodes, loopingTurn.isPresent() ? KNOWN_LOOP_TIMEOUT : turnTimeout());
         RecordedStacks stacks = new RecordedStacks();
-        return new Recording(stacks, StackReplay.play(plan, request.options(), player, stacks, loopingTurn));
+        boolean matchesRun = StackReplay.play(plan, request.options(), player, stacks, loopingTurn);
+        return new Recording(stacks, matchesRun);
     }
 
-    private Duration patience() {
+    private Duration turnTimeout() {
         Duration usual = engine.context().patience();
-        return engine.sharesJvm(request) ? usual.multipliedBy(IN_JVM_PATIENCE_FACTOR) : usual;
+        return engine.sharesJvm(request) ? usual.multipliedBy(IN_PROCESS_TIMEOUT_FACTOR) : usual;
+    }
+
+    private Cache cache() {
+        return engine.programs().builder().cache();
     }
 }

@@ -14,20 +14,30 @@ import bench.report.explain.trace.Replay;
 import bench.report.explain.trace.Trace;
 import bench.report.graph.MessageGraph;
 
-/** Adds the recorded lines of the user's program to the explanations of a run. */
+/**
+ * Chooses the lines of the user's program that an explanation shows, from the stacks that a replay has recorded. The
+ * steps of the trace get the lines that they executed, and the explanation itself gets a few quoted excerpts.
+ */
 public final class SourceAnnotator {
+
+    /** The most excerpts to show for stuck threads, and the total at which no more are added for the trace's steps. */
     private static final int MAX_EXCERPTS = 2;
+
+    /** A caller within this many lines of the sending line is not named, because it adds little to the excerpt. */
+    private static final int NEARBY_LINES = 2;
 
     private final SourceFiles files;
     private final MessageIndex messages;
     private final RecordedStacks stacks;
     private final Replay replay;
-    private final StuckThreads stuck;
+    private final StuckThreads stuckThreads;
     private final Function<Replay, Trace> tracer;
 
     /**
+     * Creates an annotator for one replay.
+     *
      * @param events replays the journal of the run in which the stacks were recorded
-     * @param tracer makes the trace of the explanation again, with what the replay has recorded
+     * @param tracer makes the trace of the explanation again, this time with what the replay has recorded
      */
     public SourceAnnotator(
             Consumer<Journal> events,
@@ -39,118 +49,133 @@ public final class SourceAnnotator {
         this.messages = new MessageIndex(events, graph, stacks, files);
         this.stacks = stacks;
         this.replay = new OwnLines(stacks, messages, files);
-        this.stuck = new StuckThreads(messages, files, replay.turns());
+        this.stuckThreads = new StuckThreads(messages, files, replay.turns());
         this.tracer = tracer;
     }
 
-    /** The innermost line of the program in a stack trace that a node has logged. It needs no replay. */
+    /** Quotes the program's innermost line, if any, in a stack trace that a node has logged. This needs no replay. */
     public static List<SourceExcerpt> ofLoggedStack(List<Frame> stack, SourceFiles files) {
-        return files.own(stack).stream()
-                .limit(1)
-                .map(line -> files.quote("The log points to %s.".formatted(files.name(line)), line, List.of()))
-                .toList();
+        List<Line> lines = files.userLines(stack);
+        if (lines.isEmpty()) {
+            return List.of();
+        }
+        Line innermost = lines.getFirst();
+        return List.of(files.quote("The log points to %s.".formatted(files.name(innermost)), innermost, List.of()));
     }
 
     /**
-     * Adds lines and fields to the steps of an explanation. Its own excerpts are where nodes printed what made them
-     * deaf, where they are stuck if that can be the cause, and its main steps.
+     * Returns an explanation whose trace has source lines and the values of fields, and which has excerpts for these
+     * places, in this order:
+     *
+     * <ol>
+     *   <li>where a node printed something that Maelstrom does not accept,
+     *   <li>where a request was first sent, if it was retried until a client timed out,
+     *   <li>where threads are stuck, if that can be the cause of the failure,
+     *   <li>where the most important messages were sent or handled, as far as there is room.
+     * </ol>
      */
     public Explanation annotate(Explanation explanation) {
         Trace trace = explanation.trace().steps().isEmpty() ? explanation.trace() : tracer.apply(replay);
+
         List<SourceExcerpt> excerpts = new ArrayList<>(explanation.source());
-        refusedOutput().limit(1).forEach(excerpts::add);
-        firstTry(explanation)
-                .flatMap(messages::message)
-                .flatMap(message -> sender(message, List.of()))
-                .ifPresent(excerpts::add);
-        if (explanation.finding().detail(ViolationDetail.class).map(ViolationDetail::mayFollowFromStop).orElse(true)) {
-            stuck.find(stacks.threads(), _ -> true).stream().limit(MAX_EXCERPTS).forEach(excerpts::add);
+        quoteRefusedOutput().ifPresent(excerpts::add);
+        quoteFirstTry(explanation).ifPresent(excerpts::add);
+        if (mayFollowFromStuckNode(explanation)) {
+            List<SourceExcerpt> stuck = stuckThreads.find(stacks.threads(), _ -> true);
+            stuck.stream().limit(MAX_EXCERPTS).forEach(excerpts::add);
         }
-        Stream.concat(
-                        explanation.finding().messages().stream()
-                                .flatMap(id -> messages.message(id).stream())
-                                .flatMap(message -> sender(message, List.of(message.id())).stream()),
-                        trace.byRank().stream().flatMap(step -> step.execution().source().stream()))
-                .filter(line ->
-                        !line.messages().isEmpty()
-                                && excerpts.size() < MAX_EXCERPTS
-                                && excerpts.stream().noneMatch(line::showsLineOf))
-                .forEach(excerpts::add);
-        return explanation
-                .with(trace)
-                .withSource(excerpts)
-                .and(trace.trail().map(Trace.Trail::sentences).orElse(List.of()));
+        for (SourceExcerpt candidate : quoteMainSteps(explanation, trace)) {
+            boolean isAboutMessage = !candidate.messages().isEmpty();
+            boolean isNew = excerpts.stream().noneMatch(candidate::showsLineOf);
+            if (isAboutMessage && isNew && excerpts.size() < MAX_EXCERPTS) {
+                excerpts.add(candidate);
+            }
+        }
+
+        List<String> whereWriteWasLost = trace.trail().map(Trace.Trail::sentences).orElse(List.of());
+        return explanation.with(trace).withSource(excerpts).and(whereWriteWasLost);
     }
 
-    private Stream<SourceExcerpt> refusedOutput() {
-        return messages.refusedOutput().entrySet().stream()
-                .map(each ->
-                        files.quote(
-                                "%s printed the line that Maelstrom does not accept at %s."
-                                        .formatted(each.getKey(), files.name(each.getValue())),
-                                each.getValue(),
-                                List.of()));
+    /** Quotes the line at which the first such node printed something that Maelstrom does not accept. */
+    private Optional<SourceExcerpt> quoteRefusedOutput() {
+        Map<String, Line> linesByNode = messages.refusedOutput();
+        if (linesByNode.isEmpty()) {
+            return Optional.empty();
+        }
+        String node = linesByNode.keySet().iterator().next();
+        Line line = linesByNode.get(node);
+        String sentence = "%s printed the line that Maelstrom does not accept at %s.".formatted(node, files.name(line));
+        return Optional.of(files.quote(sentence, line, List.of()));
     }
 
-    /** A wait for a lock that nobody can release any more. */
-    public Optional<SourceExcerpt> deadlock() {
-        return stuck
-                .find(
-                        stacks.threads(),
-                        thread ->
-                                thread.holder()
-                                        .filter(holder -> holder.status() != ThreadState.LockHolder.Status.ALIVE)
-                                        .isPresent())
-                .stream()
-                .findFirst();
+    private Optional<SourceExcerpt> quoteFirstTry(Explanation explanation) {
+        Optional<Sent> firstTry = firstTry(explanation).flatMap(messages::message);
+        return firstTry.flatMap(message -> quoteSender(message, List.of()));
     }
 
-    /** Why no explanation got a line, as the end of a sentence. */
-    public String whyNoLines() {
-        return messages.all().stream().allMatch(sent -> sent.stack().isEmpty())
-                ? "no recorded stack has a line in the program's own source files"
-                : "the same lines send all types of message";
-    }
-
-    /** The first message of the retries behind a timeout. */
+    /** Returns the id of the first message of the retries behind a timeout, if the explanation is about those. */
     static Optional<Long> firstTry(Explanation explanation) {
-        return explanation
-                .finding()
-                .detail(ViolationDetail.class)
-                .flatMap(ViolationDetail::retries)
-                .map(retries -> retries.first().id());
+        Optional<ViolationDetail> violation = explanation.finding().detail(ViolationDetail.class);
+        return violation.flatMap(ViolationDetail::retries).map(retries -> retries.first().id());
+    }
+
+    private static boolean mayFollowFromStuckNode(Explanation explanation) {
+        Optional<ViolationDetail> violation = explanation.finding().detail(ViolationDetail.class);
+        return violation.isEmpty() || violation.get().mayFollowFromStop();
+    }
+
+    /** Returns excerpts for the messages that prove the finding, and then for the trace's steps by importance. */
+    private List<SourceExcerpt> quoteMainSteps(Explanation explanation, Trace trace) {
+        List<SourceExcerpt> excerpts = new ArrayList<>();
+        for (long id : explanation.finding().messages()) {
+            messages.message(id).flatMap(message -> quoteSender(message, List.of(id))).ifPresent(excerpts::add);
+        }
+        for (Trace.Step step : trace.byRank()) {
+            step.execution().source().ifPresent(excerpts::add);
+        }
+        return excerpts;
     }
 
     /**
-     * The line that sent a message, and a caller, which for a timer is often where it was started.
+     * Quotes the line that sent a message, and names a caller of that line. For a timer, the caller is often the place
+     * where it was started. Returns empty if no line is specific to the message.
      *
-     * @param shownAt the messages at whose steps the trace shows the line; without any, it stands above the trace
+     * @param shownAt the ids of the messages at whose steps the trace shows the excerpt. Without any, the excerpt
+     *                stands above the trace
      */
-    private Optional<SourceExcerpt> sender(Sent message, List<Long> shownAt) {
+    private Optional<SourceExcerpt> quoteSender(Sent message, List<Long> shownAt) {
         List<Line> frames = messages.specificFrames(message);
-        return frames.stream()
-                .findFirst()
-                .map(line -> {
-                    String caller =
-                            frames.stream()
-                                    .filter(frame -> !isNear(frame, line))
-                                    .findFirst()
-                                    .map(frame -> ", reached from " + files.name(frame))
-                                    .orElse("");
-                    return files.quote(
-                            "%s sent %s to %s at %s%s."
-                                    .formatted(
-                                            message.src(),
-                                            message.describeType(),
-                                            message.dest(),
-                                            files.name(line),
-                                            caller),
-                            line,
-                            shownAt);
-                });
+        if (frames.isEmpty()) {
+            return Optional.empty();
+        }
+        Line sender = frames.getFirst();
+        Optional<Line> caller = frames.stream().filter(frame -> !areNear(frame, sender)).findFirst();
+
+        String reachedFrom = caller.isPresent() ? ", reached from " + files.name(caller.get()) : "";
+        String event = "%s sent %s to %s".formatted(message.src(), message.describeType(), message.dest());
+        String sentence = "%s at %s%s.".formatted(event, files.name(sender), reachedFrom);
+        return Optional.of(files.quote(sentence, sender, shownAt));
     }
 
-    private static boolean isNear(Line one, Line other) {
-        return one.file().equals(other.file()) && Math.abs(one.number() - other.number()) <= 2;
+    private static boolean areNear(Line first, Line second) {
+        return first.file().equals(second.file()) && Math.abs(first.number() - second.number()) <= NEARBY_LINES;
+    }
+
+    /** Returns an excerpt for a thread that waits for a lock which nobody can release any more, if there is one. */
+    public Optional<SourceExcerpt> deadlock() {
+        return stuckThreads.find(stacks.threads(), SourceAnnotator::waitsForLockForever).stream().findFirst();
+    }
+
+    /** Whether a thread waits for a lock that it holds itself, or whose holder has ended. */
+    private static boolean waitsForLockForever(ThreadState thread) {
+        return thread.holder().isPresent() && thread.holder().get().status() != ThreadState.LockHolder.Status.ALIVE;
+    }
+
+    /** Returns why no explanation got a line, as the end of a sentence. */
+    public String whyNoLines() {
+        boolean hasNoUserLines = messages.all().stream().allMatch(sent -> sent.stack().isEmpty());
+        return hasNoUserLines
+                ? "no recorded stack has a line in the program's own source files"
+                : "the same lines send all types of message";
     }
 }

@@ -11,79 +11,116 @@ import bench.node.go.LineOutline;
 import bench.program.Program;
 import bench.program.discover.WatchedFiles;
 import bench.program.go.GoModules;
-import bench.program.java.HelperClasses;
 import bench.program.java.JavaCommand;
 import bench.program.java.Sources;
 import bench.report.explain.SourceExcerpt;
 import bench.report.explain.trace.Trace;
 import bench.report.explain.trace.print.CodeExcerpts;
 
-/** The source files of the program under test. It tells them from those of libraries, and quotes from them. */
+/**
+ * The source files of the program under test. It picks the user's own lines out of a stack, gives their files short
+ * names, and quotes them. A file is read when a stack first mentions it.
+ */
 public final class SourceFiles {
 
-    /** Runtimes, installed packages, and the Maelstrom libraries that people copy beside their programs. */
-    private static final Pattern LIBRARY =
-            Pattern.compile(
-                    "^/usr/(?:local/)?(?:lib|include|share)/|/lib/python\\d"
-                            + "|/(?:site-packages|node_modules|vendor|pkg/mod|rustc|\\.rustup|\\.cargo|maelstrom/demo/go)/"
-                            + "|/maelstrom\\.py$");
-
-    /** A file that every installation of Go has below its {@code src} folder. */
-    private static final String GO_RUNTIME = "runtime/proc.go";
-
-    /** Longer lines are cut. It is about three times the width of a terminal. */
+    /** Longer lines are truncated. This is about three times the width of a terminal. */
     private static final int MAX_COLUMNS = 300;
 
-    /** Enough to get from {@code target/debug/node} to its project. */
-    private static final int MAX_PROJECT_DEPTH = 4;
+    /** How many lines an excerpt shows before the line that it points to. */
+    private static final int EXCERPT_LINES_BEFORE = 2;
 
-    private static final int MAX_PROJECT_FILES = 10_000;
+    /** How many lines an excerpt shows after the line that it points to. */
+    private static final int EXCERPT_LINES_AFTER = 1;
 
-    private static final String TAB = "    ";
+    /** What is shown in place of a tab. */
+    private static final String TAB_AS_SPACES = "    ";
 
-    private final List<Path> named;
-    private final Path workingFolder;
-    private final JvmSources jvmSources;
+    private final SourceFileFinder finder;
 
-    /** Empty unless the program was given as Go source in a module. */
-    private final Optional<GoModules> goModules;
+    /** For each file name that a frame has had, the user's file; empty for a library, or a file that is missing. */
+    private final Map<String, Optional<Path>> filesByFrameName = new HashMap<>();
 
-    private final Map<String, Optional<Path>> resolved = new HashMap<>();
+    /** The lines of each of the user's files that has been read, by its real path. */
     private final Map<Path, List<String>> texts = new TreeMap<>();
+
+    /** The file that has each short name. The first file that needs a name gets it. */
     private final Map<String, Path> filesByShownName = new HashMap<>();
+
+    /** Present if listings get outlines, which say to which function and statement a line of Go belongs. */
     private Optional<GoParser> goParser = Optional.empty();
 
-    /** A line in one of these files, counted from 1. */
+    /** A line in one of the user's files. The first line has the number 1. */
     record Line(Path file, int number) {}
 
-    /** @param named the files that the command line names, or a script includes. Stacks may lead to more */
-    public SourceFiles(List<Path> named, Path workingFolder) {
-        this(named, workingFolder, new JvmSources(named, List.of(), List.of()), Optional.empty());
+    /**
+     * Creates the source files of a program whose classpath is not known.
+     *
+     * @param knownFiles the files that the command line names, or that a script includes. Stacks may lead to more
+     */
+    public SourceFiles(List<Path> knownFiles, Path workingFolder) {
+        this(
+                new SourceFileFinder(
+                        knownFiles, workingFolder, new JvmSources(knownFiles, List.of(), List.of()), Optional.empty()));
     }
 
-    private SourceFiles(List<Path> named, Path workingFolder, JvmSources jvmSources, Optional<GoModules> goModules) {
-        this.named = named;
-        this.jvmSources = jvmSources;
-        this.workingFolder = workingFolder;
-        this.goModules = goModules;
-        named.forEach(this::name); // so that a log and a replay agree on which file has a short name
+    private SourceFiles(SourceFileFinder finder) {
+        this.finder = finder;
+        // Reserve the short names now, so that a log and a replay agree on which file has each of them.
+        finder.knownFiles().forEach(this::shownName);
     }
 
-    /** Lets the {@link #listing} have outlines of the files in Go. */
+    /** Returns the source files of a program in the working directory. */
+    public static SourceFiles of(Program program, Context context) {
+        return of(program, JavaCommand.of(program, program.args(), context), context);
+    }
+
+    /** Returns the source files of a test's program, which may be a shell script that starts Java. */
+    public static SourceFiles of(Request request, Context context) {
+        boolean isJBangScript = request.build().isPresent();
+        Optional<JavaCommand> javaCommand = isJBangScript ? Optional.empty() : request.javaCommand(context);
+        return of(request.program(), javaCommand, context);
+    }
+
+    private static SourceFiles of(Program program, Optional<JavaCommand> javaCommand, Context context) {
+        Path workingFolder = context.absoluteFolder();
+        if (program instanceof Program.JavaFile) {
+            return new SourceFiles(Sources.mentionedBy(program.file(), context), workingFolder);
+        }
+        List<Path> knownFiles =
+                program.files().stream().map(workingFolder::resolve).filter(file -> !JavaCommand.isJava(file)).toList();
+
+        List<Path> searchPlaces = new ArrayList<>(knownFiles);
+        searchPlaces.removeIf(file -> WatchedFiles.isInstalled(file, context));
+        searchPlaces.add(workingFolder);
+
+        Optional<Path> goFile = knownFiles.stream().filter(file -> file.toString().endsWith(".go")).findFirst();
+        Optional<GoModules> goModules = goFile.flatMap(file -> GoModules.around(file, context));
+
+        List<Path> classpath = javaCommand.map(JavaCommand::classpath).orElse(List.of());
+        JvmSources jvmSources = new JvmSources(knownFiles, classpath, searchPlaces);
+        return new SourceFiles(new SourceFileFinder(knownFiles, workingFolder, jvmSources, goModules));
+    }
+
+    /** Makes {@link #listing} include the outlines of Go files. Returns this object. */
     SourceFiles outlinedBy(GoParser parser) {
         goParser = Optional.of(parser);
         return this;
     }
 
-    /** The frames that are in the user's own files. */
-    List<Line> own(List<Frame> stack) {
+    /** Returns the frames of a stack that are in the user's own files, in the same order. */
+    List<Line> userLines(List<Frame> stack) {
         List<Line> lines = new ArrayList<>();
         for (Frame frame : stack) {
-            resolve(frame.file())
-                    .filter(file -> frame.line() >= 1 && frame.line() <= texts.get(file).size())
-                    .ifPresent(file -> lines.add(new Line(file, frame.line())));
+            Optional<Path> file = filesByFrameName.computeIfAbsent(frame.file(), this::findAndRead);
+            if (file.isPresent() && hasLine(file.get(), frame.line())) {
+                lines.add(new Line(file.get(), frame.line()));
+            }
         }
         return lines;
+    }
+
+    private boolean hasLine(Path file, int number) {
+        return number >= 1 && number <= texts.get(file).size();
     }
 
     /** Whether any frame so far was in one of the user's files. */
@@ -91,176 +128,115 @@ public final class SourceFiles {
         return !texts.isEmpty();
     }
 
-    private Optional<Path> resolve(String name) {
-        return resolved.computeIfAbsent(
-                name,
-                _ -> {
-                    try {
-                        return find(Path.of(name).normalize()).filter(file -> !isLibrary(file)).flatMap(this::load);
-                    } catch (InvalidPathException e) {
-                        return Optional.empty(); // a runtime may call generated code anything
-                    }
-                });
-    }
-
-    private Optional<Path> find(Path path) {
-        if (path.isAbsolute()) {
-            return Optional.of(path);
-        } else if (Frame.isJvmSource(path.toString())) {
-            return jvmSources.find(path);
+    /** Reads the user's file that a frame names into {@link #texts}, and returns its real path. */
+    private Optional<Path> findAndRead(String nameInFrame) {
+        Optional<Path> file = finder.findUserFile(nameInFrame);
+        if (file.isEmpty()) {
+            return Optional.empty();
         }
-        return named.stream().filter(file -> file.endsWith(path)).findFirst().or(() -> inProject(path));
-    }
-
-    /** The end of a path counts if the nearest {@code src} folder above the program has exactly one such file. */
-    private Optional<Path> inProject(Path name) {
-        Optional<Path> sources =
-                Stream.concat(named.stream().limit(1), Stream.of(workingFolder))
-                        .flatMap(file ->
-                                Stream.iterate(file, Objects::nonNull, Path::getParent).limit(MAX_PROJECT_DEPTH))
-                        .map(folder -> folder.resolve("src"))
-                        .filter(Files::isDirectory)
-                        .findFirst();
-        try (Stream<Path> files = sources.isEmpty() ? Stream.empty() : Files.walk(sources.get())) {
-            List<Path> found = files.limit(MAX_PROJECT_FILES).filter(file -> file.endsWith(name)).toList();
-            return found.stream().filter(_ -> found.size() == 1).findFirst();
-        } catch (IOException | UncheckedIOException e) {
-            return Optional.empty(); // the explanation still quotes the exception
-        }
-    }
-
-    private boolean isLibrary(Path file) {
-        for (Path folder = file.getParent(); folder != null; folder = folder.getParent()) {
-            if (folder.endsWith("src") && Files.exists(folder.resolve(GO_RUNTIME))) {
-                return true;
-            }
-        }
-        return LIBRARY.matcher(file.toString()).find()
-                || HelperClasses.containsFile(file.toFile().getName())
-                || goModules.isPresent() && !goModules.get().contains(file);
-    }
-
-    private Optional<Path> load(Path file) {
         try {
-            Path real = file.toRealPath();
-            texts.put(real, new String(Files.readAllBytes(real), StandardCharsets.UTF_8).lines().toList());
-            return Optional.of(real);
+            Path realPath = file.get().toRealPath();
+            texts.put(realPath, new String(Files.readAllBytes(realPath), StandardCharsets.UTF_8).lines().toList());
+            return Optional.of(realPath);
         } catch (IOException e) {
             return Optional.empty(); // the program was built elsewhere
         }
     }
 
-    /** The text of a line as it is shown. */
+    /** Returns a line as a frame whose file has its short name. */
+    Frame frame(Line line) {
+        return new Frame(shownName(line.file), line.number);
+    }
+
+    /** Returns what a sentence calls a line, such as {@code main.go:120}. */
+    String name(Line line) {
+        return shownName(line.file) + ":" + line.number;
+    }
+
+    /**
+     * Returns the short name of a file: its path within the working folder, or else just its file name. If another file
+     * has that short name already, returns the whole path.
+     */
+    private String shownName(Path file) {
+        Path workingFolder = finder.workingFolder();
+        Path shortPath = file.startsWith(workingFolder) ? workingFolder.relativize(file) : file.getFileName();
+        String shortName = shortPath.toString();
+        Path owner = filesByShownName.computeIfAbsent(shortName, _ -> file);
+        return FileTree.isSameFile(owner, file) ? shortName : file.toString();
+    }
+
+    /** Returns the text of a line as it is shown: without tabs and control characters, and not too long. */
     String printable(Line line) {
-        return printable(texts.get(line.file).get(line.number - 1).replace("\t", TAB).stripTrailing());
+        String text = texts.get(line.file).get(line.number - 1);
+        return printable(text.replace("\t", TAB_AS_SPACES).stripTrailing());
     }
 
     private static String printable(String text) {
         return Printable.text(Printable.truncated(text, MAX_COLUMNS));
     }
 
-    /** A line with as many before and after it as a listing may show. */
-    Stream<Line> around(Line line) {
-        int count = CodeExcerpts.LINES_AROUND_A_SEND;
-        int last = Math.min(texts.get(line.file).size(), line.number + count);
-        return IntStream.rangeClosed(Math.max(1, line.number - count), last)
-                .mapToObj(number -> new Line(line.file, number));
+    /** Returns a line with as many lines before and after it as a listing may show. */
+    List<Line> around(Line line) {
+        int margin = CodeExcerpts.LINES_AROUND_A_SEND;
+        int first = Math.max(1, line.number - margin);
+        int last = Math.min(texts.get(line.file).size(), line.number + margin);
+        return IntStream.rangeClosed(first, last).mapToObj(number -> new Line(line.file, number)).toList();
     }
 
     /**
-     * The lines from which a trace's listing chooses: those around the executed ones, and all that have an outline.
-     * Every line of a Go file has one. So whoever shares the report or the JSON of a Go node's trace shares the whole
-     * text of each Go file that the trace names.
+     * Returns the lines from which the listing of a trace chooses: those around the executed lines, and all that have
+     * an outline. Every line of a Go file has an outline. So whoever shares the report or the JSON of a Go node's trace
+     * shares the whole text of each Go file that the trace names.
      */
     List<Trace.Code> listing(List<Line> executed) {
-        List<Path> files = executed.stream().map(Line::file).distinct().toList();
+        Map<Line, LineOutline> outlines = outlinesOf(executed.stream().map(Line::file).distinct().toList());
+        SequencedSet<Line> lines = new LinkedHashSet<>();
+        executed.forEach(line -> lines.addAll(around(line)));
+        lines.addAll(outlines.keySet());
+
+        List<Trace.Code> listing = new ArrayList<>();
+        for (Line line : lines) {
+            Optional<LineOutline> outline = Optional.ofNullable(outlines.get(line));
+            listing.add(new Trace.Code(shownName(line.file), line.number, printable(line), outline));
+        }
+        return listing;
+    }
+
+    /** Returns the outline of each line of these files, or no outlines if the program is not written in Go. */
+    private Map<Line, LineOutline> outlinesOf(List<Path> files) {
         Map<Line, LineOutline> outlines = new HashMap<>();
-        goParser.ifPresent(parser ->
-                parser.outlines(files)
-                        .forEach((file, ofLines) -> {
-                            for (int i = 0; i < Math.min(ofLines.size(), texts.get(file).size()); i++) {
-                                outlines.put(new Line(file, i + 1), ofLines.get(i));
-                            }
-                        }));
-        return Stream.concat(executed.stream().flatMap(this::around), outlines.keySet().stream())
-                .distinct()
-                .map(line ->
-                        new Trace.Code(
-                                name(line.file), line.number, printable(line), Optional.ofNullable(outlines.get(line))))
-                .toList();
+        if (goParser.isEmpty()) {
+            return outlines;
+        }
+        for (Map.Entry<Path, List<LineOutline>> parsed : goParser.get().outlines(files).entrySet()) {
+            Path file = parsed.getKey();
+            int lineCount = Math.min(parsed.getValue().size(), texts.get(file).size());
+            for (int i = 0; i < lineCount; i++) {
+                outlines.put(new Line(file, i + 1), parsed.getValue().get(i));
+            }
+        }
+        return outlines;
     }
 
-    /** The line with the name under which its file is shown. */
-    Frame frame(Line line) {
-        return new Frame(name(line.file), line.number);
-    }
-
-    /** Such as {@code main.go:120}. */
-    String name(Line line) {
-        return name(line.file) + ":" + line.number;
-    }
-
-    /** A file outside the working folder is shown without its folder, unless another file has that name already. */
-    private String name(Path file) {
-        String name = (file.startsWith(workingFolder) ? workingFolder.relativize(file) : file.getFileName()).toString();
-        return FileTree.isSameFile(filesByShownName.computeIfAbsent(name, _ -> file), file) ? name : file.toString();
-    }
-
-    /** Quotes a line with the two before it and the one after it, without their common indentation. */
-    SourceExcerpt quote(String sentence, Line line, List<Long> messages) {
-        List<String> all = texts.get(line.file);
-        int first = Math.max(1, line.number - 2);
-        int last = Math.min(all.size(), line.number + 1);
-        while (first < line.number && all.get(first - 1).isBlank()) {
+    /**
+     * Quotes a line with its neighbours, without blank lines at either end, and without their common indentation.
+     *
+     * @param sentence   says what happened at the line
+     * @param messageIds the messages that were sent or handled there
+     */
+    SourceExcerpt quote(String sentence, Line line, List<Long> messageIds) {
+        List<String> text = texts.get(line.file);
+        int first = Math.max(1, line.number - EXCERPT_LINES_BEFORE);
+        int last = Math.min(text.size(), line.number + EXCERPT_LINES_AFTER);
+        while (first < line.number && text.get(first - 1).isBlank()) {
             first++;
         }
-        while (last > line.number && all.get(last - 1).isBlank()) {
+        while (last > line.number && text.get(last - 1).isBlank()) {
             last--;
         }
-        List<String> code =
-                String.join("\n", all.subList(first - 1, last))
-                        .replace("\t", TAB)
-                        .stripIndent()
-                        .lines()
-                        .map(SourceFiles::printable)
-                        .toList();
-        return new SourceExcerpt(sentence, name(line.file), line.number, first, code, messages, List.of());
-    }
 
-    /** The files of a program in the working directory. */
-    public static SourceFiles of(Program program, Context context) {
-        return of(program, JavaCommand.of(program, program.args(), context), context);
-    }
-
-    /** The files of a test's program, which may be a shell script that starts Java. */
-    public static SourceFiles of(Request request, Context context) {
-        return of(
-                request.program(),
-                request.build().isEmpty() ? request.javaCommand(context) : Optional.empty(),
-                context);
-    }
-
-    private static SourceFiles of(Program program, Optional<JavaCommand> java, Context context) {
-        Path folder = context.absoluteFolder();
-        if (program instanceof Program.JavaFile) {
-            return new SourceFiles(Sources.mentionedBy(program.file(), context), folder);
-        }
-        List<Path> named =
-                program.files().stream().map(folder::resolve).filter(file -> !JavaCommand.isJava(file)).toList();
-        List<Path> places =
-                Stream.concat(
-                                named.stream().filter(file -> !WatchedFiles.isInstalled(file, context)),
-                                Stream.of(folder))
-                        .toList();
-        Optional<GoModules> goModules =
-                named.stream()
-                        .filter(file -> file.toString().endsWith(".go"))
-                        .findFirst()
-                        .flatMap(file -> GoModules.around(file, context));
-        return new SourceFiles(
-                named,
-                folder,
-                new JvmSources(named, java.map(JavaCommand::classpath).orElse(List.of()), places),
-                goModules);
+        String block = String.join("\n", text.subList(first - 1, last)).replace("\t", TAB_AS_SPACES).stripIndent();
+        List<String> code = block.lines().map(SourceFiles::printable).toList();
+        return new SourceExcerpt(sentence, shownName(line.file), line.number, first, code, messageIds, List.of());
     }
 }

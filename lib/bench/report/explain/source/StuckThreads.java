@@ -14,8 +14,11 @@ import bench.report.explain.source.MessageIndex.Sent;
 import bench.report.explain.source.SourceFiles.Line;
 
 /**
- * Says where nodes are stuck at the end of a run. Idle workers wait, too, so a thread counts only if the journal shows
- * that its node has fallen silent, or has left a request unanswered that the thread was started for or has worked on.
+ * Says at which lines the threads of the nodes are stuck at the end of a run, for example: "At the end, 2 goroutines of
+ * n1 wait at main.go:40 for a lock."
+ *
+ * <p>An idle worker also waits at the end, and is no bug. So a waiting thread counts only if the journal shows that
+ * something is wrong: its node has fallen silent, or has left a client's request unanswered.
  */
 final class StuckThreads {
 
@@ -25,165 +28,223 @@ final class StuckThreads {
     private final MessageIndex messages;
     private final SourceFiles files;
 
-    /** By message, the turn that it has begun. */
-    private final Map<Long, Turn> turns = new HashMap<>();
+    /** For each message id, the turn in which its receiver handled it. A turn is a node's work up to its next wait. */
+    private final Map<Long, Turn> turnsByMessage = new HashMap<>();
 
-    /** Threads that do the same at the same line, and the line to quote for them. */
-    private record Group(Kind kind, Line line, String lockHolder, Line quoted) {}
+    /**
+     * A place where threads are stuck in the same way. All of them are described in one sentence.
+     *
+     * @param line         where the threads wait
+     * @param holderClause says who holds the lock that they wait for; empty if there is none, or if that is not known
+     * @param quotedLine   the line to show: where an abandoned lock was taken, or else where the threads wait
+     */
+    private record Place(Kind kind, Line line, String holderClause, Line quotedLine) {}
 
-    StuckThreads(MessageIndex messages, SourceFiles files, List<Turn> allTurns) {
+    /**
+     * What the journal shows about a node at the end of the run.
+     *
+     * @param isSilent        whether it has stopped sending to other servers
+     * @param unansweredTurns the turns in which it handled the client requests that it never answered
+     * @param unansweredLines the lines that it has executed for those requests
+     */
+    private record Symptoms(boolean isSilent, List<Turn> unansweredTurns, Set<Frame> unansweredLines) {}
+
+    StuckThreads(MessageIndex messages, SourceFiles files, List<Turn> turns) {
         this.messages = messages;
         this.files = files;
-        Turn.joined(allTurns, Turn::cause).forEach(turn -> turn.message().ifPresent(id -> turns.putIfAbsent(id, turn)));
+        for (Turn turn : Turn.joined(turns, Turn::cause)) {
+            turn.message().ifPresent(id -> turnsByMessage.putIfAbsent(id, turn));
+        }
     }
 
-    /** One excerpt for each place where threads are stuck. The likeliest causes come first. */
-    List<SourceExcerpt> find(Map<String, List<ThreadState>> threadsByNode, Predicate<ThreadState> wanted) {
-        Map<Group, List<String>> nodesByGroup = new LinkedHashMap<>();
-        threadsByNode.forEach((node, threads) ->
-                threads.stream()
-                        .filter(wanted.and(isStuckOn(node)))
-                        .forEach(thread ->
-                                files.own(thread.stack()).stream()
-                                        .findFirst()
-                                        .ifPresent(line ->
-                                                nodesByGroup
-                                                        .computeIfAbsent(
-                                                                new Group(
-                                                                        thread.kind(),
-                                                                        line,
-                                                                        lockHolder(thread, line),
-                                                                        abandonedLock(thread).orElse(line)),
-                                                                _ -> new ArrayList<>())
-                                                        .add(node))));
-        return nodesByGroup.entrySet().stream()
-                .sorted(
-                        Comparator.<Map.Entry<Group, List<String>>>comparingInt(entry -> rank(entry.getKey().kind))
-                                .thenComparingInt(entry -> -entry.getValue().size()))
-                .map(entry -> files.quote(sentence(entry.getKey(), entry.getValue()), entry.getKey().quoted, List.of()))
+    /** Returns one excerpt for each place where some of the wanted threads are stuck, the likeliest cause first. */
+    List<SourceExcerpt> find(Map<String, List<ThreadState>> threadsByNode, Predicate<ThreadState> isWanted) {
+        // A node is listed once for each of its threads at a place.
+        Map<Place, List<String>> nodesByPlace = new LinkedHashMap<>();
+        threadsByNode.forEach((node, threads) -> {
+            for (Place place : placesOfStuckThreads(node, threads, isWanted)) {
+                nodesByPlace.computeIfAbsent(place, _ -> new ArrayList<>()).add(node);
+            }
+        });
+
+        Comparator<Place> byKind = Comparator.comparingInt(place -> rank(place.kind));
+        Comparator<Place> mostThreadsFirst = Comparator.comparingInt(place -> -nodesByPlace.get(place).size());
+        return nodesByPlace.keySet().stream()
+                .sorted(byKind.thenComparing(mostThreadsFirst))
+                .map(place -> files.quote(describe(place, nodesByPlace.get(place)), place.quotedLine, List.of()))
                 .toList();
     }
 
+    /** Returns a lower number for a kind of thread that is more likely to be the cause. */
     private static int rank(Kind kind) {
         return switch (kind) {
             case RUNNING -> 0;
             case PUT -> 1;
             case TAKE, WAIT, SLEEP, INPUT -> 2;
-            case LOCK -> 3; // mostly for a thread that is stuck elsewhere
+            case LOCK -> 3; // the holder of the lock is usually stuck elsewhere
         };
     }
 
-    private Predicate<ThreadState> isStuckOn(String node) {
+    /** Returns the place of each wanted thread of a node that is stuck in the user's code. */
+    private List<Place> placesOfStuckThreads(String node, List<ThreadState> threads, Predicate<ThreadState> isWanted) {
+        if (!messages.survived(node)) {
+            return List.of();
+        }
+        Symptoms symptoms = symptomsOf(node);
+        List<Place> places = new ArrayList<>();
+        for (ThreadState thread : threads) {
+            if (isWanted.test(thread) && isStuck(thread, symptoms)) {
+                innermostUserLine(thread.stack()).ifPresent(line -> places.add(placeOf(thread, line)));
+            }
+        }
+        return places;
+    }
+
+    private Place placeOf(ThreadState thread, Line line) {
+        String holderClause = describeLockHolder(thread, line);
+        return new Place(thread.kind(), line, holderClause, whereLockWasAbandoned(thread).orElse(line));
+    }
+
+    private boolean isStuck(ThreadState thread, Symptoms symptoms) {
+        return switch (thread.kind()) {
+            case RUNNING -> true;
+            case LOCK, PUT -> symptoms.isSilent || !symptoms.unansweredTurns.isEmpty();
+            // Idle workers wait in these ways, too.
+            case TAKE, WAIT, SLEEP, INPUT -> worksOnUnansweredRequest(thread, symptoms);
+        };
+    }
+
+    /**
+     * Whether a thread was started for a request that stayed unanswered. If it is not known what started the thread,
+     * tests whether its stack has a line that was executed for such a request.
+     */
+    private boolean worksOnUnansweredRequest(ThreadState thread, Symptoms symptoms) {
+        if (thread.origin() != Cause.UNKNOWN) {
+            return symptoms.unansweredTurns.stream().anyMatch(turn -> turn.cause().equals(thread.origin()));
+        }
+        return files.userLines(thread.stack()).stream().map(files::frame).anyMatch(symptoms.unansweredLines::contains);
+    }
+
+    private Symptoms symptomsOf(String node) {
         List<Sent> requests =
                 messages.all().stream()
-                        .filter(sent ->
-                                Message.isClient(sent.src()) && sent.dest().equals(node) && messages.wasReceived(sent))
+                        .filter(sent -> Message.isClient(sent.src()) && sent.dest().equals(node))
+                        .filter(messages::wasReceived)
                         .toList();
-        List<Turn> unanswered =
+        List<Turn> unansweredTurns =
                 requests.stream()
-                        .filter(sent -> messages.replyTo(sent).filter(reply -> !reply.isTimeout()).isEmpty())
-                        .map(sent -> turns.get(sent.id()))
-                        .filter(Objects::nonNull)
+                        .filter(request -> !isAnswered(request))
+                        .flatMap(request -> turnOf(request).stream())
                         .toList();
-        Set<Frame> unfinished =
-                unanswered.stream()
-                        .flatMap(this::withContinuations)
-                        .flatMap(turn -> turn.lines().stream())
-                        .collect(Collectors.toCollection(HashSet::new));
-        requests.stream()
-                .limit(1)
-                .map(init -> turns.get(init.id()))
-                .filter(Objects::nonNull)
-                .filter(init -> init.fields().isEmpty())
-                .forEach(init -> init.lines().forEach(unfinished::remove));
-        boolean isSilent =
-                messages.all().stream()
-                        .filter(sent -> sent.src().equals(node) && !Message.isClient(sent.dest()))
-                        .noneMatch(sent -> sent.nanos() > messages.endNanos() - SILENCE_NANOS);
-        return thread ->
-                messages.survived(node)
-                        && switch (thread.kind()) {
-                            case RUNNING -> true;
-                            case LOCK, PUT -> isSilent || !unanswered.isEmpty();
-                            case TAKE, WAIT, SLEEP, INPUT ->
-                                    thread.origin() != Cause.UNKNOWN
-                                            ? unanswered.stream().anyMatch(turn -> turn.cause().equals(thread.origin()))
-                                            : files.own(thread.stack()).stream()
-                                                    .map(files::frame)
-                                                    .anyMatch(unfinished::contains);
-                        };
+
+        Set<Frame> unansweredLines = new HashSet<>();
+        for (Turn first : unansweredTurns) {
+            withContinuations(first).forEach(turn -> unansweredLines.addAll(turn.lines()));
+        }
+
+        // A node's first request is init. Lines that init has executed, too, such as a main loop, are not specific to
+        // a request. They are left out only for a node whose fields the replay has not read.
+        Optional<Turn> init = requests.isEmpty() ? Optional.empty() : turnOf(requests.getFirst());
+        if (init.isPresent() && init.get().fields().isEmpty()) {
+            init.get().lines().forEach(unansweredLines::remove);
+        }
+        return new Symptoms(isSilent(node), unansweredTurns, unansweredLines);
     }
 
-    /** A turn, and those that the replies to its messages have begun, and so on. */
-    private Stream<Turn> withContinuations(Turn first) {
-        List<Turn> all = new ArrayList<>(List.of(first));
-        for (int i = 0; i < all.size(); i++) {
-            all.get(i).sent().stream()
-                    .flatMap(id -> messages.message(id).flatMap(messages::replyTo).stream())
-                    .map(reply -> turns.get(reply.id()))
-                    .filter(Objects::nonNull)
-                    .forEach(all::add);
-        }
-        return all.stream();
+    /** Whether a request got a reply other than a timeout error. */
+    private boolean isAnswered(Sent request) {
+        Optional<Sent> reply = messages.replyTo(request);
+        return reply.isPresent() && !reply.get().isTimeout();
     }
 
-    /** @param nodes the node of each thread in the group */
-    private String sentence(Group group, List<String> nodes) {
-        String names = Nouns.list(nodes.stream().distinct().toList());
-        String place = files.name(group.line);
-        if (group.kind == Kind.RUNNING) {
-            return "%s was running at %s when it was stopped, and did not wait.".formatted(names, place);
+    private boolean isSilent(String node) {
+        return messages.all().stream()
+                .filter(sent -> sent.src().equals(node) && !Message.isClient(sent.dest()))
+                .noneMatch(sent -> sent.nanos() > messages.endNanos() - SILENCE_NANOS);
+    }
+
+    private Optional<Turn> turnOf(Sent received) {
+        return Optional.ofNullable(turnsByMessage.get(received.id()));
+    }
+
+    /** Returns a turn, the turns that handled the replies to its messages, those for their messages, and so on. */
+    private List<Turn> withContinuations(Turn first) {
+        List<Turn> turns = new ArrayList<>(List.of(first));
+        for (int i = 0; i < turns.size(); i++) { // the list grows meanwhile
+            for (long id : turns.get(i).sent()) {
+                messages.message(id).flatMap(messages::replyTo).flatMap(this::turnOf).ifPresent(turns::add);
+            }
         }
+        return turns;
+    }
+
+    /** Returns where the lock that a thread waits for was taken, if its holder has ended. The bug is there. */
+    private Optional<Line> whereLockWasAbandoned(ThreadState thread) {
+        return thread.holder()
+                .filter(holder -> holder.status() == LockHolder.Status.ENDED)
+                .flatMap(holder -> innermostUserLine(holder.lockedAt()));
+    }
+
+    private Optional<Line> innermostUserLine(List<Frame> stack) {
+        return files.userLines(stack).stream().findFirst();
+    }
+
+    // ---- sentences ----
+
+    /** Returns the sentence about a place. The list has the node of each thread that is stuck there. */
+    private String describe(Place place, List<String> nodes) {
+        String nodeNames = Nouns.list(nodes.stream().distinct().toList());
+        String lineName = files.name(place.line);
+        if (place.kind == Kind.RUNNING) {
+            return "%s was running at %s when it was stopped, and did not wait.".formatted(nodeNames, lineName);
+        }
+
+        String threads = Nouns.count(nodes.size(), threadNoun(place.line));
+        String verb = nodes.size() == 1 ? "waits" : "wait";
         String purpose =
-                switch (group.kind) {
-                    case LOCK -> " for a lock" + group.lockHolder;
-                    case PUT -> isGo(group.line) ? " to send on a channel" : " for room in a queue";
-                    case TAKE -> isGo(group.line) ? " to receive from a channel" : " for an item of a queue";
+                switch (place.kind) {
+                    case LOCK -> " for a lock" + place.holderClause;
+                    case PUT -> isGo(place.line) ? " to send on a channel" : " for room in a queue";
+                    case TAKE -> isGo(place.line) ? " to receive from a channel" : " for an item of a queue";
                     case SLEEP -> " for time to pass";
                     case INPUT -> " for input";
                     case WAIT, RUNNING -> "";
                 };
-        return "At the end, %s of %s %s at %s%s."
-                .formatted(
-                        Nouns.count(nodes.size(), noun(group.line)),
-                        names,
-                        nodes.size() == 1 ? "waits" : "wait",
-                        place,
-                        purpose);
+        return "At the end, %s of %s %s at %s%s.".formatted(threads, nodeNames, verb, lineName, purpose);
     }
 
-    /** Where a thread that has ended took the lock that this one waits for. The bug is there. */
-    private Optional<Line> abandonedLock(ThreadState thread) {
-        return thread.holder()
-                .filter(holder -> holder.status() == LockHolder.Status.ENDED)
-                .flatMap(holder -> files.own(holder.lockedAt()).stream().findFirst());
-    }
-
-    /** A relative clause about the lock that a thread waits for; empty if its holder is not known. */
-    private String lockHolder(ThreadState thread, Line waitsAt) {
-        Optional<Line> lockedAt = thread.holder().flatMap(holder -> files.own(holder.lockedAt()).stream().findFirst());
+    /** Returns a relative clause about the lock that a thread waits for, or "" if its holder is not known. */
+    private String describeLockHolder(ThreadState thread, Line waitsAt) {
+        if (thread.holder().isEmpty()) {
+            return "";
+        }
+        LockHolder holder = thread.holder().get();
+        Optional<Line> lockedAt = innermostUserLine(holder.lockedAt());
         if (lockedAt.isEmpty()) {
             return "";
         }
-        LockHolder holder = thread.holder().orElseThrow();
-        return " that was locked %s by %s"
-                .formatted(
-                        lockedAt.get().equals(waitsAt) ? "there" : "at " + files.name(lockedAt.get()),
-                        switch (holder.status()) {
-                            case SAME_THREAD -> "the same " + noun(waitsAt);
-                            case ALIVE ->
-                                    "another "
-                                            + noun(waitsAt)
-                                            + files.own(holder.waitsAt()).stream()
-                                                    .findFirst()
-                                                    .map(line -> ", which waits at " + files.name(line))
-                                                    .orElse("");
-                            case ENDED -> "a " + noun(waitsAt) + " that has ended";
-                        });
+
+        String where = lockedAt.get().equals(waitsAt) ? "there" : "at " + files.name(lockedAt.get());
+        String noun = threadNoun(waitsAt);
+        String byWhom =
+                switch (holder.status()) {
+                    case SAME_THREAD -> "the same " + noun;
+                    case ALIVE -> "another " + noun + describeWaitOf(holder);
+                    case ENDED -> "a " + noun + " that has ended";
+                };
+        return " that was locked %s by %s".formatted(where, byWhom);
     }
 
-    private static String noun(Line line) {
-        return isGo(line) ? "goroutine" : line.file().toString().endsWith(".java") ? "handler" : "thread";
+    private String describeWaitOf(LockHolder holder) {
+        return innermostUserLine(holder.waitsAt()).map(line -> ", which waits at " + files.name(line)).orElse("");
+    }
+
+    /** Returns what a thread is called in the language of this line. */
+    private static String threadNoun(Line line) {
+        if (isGo(line)) {
+            return "goroutine";
+        }
+        return line.file().toString().endsWith(".java") ? "handler" : "thread";
     }
 
     private static boolean isGo(Line line) {
