@@ -7,7 +7,8 @@ import bench.history.Event.Send;
 import bench.history.Op;
 
 /**
- * Collects the first breach of each Raft rule in a run, and decides which of them count.
+ * Collects the first breach of each Raft rule in a run, and decides which of them count. A <i>breach</i> is a message
+ * that seems to break a rule. The earliest breach that counts becomes the violation of the run.
  *
  * <p>A correct node must not be blamed because the check misread its messages. So a rule is <i>suspended</i> from the
  * moment at which a message that it depends on is not understood. And if a field that a rule needs never occurs in the
@@ -27,7 +28,13 @@ final class Breaches {
 
     private List<Op> lastOperation = List.of();
 
-    /** @param operationsBehindLogs supplies the client operations that shaped the logs; shrinking tries to keep them */
+    /**
+     * Creates an empty collection for one run.
+     *
+     * @param reader               knows which fields were readable so far
+     * @param clockNanos           supplies the run's current time
+     * @param operationsBehindLogs supplies the client operations that shaped the logs; shrinking tries to keep them
+     */
     Breaches(MessageReader reader, LongSupplier clockNanos, Supplier<List<Op>> operationsBehindLogs) {
         this.reader = reader;
         this.clockNanos = clockNanos;

@@ -29,7 +29,7 @@ public record ElectionGrader(ElectionLog log) {
     /** The result of one stage. */
     public sealed interface Grade {}
 
-    /** @param fact what shows that the stage holds, in a few words, such as "n1 in term 1, at 2.3 s" */
+    /** A stage that the nodes pass. The fact shows that in a few words, such as "n1 in term 1, at 2.3 s". */
     public record Holds(String fact) implements Grade {}
 
     public record Fails(Violation violation) implements Grade {}
@@ -88,11 +88,13 @@ public record ElectionGrader(ElectionLog log) {
         return firstLeadership().map(leadership -> new Holds("from " + Times.seconds(leadership.startNanos())));
     }
 
+    /** Returns the first leadership, if it began within {@link #TIME_TO_LEAD} of the first win. */
     private Optional<Leadership> firstLeadership() {
         long deadlineNanos = firstWin().orElseThrow().nanos + TIME_TO_LEAD.toNanos();
         return log.leaderships().stream().findFirst().filter(first -> first.startNanos() <= deadlineNanos);
     }
 
+    /** Returns the moment at which {@link #TIME_TO_STAY} has passed since the first heartbeat. */
     private long endOfStayNanos() {
         return firstLeadership().orElseThrow().startNanos() + TIME_TO_STAY.toNanos();
     }

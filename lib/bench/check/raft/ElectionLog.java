@@ -84,7 +84,7 @@ public final class ElectionLog {
         }
     }
 
-    /** @param arrival a heartbeat that was noted as sent before, now with the time of its arrival */
+    /** Notes that a heartbeat has reached a follower. It must have been {@linkplain #noteHeartbeatSent sent}. */
     void noteHeartbeatReceived(long term, TimedMessage arrival) {
         Leadership latest = leaderships.getLast();
         if (latest.term == term) {

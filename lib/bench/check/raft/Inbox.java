@@ -61,14 +61,14 @@ final class Inbox {
     }
 
     /**
-     * Returns the requests that a reply may answer. They are identified by {@code in_reply_to}, or else by the arrival
-     * that woke the node. If that does not single out one request, the term of an accepting reply narrows the choice.
+     * Returns the requests that a reply may answer: usually the one that the reply {@linkplain #isLinked is linked} to.
+     * If no link singles out one request, the term of an accepting reply narrows the choice.
      */
     private List<Delivery> matches(Send send, Reply reply, JsonNode inReplyTo) {
         List<Delivery> possible =
                 unanswered.stream()
                         .filter(delivery -> delivery.isFrom(send.dest()))
-                        .filter(delivery -> (delivery.request() instanceof RequestVote) == reply.isVote())
+                        .filter(delivery -> isRightKindOfReply(reply, delivery.request()))
                         .toList();
         List<Delivery> identified = possible.stream().filter(delivery -> isLinked(delivery, send, inReplyTo)).toList();
         if (identified.size() == 1) {
@@ -84,6 +84,16 @@ final class Inbox {
         return candidates;
     }
 
+    /** Whether a vote answers a request for votes, or an acknowledgement answers entries or a snapshot. */
+    private static boolean isRightKindOfReply(Reply reply, Request request) {
+        boolean asksForVote = request instanceof RequestVote;
+        return reply.isVote() == asksForVote;
+    }
+
+    /**
+     * Whether a reply names this request in {@code in_reply_to}. A reply without that field is linked to the request
+     * whose arrival made the node send it.
+     */
     private static boolean isLinked(Delivery delivery, Send reply, JsonNode inReplyTo) {
         if (!inReplyTo.isMissingNode()) {
             return delivery.msgId().equals(inReplyTo);

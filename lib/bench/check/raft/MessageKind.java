@@ -43,7 +43,7 @@ enum MessageKind {
     }
 
     /**
-     * Guesses what a message is meant to be whose fields were not recognized. Returns empty if it does not seem to
+     * Guesses the kind of a message whose fields were not recognized. Returns empty if the message does not seem to
      * belong to Raft.
      *
      * @param type     the message's field {@code type}

@@ -209,6 +209,7 @@ public final class RaftChecker implements Journal {
         }
     }
 
+    /** Guesses the kind of an unrecognized message. The first guess for a type holds for all later messages. */
     private Optional<MessageKind> guessKind(Server sender, Send send, MessageReader.Body body) {
         String type = body.get(Field.TYPE).asString("");
         if (!guessedKindByType.containsKey(type)) {
@@ -298,7 +299,10 @@ public final class RaftChecker implements Journal {
         }
     }
 
-    /** If a vote or an acknowledgement cannot be counted, a real majority would look like none, so its rule stops. */
+    /**
+     * Handles a reply that could not be matched with a request. If it is a vote or an acknowledgement, a real majority
+     * might now look like none, so the rule that counts such replies is suspended.
+     */
     private void onUnlinkedReply(Reply reply) {
         if (reply.isAccepted()) {
             unlinkedReplies++;

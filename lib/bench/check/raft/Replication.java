@@ -121,7 +121,9 @@ final class Replication {
 
     /** Whether two JSON trees are equal. 1 equals 1.0 here, because some languages write 1.0 after reading 1. */
     private static boolean isSameJson(JsonNode first, JsonNode second) {
-        return first.equals((a, b) -> isSameScalar(a, b) ? 0 : 1, second);
+        // Jackson takes a comparator, but only asks whether it returns 0.
+        Comparator<JsonNode> zeroIfSame = (a, b) -> isSameScalar(a, b) ? 0 : 1;
+        return first.equals(zeroIfSame, second);
     }
 
     private static boolean isSameScalar(JsonNode a, JsonNode b) {

@@ -43,7 +43,7 @@ final class Server {
     /** The highest index that a snapshot which the node received includes. */
     private long snapshotIndex;
 
-    /** The highest commit index that the node has received. It may have compacted its log up to there. */
+    /** The highest commit index that the node has received. It may have compacted its log below that index. */
     private long highestReceivedCommit;
 
     /** The id of the last message that any node sent before this node was last killed. */
@@ -95,7 +95,8 @@ final class Server {
     ServerState state() {
         long baseIndex = logs.baseIndex();
         String roleName = role.name().toLowerCase(Locale.ROOT);
-        long commit = Math.max(commitIndex, Math.min(baseIndex, 0));
+        long nothingCommitted = Math.min(baseIndex, 0); // -1 if the first entry has index 0
+        long commit = Math.max(commitIndex, nothingCommitted);
         long lastIndex = logEnd.term() > 0 ? logEnd.index() : baseIndex;
         return new ServerState(roleName, term, describeCurrentVote(), commit, logEnd.term(), lastIndex);
     }
@@ -218,6 +219,7 @@ final class Server {
 
     // ---- What happens to the node ----
 
+    /** Puts a request into the inbox, with the node's current obligations, and notes what the request brings. */
     void receive(Send send, Request request, JsonNode msgId) {
         AcknowledgedPrefix prefix = request instanceof RequestVote ? guaranteedPrefix() : acknowledgedPrefix;
         inbox.add(new Delivery(send, request, msgId, promise, prefix));
@@ -250,6 +252,7 @@ final class Server {
         inbox.clear();
     }
 
+    /** Notes that the node starts or restarts. As in Raft, it is then a follower, and knows of no commit. */
     void start() {
         role = Role.FOLLOWER;
         commitIndex = Position.NONE.index();

@@ -3,9 +3,9 @@ package bench.check.raft;
 import bench.history.Event.Send;
 
 /**
- * A message between two nodes, with a time.
+ * A message between two nodes, with the time at which it was sent or at which it arrived.
  *
- * @param nanos when the message was sent, unless the code that stores it says that this is the time of its arrival
+ * @param nanos the time of arrival for a heartbeat that a follower has received; otherwise the time of sending
  */
 record TimedMessage(Send message, long nanos) {
 
