@@ -14,7 +14,10 @@ import bench.history.Op;
  */
 final class EmptyStoreChecker {
 
-    /** A correct node may miss a value a few times in a short run, for example while it waits for another node. */
+    /**
+     * How many {@link #misses} fail a run. A correct node may miss a value a few times in a short run, for example
+     * while it waits for another node.
+     */
     private static final int MIN_MISSES = 5;
 
     private final History history;
@@ -28,7 +31,10 @@ final class EmptyStoreChecker {
     /** The index in the history at which each process first had a write to each key acknowledged. */
     private final Map<ProcessKey, Integer> firstWriteIndexes = new HashMap<>();
 
-    /** For each read that found nothing in a key which its own process had written earlier, the completion. */
+    /**
+     * A <i>miss</i> is a read that found nothing in a key which its own process had written earlier. This list has the
+     * completion of the transaction of each miss.
+     */
     private final List<Op> misses = new ArrayList<>();
 
     private int acknowledgedWrites;

@@ -112,12 +112,21 @@ public final class ReadChecker {
                 if (op.isInvoke() && access.isWrite()) {
                     written.add(access.value());
                 } else if (op.isOk() && !access.isWrite()) {
-                    for (Object value : valuesRead(access)) {
-                        if (!written.contains(value)) {
-                            return Optional.of(unwrittenViolation(op, access, value, written));
-                        }
+                    Optional<Violation> violation = checkRead(op, access, written);
+                    if (violation.isPresent()) {
+                        return violation;
                     }
                 }
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns a violation for the first value of a read that is not among those written to its key. */
+    private static Optional<Violation> checkRead(Op read, KeyAccess access, Set<Object> written) {
+        for (Object value : valuesRead(access)) {
+            if (!written.contains(value)) {
+                return Optional.of(unwrittenViolation(read, access, value, written));
             }
         }
         return Optional.empty();
@@ -137,7 +146,11 @@ public final class ReadChecker {
         return new Violation("left-over", Arrays.asList(access.key(), access.value()), List.of(read), proof);
     }
 
-    /** @param lookalike a written value that differs only in its type, as 1 does from "1"; null if there is none */
+    /**
+     * Returns the sentence for a value that no client wrote.
+     *
+     * @param lookalike a written value that differs only in its type, as 1 does from "1"; null if there is none
+     */
     private static String describeUnwritten(String reader, KeyAccess access, Object value, Object lookalike) {
         return "%s read %s%s, which no client had written%s."
                 .formatted(reader, Phrases.brief(value), access.fromKeyClause(), Phrases.difference(lookalike, value));

@@ -39,7 +39,10 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     /** A run fails only with this many stale listings. A single one may come from a replica that is far behind. */
     private static final int MIN_STALE_LISTINGS = 3;
 
-    /** Repeating a commit takes two sends to its key: the first may get offset 0, which counts as no commit. */
+    /**
+     * How many sends to a key a shrunk run needs to reproduce a commit. The first send may get offset 0, and a listing
+     * of 0 counts as no commit.
+     */
     private static final int SENDS_PER_COMMIT = 2;
 
     private final Predicate<String> isClient;
@@ -54,7 +57,10 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     private final List<WrongListing> uncommitted = new ArrayList<>();
     private final List<WrongListing> stale = new ArrayList<>();
 
-    /** What a verdict on stale listings rests on: the first few of them, and the first listing that has an offset. */
+    /**
+     * The listings that decide the verdict on staleness: the first {@link #MIN_STALE_LISTINGS} stale ones, and the
+     * first that has an offset. A shrunk run must reproduce them all; see {@link #withPremises}.
+     */
     private final List<Comparison> decidingComparisons = new ArrayList<>();
 
     /** By node and key, the commits that the latest listings of the audit miss. */
@@ -64,16 +70,25 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
     private boolean hasListedAnOffset;
     private boolean isAuditing;
 
-    /** After a fault, a replica may be behind for any length of time, or may have lost its memory. */
+    /**
+     * Whether there was a fault. After one, a replica may be behind for any length of time, or may have lost its
+     * memory.
+     */
     private boolean hadFault;
 
-    /** A late message excuses a stale listing, but not in the audit, which waits for the message. */
+    /**
+     * Whether any message was late. That excuses a stale listing, but not in the audit, which waits for the message.
+     */
     private boolean hadLateMessage;
 
     /** A listing's request, and a commit that the listing shows or misses. */
     private record Comparison(OffsetRequest listRequest, Commit commit) {}
 
-    /** @param messages the messages of the proof that are not part of its operation, such as the missed commit */
+    /**
+     * A listing that is stale or has an uncommitted offset, with the sentence that says so.
+     *
+     * @param messages the messages of the proof that are not part of the listing's operation, such as the missed commit
+     */
     private record WrongListing(OffsetRequest request, String sentence, List<Object> messages) {}
 
     /**
@@ -85,7 +100,11 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
      */
     public record MissingCommit(long listed, String sentence, List<Object> messages, List<Op> operations) {}
 
-    /** @param isClient whether a name in the network is that of a client; nodes may forward the same requests */
+    /**
+     * Creates a checker for one run.
+     *
+     * @param isClient whether a name in the network is that of a client; nodes may forward the same requests
+     */
     public CommittedOffsetsChecker(Predicate<String> isClient) {
         this.isClient = isClient;
     }
@@ -267,7 +286,10 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
 
     // ---- The result ----
 
-    /** Reports a polled message that nobody sent in place of any wrong listings, because it explains those too. */
+    /**
+     * Returns the violations of a finished run. If a poll returned a message that nobody sent, only that is reported,
+     * because it explains any wrong listings too.
+     */
     @Override
     public List<Violation> violations(History history, List<Violation> audited) {
         Optional<Violation> unsentMessage = DurabilityChecker.unwritten(history, OpRecords::accesses);
@@ -322,7 +344,7 @@ public final class CommittedOffsetsChecker implements SafetyChecker {
         return violation.withPremises(List.copyOf(premises));
     }
 
-    /** Returns the operations that repeat a commit. A client commits what it has polled from its assigned keys. */
+    /** Returns the operations that reproduce a commit: sends to its key, the client's last assign, and its poll. */
     private static List<Op> operationsBehind(Commit commit, History history) {
         List<Op> operations = new ArrayList<>();
         history.invocations().filter(op -> isSendTo(commit.key(), op)).limit(SENDS_PER_COMMIT).forEach(operations::add);

@@ -16,7 +16,8 @@ import bench.history.format.Keyword;
  * message has one offset, no acknowledged message is lost, and no message is polled before it was sent.
  *
  * <p>Each anomaly becomes a {@link Case}, with details for Jepsen's {@code results.edn} and a sentence for the user. A
- * message is identified by its value. Its <i>witness</i> at an offset is the first operation that saw it there.
+ * message is identified by its value. Its <i>witness</i> at an offset is the first operation that saw it there. Offsets
+ * may have gaps; a message's <i>index</i> is its position in the log without those gaps.
  */
 final class LogChecker {
 
@@ -62,16 +63,22 @@ final class LogChecker {
     static List<Case> lostWrites(Evidence evidence) {
         List<Case> anomalies = new ArrayList<>();
         for (String key : evidence.polledKeys) {
-            KeyLog log = evidence.log(key);
-            // If a message has several offsets, a poll of it proves only that polls reached the first of them.
-            Object lastPolled = Collections.max(log.pollers.keySet(), Comparator.comparing(log::firstIndex));
-            List<KeyLog.Entry> reached = log.entries.subList(0, log.firstIndex(lastPolled) + 1);
-            for (KeyLog.Entry entry : reached) {
-                for (Object value : entry.values()) {
-                    boolean isLastOffsetOfValue = log.places(value).getLast() == entry;
-                    if (isLastOffsetOfValue && !log.pollers.containsKey(value)) {
-                        anomalies.add(new LostWrite(key, log, value, lastPolled).toCase());
-                    }
+            anomalies.addAll(lostWritesIn(key, evidence.log(key)));
+        }
+        return anomalies;
+    }
+
+    private static List<Case> lostWritesIn(String key, KeyLog log) {
+        // If a message has several offsets, a poll of it proves only that polls reached the first of them.
+        Object lastPolled = Collections.max(log.pollers.keySet(), Comparator.comparing(log::firstIndex));
+        List<KeyLog.Entry> reached = log.entries.subList(0, log.firstIndex(lastPolled) + 1);
+
+        List<Case> anomalies = new ArrayList<>();
+        for (KeyLog.Entry entry : reached) {
+            for (Object value : entry.values()) {
+                boolean isLastOffsetOfValue = log.places(value).getLast() == entry;
+                if (isLastOffsetOfValue && !log.pollers.containsKey(value)) {
+                    anomalies.add(new LostWrite(key, log, value, lastPolled).toCase());
                 }
             }
         }
@@ -90,16 +97,17 @@ final class LogChecker {
             if (end.isSend()) {
                 return;
             }
+            KeyLog log = evidence.log(key);
             Object value = message.value();
-            Op reader = end.op();
-            Op writer = evidence.log(key).senders.get(value);
-            if (writer.isFail()) {
-                anomalies.add(new ImpossiblePoll(key, value, writer, reader).ofFailedSend());
+            Op poll = end.op();
+            Op send = log.senders.get(value);
+            if (send.isFail()) {
+                anomalies.add(new ImpossiblePoll(key, value, send, poll).ofFailedSend());
             }
-            // Only the first poll of a message is reported as too early.
-            if (evidence.log(key).pollers.get(value) == reader
-                    && reader.index() < evidence.history.invocationOf(writer).index()) {
-                anomalies.add(new ImpossiblePoll(key, value, writer, reader).ofLaterSend());
+
+            boolean isFirstPollOfMessage = log.pollers.get(value) == poll;
+            if (isFirstPollOfMessage && poll.index() < evidence.history.invocationOf(send).index()) {
+                anomalies.add(new ImpossiblePoll(key, value, send, poll).ofLaterSend());
             }
         });
         return anomalies;
@@ -139,7 +147,8 @@ final class LogChecker {
 
         Case toCase() {
             List<Op> witnesses = valuesInOrderSeen().stream().map(entry::witness).toList();
-            return new Case("inconsistent-offsets", witnesses.size(), key, witnesses, this::details, this::describe);
+            int severity = witnesses.size();
+            return new Case("inconsistent-offsets", severity, key, witnesses, this::details, this::describe);
         }
 
         private List<Object> valuesInOrderSeen() {
@@ -163,7 +172,8 @@ final class LogChecker {
 
         Case toCase() {
             List<Op> witnesses = placesInOrderSeen().stream().map(place -> place.witness(value)).toList();
-            return new Case("duplicate", places.size(), key, witnesses, this::details, this::describe);
+            int severity = places.size();
+            return new Case("duplicate", severity, key, witnesses, this::details, this::describe);
         }
 
         private List<KeyLog.Entry> placesInOrderSeen() {
@@ -230,6 +240,7 @@ final class LogChecker {
             return toCase("G1c-realtime", "%s came in %s, before %s began");
         }
 
+        /** Returns the case. The format of its sentence takes the message, the poll and the send, in this order. */
         private Case toCase(String anomaly, String format) {
             Function<Clients, String> claim =
                     clients -> format.formatted(message(value), name(clients, poll), name(clients, send));

@@ -103,7 +103,7 @@ public record OpRecords(Op op, Map<String, List<Message>> messages) {
     /** Returns the highest offset of each key, or -1 for a key without any offset. */
     public Map<String, Long> maxOffsets() {
         Map<String, Long> offsets = new LinkedHashMap<>();
-        messages.forEach((key, ofKey) -> offsets.put(key, maxOffset(ofKey)));
+        messages.forEach((key, messagesOfKey) -> offsets.put(key, maxOffset(messagesOfKey)));
         return offsets;
     }
 

@@ -25,7 +25,7 @@ public final class LivenessChecker {
     /** How long nodes may take to recover or to elect a leader: as long as Maelstrom waits before its final reads. */
     public static final long RECOVERY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A node that serves nothing for as long as a client waits for a reply is not just busy. */
+    /** The shortest outage. A node that serves nothing for as long as a client waits for a reply is not just busy. */
     static final long OUTAGE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** Errors are too frequent once they reach this share of the requests, plus {@link #ERROR_MARGIN}. */
@@ -34,16 +34,25 @@ public final class LivenessChecker {
     /** This many extra errors keep chance from failing a short run. */
     private static final int ERROR_MARGIN = 5;
 
-    /** Even under conflicts, a node must serve this share. Of six clients that always conflict, one still wins. */
+    /**
+     * The share of its requests that a node must serve even if they conflict. That is little to ask: of six clients
+     * whose requests always conflict, one still wins.
+     */
     private static final double MIN_SERVED_SHARE = 0.05;
 
-    /** This many failures over {@link #OUTAGE_NANOS} are far more than conflicts between clients cause. */
+    /**
+     * Failures are <i>sustained</i> if there are this many, and they span at least {@link #OUTAGE_NANOS}. That is far
+     * more than conflicts between clients cause.
+     */
     private static final int MIN_SUSTAINED_FAILURES = 30;
 
-    /** A single timeout may be a stall of the machine, but two are not. */
+    /** How many silent requests make an outage. A single timeout may be a stall of the machine, but two are not. */
     private static final int MIN_TIMEOUTS = 2;
 
-    /** A search has thousands of final reads, so a rare error hits some. It does not hit this many reads in a row. */
+    /**
+     * How many reads in a row must fail before an error in a final read counts in a randomized run. A search has
+     * thousands of final reads, so a rare error hits some of them, but not this many in a row.
+     */
     private static final int MIN_FAILED_READS = 3;
 
     private final History history;
@@ -56,6 +65,8 @@ public final class LivenessChecker {
     private final List<Attempt> unexcused;
 
     /**
+     * Creates a checker for one finished run.
+     *
      * @param nodeOf           returns the node that an operation was sent to
      * @param hasRecoveryPhase whether the run ended by repeating its failed requests after all faults. That phase shows
      *                         reliably what is stuck for ever, so this checker need not guess

@@ -14,6 +14,9 @@ final class RareFailures {
     /** Only the most frequent kinds of error get a warning, to keep the output short. */
     private static final int MAX_ERROR_KINDS = 3;
 
+    /** A warning names this many of the nodes that sent the error, and only counts the others. */
+    private static final int MAX_NAMED_NODES = 1;
+
     /** A correct node may refuse a busy key several times in a row, so a stuck key needs a streak of this length. */
     private static final int MIN_STREAK = 5;
 
@@ -49,7 +52,7 @@ final class RareFailures {
         List<String> nodes = ofOneKind.stream().map(Attempt::node).distinct().toList();
         String requests = Nouns.count(ofOneKind.size(), first.isTransaction() ? "transaction" : first.kind());
         String error = Phrases.describe(errorOf(first));
-        String claim = "%s answered %s with %s".formatted(Nouns.list(nodes, 1), requests, error);
+        String claim = "%s answered %s with %s".formatted(Nouns.list(nodes, MAX_NAMED_NODES), requests, error);
         return new Violation("error-reply", List.of(), List.of(first.end()), _ -> List.of(claim));
     }
 

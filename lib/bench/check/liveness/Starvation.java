@@ -17,7 +17,10 @@ public final class Starvation {
     private static final Set<FaultType> OBSTRUCTING =
             Set.of(FaultType.PARTITION, FaultType.KILL, FaultType.PAUSE, FaultType.LOSS, FaultType.SLOW);
 
-    /** A client waits longer, but a node that had this long without a fault has had its chance to answer. */
+    /**
+     * A fault excuses a request only if it is active within this time after the request began. A client waits longer,
+     * but a node that had this long without a fault has had its chance to answer.
+     */
     private static final long ANSWER_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private Starvation() {}
