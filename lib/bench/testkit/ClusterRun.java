@@ -55,7 +55,11 @@ final class ClusterRun {
 
     private record TimedEvent(long nanos, Event event) {}
 
-    /** @param newLocator makes the object that finds the source lines for a trace; empty if traces go without them */
+    /**
+     * Sets up the simulation, but does not start the nodes.
+     *
+     * @param newLocator makes the object that finds the source lines for a trace; empty if traces go without them
+     */
     ClusterRun(
             Context context,
             TestSpec spec,
@@ -91,6 +95,7 @@ final class ClusterRun {
         return sent;
     }
 
+    /** Passes all events so far to a journal, in their order. No node runs again. */
     private void replay(Journal journal) {
         events.forEach(timed -> journal.record(timed.nanos, timed.event));
     }
@@ -113,6 +118,7 @@ final class ClusterRun {
         }
     }
 
+    /** Returns a report on the run so far, whose findings are the node errors. */
     private RunReport nodeErrors() {
         RunResult run = steps.result();
         RunExplainer explainer = new RunExplainer(new Run(run.history(), this::replay));
@@ -128,18 +134,20 @@ final class ClusterRun {
     String report(String failure) throws IOException {
         RunReport nodeErrors = nodeErrors();
         RunExplainer explainer = nodeErrors.explainer();
-        SourceLocator.Annotated annotated = addSourceLines(explainer.trace(cause(failure, nodeErrors)), explainer);
+        Explanation cause = cause(failure, nodeErrors);
+        SourceLocator.Annotated annotated = addSourceLines(explainer.trace(cause), explainer);
         Explanation traced = annotated.traced();
         Explanations otherFindings = nodeErrors.findings().and(annotated.notes());
 
         Path folder = store(nodeErrors, new Explanations(List.of(traced)).and(otherFindings));
 
-        String text = textNotIn(failure, otherFindings);
-        if (!traced.trace().steps().isEmpty()) {
-            String heading = steps.brokenInvariant().isPresent() ? "Up to that step:" : "Up to the last request:";
-            text = TraceMessage.of(failure, text + heading, traced, folder, context) + "\n";
+        String findingsText = textNotIn(failure, otherFindings);
+        String reportLine = "Report: " + context.shown(folder.resolve("report.html"));
+        if (traced.trace().steps().isEmpty()) {
+            return findingsText + reportLine;
         }
-        return text + "Report: " + context.shown(folder.resolve("report.html"));
+        String heading = steps.brokenInvariant().isPresent() ? "Up to that step:" : "Up to the last request:";
+        return TraceMessage.of(failure, findingsText + heading, traced, folder, context) + "\n" + reportLine;
     }
 
     /** Returns what the trace leads up to: the step that broke an invariant, or else the test's last request. */

@@ -64,9 +64,13 @@ public final class NodeState {
             case null -> JSON.nullNode();
             case String text -> JSON.getNodeFactory().stringNode(text);
             case Integer number -> JSON.getNodeFactory().numberNode(number);
-            case Long small when small == small.intValue() -> JSON.getNodeFactory().numberNode(small.intValue());
+            case Long number when fitsInInt(number) -> JSON.getNodeFactory().numberNode(number.intValue());
             default -> JSON.readTree(JSON.writeValueAsString(value));
         };
+    }
+
+    private static boolean fitsInInt(long number) {
+        return number == (int) number;
     }
 
     /** Returns the size of the collection or map at a path. Unlike {@link #get}, this copies nothing. */
