@@ -7,11 +7,13 @@ import bench.base.term.Tty;
 import java.lang.management.ManagementFactory;
 
 /**
- * Everything that a command takes from the process around it. No other class reads the working directory, the
- * environment, the standard streams or a {@code bench.*} property, so several commands can run in one JVM.
+ * Everything that a command takes from the process in which it runs. No other class reads the working directory, the
+ * environment, the standard streams or a {@code bench.*} property. So several commands can run in one JVM, each with a
+ * context of its own.
  *
- * @param folder     the working directory; the empty path for that of this process, so that paths stay as typed
- * @param processors how many runs may go on at the same time
+ * @param folder the working directory. For that of this process it is the empty path, so that paths stay as typed
+ * @param processors how many test runs may execute in parallel
+ * @param activities receives reports of what the command is busy with
  */
 public record Context(
         Path folder,
@@ -24,18 +26,22 @@ public record Context(
         NodeLimits limits,
         ActivityListener activities) {
 
-    /** The variable with options for the JVM of {@code lib/bin/maelstrom}. */
+    /** The environment variable with options for the JVM that {@code lib/bin/maelstrom} starts. */
     public static final String JAVA_OPTIONS = "MAELSTROM_JAVA_OPTIONS";
 
+    /** A timeout that never expires: a hundred years, which still fit into a {@code long} of nanoseconds. */
+    private static final Duration NO_TIMEOUT = Duration.ofDays(36_500);
+
     /**
-     * Where the bench lives, as {@code lib/bin/maelstrom} has found it.
+     * Where the bench is installed, and how its JVM was started. {@code lib/bin/maelstrom} passes this information in
+     * system properties.
      *
-     * @param home      the folder with the scripts, {@code lib} and {@code devbox.json}
-     * @param build     the folder of the compiled bench; empty if it was started in another way
-     * @param cache     the folder for downloads and builds
-     * @param archive   the start-up archive with which this JVM runs
-     * @param hugePages the JVM options for huge pages, if this machine has them
-     * @param inPlace   the JVM options that map a start-up archive without relocating it
+     * @param home the project's folder, with the solutions, {@code lib} and {@code devbox.json}
+     * @param build the folder of the compiled bench; empty if JBang or an IDE has started the bench
+     * @param cache the folder for downloads and builds
+     * @param archive the start-up archive (AOT cache) with which this JVM runs, if any
+     * @param hugePages the JVM options for huge pages; empty if this machine has none
+     * @param inPlace the JVM options that map a start-up archive without relocating it
      */
     public record Installation(
             Path home,
@@ -45,25 +51,32 @@ public record Context(
             List<String> hugePages,
             List<String> inPlace) {
 
-        /** A file of the compiled bench, if it has one of this name. */
+        /** Returns the file of this name in the folder of the compiled bench, if it exists. */
         public Optional<Path> built(String name) {
             return build.map(folder -> folder.resolve(name)).filter(Files::exists);
+        }
+
+        private Installation withCache(Path newCache) {
+            return new Installation(home, build, newCache, archive, hugePages, inPlace);
         }
     }
 
     /**
-     * What a node may use before the bench steps in.
+     * Limits on the time and disk space that a node may use.
      *
-     * @param patience     how long it may compute, or wait for anything but input, before it counts as stuck
-     * @param logMegabytes how much of its log is kept
+     * @param patience the timeout after which a node counts as stuck if it computes, or waits for anything but input
+     * @param logMegabytes how much of a node's log is kept
      */
     public record NodeLimits(Duration patience, int logMegabytes) {
 
-        /** As long as Maelstrom waits for {@code init}; and more log than anybody reads, but no danger to a disk. */
+        /**
+         * Ten seconds is how long upstream Maelstrom waits for the reply to {@code init}. 50 MB of log is more than
+         * anybody reads, but does not fill a disk.
+         */
         public static final NodeLimits DEFAULT = new NodeLimits(Duration.ofSeconds(10), 50);
     }
 
-    /** A context in which nobody follows what the bench is busy with. */
+    /** Creates a context without an {@link ActivityListener}. */
     public Context(
             Path folder,
             Map<String, String> environment,
@@ -76,113 +89,133 @@ public record Context(
         this(folder, environment, in, out, err, installation, processors, limits, ActivityListener.NONE);
     }
 
-    /** The context of this process. */
+    /** Returns the context of this process. */
     public static Context ofProcess() {
-        Map<String, String> environment = Platform.copyOf(System.getenv());
-        if (System.getProperty("bench.build") == null) { // an IDE names its debugger on the command line
-            ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                    .filter(option -> option.contains("jdwp"))
-                    .forEach(option -> environment.put(JAVA_OPTIONS, option));
-        }
-        boolean isTerminal =
-                System.console() != null && System.console().isTerminal() && Tty.OF_PROCESS.prepareOutput();
+        Map<String, String> environment = readEnvironment();
+        boolean isTerminal = prepareTerminal();
         TerminalStream out = TerminalStream.of(System.out, isTerminal, environment);
-        Installation installation =
-                new Installation(
-                        Path.of(System.getProperty("bench.home", ".")),
-                        Optional.ofNullable(System.getProperty("bench.build")).map(Path::of),
-                        Path.of(System.getProperty("bench.cache", Platform.cache(environment).toString())),
-                        Optional.ofNullable(System.getProperty("bench.archive")).map(Path::of),
-                        options("bench.huge-pages"),
-                        options("bench.in-place"));
-        NodeLimits limits =
-                new NodeLimits(
-                        Duration.ofSeconds(Long.getLong("bench.patience", NodeLimits.DEFAULT.patience.toSeconds())),
-                        Integer.getInteger("bench.log.megabytes", NodeLimits.DEFAULT.logMegabytes));
-        return new Context(
-                Path.of(""),
-                environment,
-                System.in,
-                out,
-                out.redirectedTo(System.err),
-                installation,
-                Runtime.getRuntime().availableProcessors(),
-                limits);
+        TerminalStream err = out.redirectedTo(System.err);
+        Installation installation = readInstallation(environment);
+        int processors = Runtime.getRuntime().availableProcessors();
+        return new Context(Path.of(""), environment, System.in, out, err, installation, processors, readNodeLimits());
     }
 
-    private static List<String> options(String property) {
-        return Stream.of(System.getProperty(property, "").split(" ")).filter(option -> !option.isEmpty()).toList();
+    /**
+     * Returns a copy of this process's environment. An IDE loads its debugger through the JVM's command line, so that
+     * option is copied into {@link #JAVA_OPTIONS}, where {@link #isDebugged} finds it.
+     */
+    private static Map<String, String> readEnvironment() {
+        Map<String, String> environment = Platform.copyOf(System.getenv());
+        boolean isStartedByLauncher = System.getProperty("bench.build") != null;
+        if (!isStartedByLauncher) {
+            for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
+                if (option.contains("jdwp")) {
+                    environment.put(JAVA_OPTIONS, option);
+                }
+            }
+        }
+        return environment;
     }
 
-    /** The same context in another working directory. */
-    public Context in(Path other) {
-        return new Context(other, environment, in, out, err, installation, processors, limits, activities);
+    /** Prepares this process's terminal for output. Returns false if there is none, or if it ignores escape codes. */
+    private static boolean prepareTerminal() {
+        if (System.console() == null || !System.console().isTerminal()) {
+            return false;
+        }
+        return Tty.OF_PROCESS.prepareOutput();
     }
 
-    /** The same context with one more environment variable. */
+    private static Installation readInstallation(Map<String, String> environment) {
+        Path home = Path.of(System.getProperty("bench.home", "."));
+        Optional<Path> build = pathProperty("bench.build");
+        Path cache = Path.of(System.getProperty("bench.cache", Platform.cache(environment).toString()));
+        Optional<Path> archive = pathProperty("bench.archive");
+        List<String> hugePages = optionsProperty("bench.huge-pages");
+        List<String> inPlace = optionsProperty("bench.in-place");
+        return new Installation(home, build, cache, archive, hugePages, inPlace);
+    }
+
+    private static NodeLimits readNodeLimits() {
+        long timeoutSeconds = Long.getLong("bench.patience", NodeLimits.DEFAULT.patience.toSeconds());
+        int logMegabytes = Integer.getInteger("bench.log.megabytes", NodeLimits.DEFAULT.logMegabytes);
+        return new NodeLimits(Duration.ofSeconds(timeoutSeconds), logMegabytes);
+    }
+
+    private static Optional<Path> pathProperty(String name) {
+        return Optional.ofNullable(System.getProperty(name)).map(Path::of);
+    }
+
+    private static List<String> optionsProperty(String name) {
+        return Stream.of(System.getProperty(name, "").split(" ")).filter(option -> !option.isEmpty()).toList();
+    }
+
+    /** Returns a copy with another working directory. */
+    public Context in(Path newFolder) {
+        return new Context(newFolder, environment, in, out, err, installation, processors, limits, activities);
+    }
+
+    /** Returns a copy in which an environment variable has this value. */
     public Context with(String variable, String value) {
-        Map<String, String> more = Platform.copyOf(environment);
-        more.put(variable, value);
-        return new Context(folder, more, in, out, err, installation, processors, limits, activities);
+        Map<String, String> newEnvironment = Platform.copyOf(environment);
+        newEnvironment.put(variable, value);
+        return new Context(folder, newEnvironment, in, out, err, installation, processors, limits, activities);
     }
 
     public Context withCache(Path cache) {
-        Installation moved =
-                new Installation(
-                        installation.home,
-                        installation.build,
-                        cache,
-                        installation.archive,
-                        installation.hugePages,
-                        installation.inPlace);
-        return new Context(folder, environment, in, out, err, moved, processors, limits, activities);
+        Installation newInstallation = installation.withCache(cache);
+        return new Context(folder, environment, in, out, err, newInstallation, processors, limits, activities);
     }
 
     public Context with(ActivityListener listener) {
         return new Context(folder, environment, in, out, err, installation, processors, limits, listener);
     }
 
-    public Context printingTo(TerminalStream other) {
-        return new Context(folder, environment, in, other, err, installation, processors, limits, activities);
+    /** Returns a copy whose stdout is this stream. */
+    public Context printingTo(TerminalStream stream) {
+        return new Context(folder, environment, in, stream, err, installation, processors, limits, activities);
     }
 
-    /** The same context, with both stdout and stderr going to this stream. */
-    public Context printingAllTo(TerminalStream other) {
-        return new Context(folder, environment, in, other, other, installation, processors, limits, activities);
+    /** Returns a copy whose stdout and stderr are both this stream. */
+    public Context printingAllTo(TerminalStream stream) {
+        return new Context(folder, environment, in, stream, stream, installation, processors, limits, activities);
     }
 
+    /** Returns the project's folder, and not the user's home folder. */
     public Path home() {
         return installation.home;
     }
 
-    /** The file that a user means by this path. */
+    /** Resolves a path that the user has typed against the working directory. */
     public Path resolve(Path typed) {
         return folder.resolve(typed);
     }
 
-    /** The file that a user means by this text. A leading {@code ~} is the home folder, which cmd does not expand. */
+    /**
+     * Resolves a path that the user has typed against the working directory. A leading {@code ~} stands for the user's
+     * home folder, because Windows's cmd does not expand it.
+     */
     public Path resolve(String typed) {
-        boolean isAtHome = (typed.replace(File.separatorChar, '/') + "/").startsWith("~/");
-        return folder.resolve(isAtHome ? System.getProperty("user.home") + typed.substring(1) : typed);
+        boolean beginsWithTilde = typed.equals("~") || typed.replace(File.separatorChar, '/').startsWith("~/");
+        return folder.resolve(beginsWithTilde ? System.getProperty("user.home") + typed.substring(1) : typed);
     }
 
     public Path absoluteFolder() {
         return folder.toAbsolutePath();
     }
 
-    /** A path for the user: relative to the working directory if it is inside it, and otherwise as it is. */
+    /** Returns a path for display: relative to the working directory if it is inside, and otherwise unchanged. */
     public Path shown(Path file) {
         Path absolute = absoluteFolder().resolve(file);
         return absolute.startsWith(absoluteFolder()) ? absoluteFolder().relativize(absolute) : file;
     }
 
-    /** The same for a message that begins with a path. */
+    /** Returns a message for display: if it begins with a path in the working directory, that path becomes relative. */
     public String shown(String message) {
         String prefix = absoluteFolder() + File.separator;
         return message.startsWith(prefix) ? message.substring(prefix.length()) : message;
     }
 
-    /** The executable that a shell would start for this command. */
+    /** Searches this context's {@code PATH}, and returns the executable that a shell would start for the command. */
     public Optional<Path> onPath(String command) {
         return Stream.of(environment.getOrDefault("PATH", "").split(File.pathSeparator))
                 .filter(entry -> Platform.isPath(entry + "/" + command))
@@ -191,27 +224,43 @@ public record Context(
                 .findFirst();
     }
 
-    /** The command that starts JBang. On Windows and under an IDE, the user must have installed it. */
+    /**
+     * Returns the command that starts JBang: the project's script in {@code lib/bin}, or else the user's own JBang. On
+     * Windows and under an IDE, the user must have installed it.
+     */
     public Path jbang() {
-        Path own = Platform.launcher(home(), "jbang");
-        return Files.exists(own) ? own : onPath("jbang").orElse(Path.of("jbang"));
+        Path script = Platform.launcher(home(), "jbang");
+        return Files.exists(script) ? script : onPath("jbang").orElse(Path.of("jbang"));
     }
 
-    /** Prepares a process with this working directory and environment. Streams that it inherits are the JVM's. */
+    /**
+     * Prepares a process with this context's working directory and environment. If the process inherits streams, it
+     * gets those of the JVM, and not those of this context.
+     */
     public ProcessBuilder process(List<String> command) {
-        List<String> found = new ArrayList<>(command);
-        if (new File(found.getFirst()).getParent() == null) { // Java would search the PATH of this JVM
-            onPath(found.getFirst()).ifPresent(file -> found.set(0, file.toString()));
+        List<String> resolved = new ArrayList<>(command);
+        String program = resolved.getFirst();
+        boolean isBareName = new File(program).getParent() == null;
+        if (isBareName) { // Java would search the PATH of this JVM, and not that of this context
+            onPath(program).ifPresent(file -> resolved.set(0, file.toString()));
         }
-        ProcessBuilder builder = new ProcessBuilder(found).directory(absoluteFolder().toFile());
-        Map<String, String> inherited = builder.environment();
+
+        ProcessBuilder builder = new ProcessBuilder(resolved).directory(absoluteFolder().toFile());
+        applyEnvironmentTo(builder.environment());
+        return builder;
+    }
+
+    /**
+     * Makes the variables that a child process inherits equal to this context's. It touches only those that differ,
+     * because an inherited value keeps its bytes, even if they are invalid in the JVM's encoding.
+     */
+    private void applyEnvironmentTo(Map<String, String> inherited) {
         inherited.keySet().removeIf(name -> !environment.containsKey(name));
         environment.forEach((name, value) -> {
-            if (!value.equals(inherited.get(name))) { // an inherited value keeps its bytes, in whatever encoding
+            if (!value.equals(inherited.get(name))) {
                 inherited.put(name, value);
             }
         });
-        return builder;
     }
 
     /** Whether the environment loads the JDWP agent into this JVM. */
@@ -221,8 +270,11 @@ public record Context(
                 .anyMatch(options -> options != null && options.contains("jdwp"));
     }
 
-    /** {@link NodeLimits#patience}, but unlimited under a debugger: somebody may be looking at a stopped node. */
+    /**
+     * Returns the timeout after which a node counts as stuck. Under a debugger it is practically unlimited, because the
+     * node may have stopped at a breakpoint.
+     */
     public Duration patience() {
-        return isDebugged() ? Duration.ofDays(36_500) : limits.patience;
+        return isDebugged() ? NO_TIMEOUT : limits.patience;
     }
 }

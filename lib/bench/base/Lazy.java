@@ -2,7 +2,10 @@ package bench.base;
 
 import module java.base;
 
-/** A value that is computed once, when it is first asked for. */
+/**
+ * A value that is computed on the first call of {@link #get}, and then cached. It is thread-safe. If the computation
+ * throws or returns null, the next call computes again.
+ */
 public final class Lazy<T> implements Supplier<T> {
 
     private final Supplier<T> computation;

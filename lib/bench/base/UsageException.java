@@ -5,40 +5,61 @@ import bench.base.os.Capability;
 import bench.base.shell.Arguments;
 import bench.base.text.Misspelling;
 
-/** Something that somebody typed will not do. The message says why, in a line. */
+/**
+ * Signals that a user's command or option is invalid. The message is one line for the user that says why. The static
+ * methods check common conditions, and throw this exception if they do not hold.
+ */
 public final class UsageException extends RuntimeException {
 
-    public UsageException(String why) {
-        super(why);
+    public UsageException(String message) {
+        super(message);
     }
 
-    public static void require(boolean legal, String complaint) {
-        if (!legal) {
-            throw new UsageException(complaint);
+    public static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new UsageException(message);
         }
     }
 
-    /** Complains about the value of an option, in the words of Maelstrom's own command line. */
-    public static void require(boolean legal, String option, Object value, String rule) {
-        require(legal, Arguments.invalid(option, value, rule));
+    /**
+     * Rejects the value of an option unless the condition holds. The message is worded as in upstream Maelstrom:
+     * {@code Failed to validate "--rate 0": Must be positive}.
+     *
+     * @param rule the end of that message
+     */
+    public static void require(boolean condition, String option, Object value, String rule) {
+        require(condition, Arguments.invalid(option, value, rule));
     }
 
-    public static void requireOneOf(String option, String value, Collection<String> legal) {
-        require(legal.contains(value), option, value, oneOf(value, legal));
+    /**
+     * Rejects a feature if this operating system lacks the capability that it needs.
+     *
+     * @param feature how the message names the feature, such as "--language go"
+     */
+    public static void require(Capability needed, String feature) {
+        refuse(needed.refusal(feature));
     }
 
-    /** The rule that a value must be one of these, with the one that was probably meant in front. */
-    public static String oneOf(String value, Collection<String> legal) {
-        return Misspelling.closest(value, legal).map("Did you mean %s? "::formatted).orElse("")
-                + "Must be one of "
-                + String.join(", ", legal);
+    public static void requireOneOf(String option, String value, Collection<String> allowed) {
+        require(allowed.contains(value), option, value, oneOf(value, allowed));
     }
 
-    public static void requireRange(String option, long value, long least, long most) {
-        require(value >= least && value <= most, option, value, "Must be from " + least + " to " + most);
+    /** Returns "Must be one of a, b, c", preceded by "Did you mean b?" if the value looks like a misspelling of b. */
+    public static String oneOf(String value, Collection<String> allowed) {
+        String suggestion = Misspelling.closest(value, allowed).map("Did you mean %s? "::formatted).orElse("");
+        return suggestion + "Must be one of " + String.join(", ", allowed);
     }
 
-    /** What a value means, if it can be read; an {@link IllegalArgumentException} says which rule it breaks. */
+    /** Rejects the value of an option unless it is between {@code min} and {@code max}, inclusive. */
+    public static void requireRange(String option, long value, long min, long max) {
+        require(value >= min && value <= max, option, value, "Must be from " + min + " to " + max);
+    }
+
+    /**
+     * Returns the parsed value of an option.
+     *
+     * @param parser rejects a value with an {@link IllegalArgumentException}, whose message states the broken rule
+     */
     public static <T> T parsed(String option, String value, Function<String, T> parser) {
         try {
             return parser.apply(value);
@@ -47,13 +68,10 @@ public final class UsageException extends RuntimeException {
         }
     }
 
-    /** Refuses something if this system lacks what it needs. */
-    public static void require(Capability needed, String what) {
-        refuse(needed.refusal(what));
-    }
-
-    /** Throws the complaint, if there is one. */
-    public static void refuse(Optional<String> complaint) {
-        require(complaint.isEmpty(), complaint.orElse(""));
+    /** Throws an exception with this message if one is present. */
+    public static void refuse(Optional<String> message) {
+        if (message.isPresent()) {
+            throw new UsageException(message.get());
+        }
     }
 }

@@ -2,7 +2,10 @@ package bench.base.io;
 
 import module java.base;
 
-/** Compresses as fast as possible. A journal is so repetitive that thorough compression would gain little. */
+/**
+ * A gzip stream at the fastest compression level. The journal of a run's events is so repetitive that a higher level
+ * would gain little.
+ */
 public final class FastGzip extends GZIPOutputStream {
 
     private static final int BUFFER_BYTES = 1 << 16;

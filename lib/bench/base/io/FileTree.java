@@ -2,24 +2,27 @@ package bench.base.io;
 
 import module java.base;
 
-/** Operations on a folder and everything in it. */
+/** Utilities for files and whole folders. They tolerate missing and unreadable files, and do not throw for them. */
 public final class FileTree {
+
+    private static final long BYTES_PER_MEGABYTE = 1 << 20;
 
     private FileTree() {}
 
     /** Deletes a file, or a folder with its contents, as far as possible. A link is deleted, not followed. */
     public static void delete(Path path) {
-        try (Stream<Path> all = Files.walk(path)) {
-            all.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
+        try (Stream<Path> files = Files.walk(path)) {
+            // In reverse order, a folder comes after its contents.
+            files.sorted(Comparator.reverseOrder()).forEach(file -> file.toFile().delete());
         } catch (IOException | UncheckedIOException e) {
-            // Clean-up must not replace the result of the work before it.
+            // A failed clean-up must not hide the result of the work that came before it.
         }
     }
 
     /**
      * Moves a file, or a folder with its contents, also to another file system. A link is moved, not followed.
      *
-     * @param onFailure gets the reason for each file that stays behind
+     * @param onFailure receives the exception for each file that could not be moved
      */
     public static void move(Path source, Path target, Consumer<IOException> onFailure) {
         try {
@@ -33,49 +36,52 @@ public final class FileTree {
         }
     }
 
-    /** The bytes in a file, or in all readable files below a folder. */
+    /** Returns the size in bytes of a file, or of all readable files below a folder. */
     public static long size(Path path) {
-        return !Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)
-                ? path.toFile().length()
-                : children(path).mapToLong(FileTree::size).sum();
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            return children(path).mapToLong(FileTree::size).sum();
+        }
+        return path.toFile().length();
     }
 
-    /** What is directly in a folder, without Finder's files; nothing if the folder is missing or cannot be read. */
+    /** Returns the entries of a folder, without macOS's metadata files. Empty if the folder cannot be read. */
     public static Stream<Path> children(Path folder) {
-        return Stream.ofNullable(folder.toFile().listFiles())
-                .flatMap(Stream::of)
-                .map(File::toPath)
-                .filter(file -> !isFinderFile(file));
+        File[] entries = folder.toFile().listFiles();
+        if (entries == null) {
+            return Stream.empty();
+        }
+        return Stream.of(entries).map(File::toPath).filter(file -> !isFinderFile(file));
     }
 
-    /** Whether macOS has added this file: for a folder that Finder shows, or for the attributes of another file. */
+    /** Whether this is a metadata file of macOS: Finder's settings for a folder, or the attributes of another file. */
     public static boolean isFinderFile(Path file) {
         String name = file.toFile().getName();
         return name.equals(".DS_Store") || name.startsWith("._");
     }
 
-    /** Also true if the size of the disk is not known, as in some containers. */
-    public static boolean hasRoom(Path place, long megabytes) {
-        return place.toFile().getTotalSpace() == 0 || place.toFile().getUsableSpace() >> 20 >= megabytes;
+    /** Whether the disk with this path has this much free space. True if its size is unknown, as in some containers. */
+    public static boolean hasRoom(Path path, long megabytes) {
+        boolean isSizeUnknown = path.toFile().getTotalSpace() == 0;
+        return isSizeUnknown || path.toFile().getUsableSpace() / BYTES_PER_MEGABYTE >= megabytes;
     }
 
-    /** The nearest folder that has a file of this name: the given one, or one above it. */
+    /** Searches from a folder upwards, and returns the first folder that contains a file of this name. */
     public static Optional<Path> nearestWith(String name, Path folder) {
         return Stream.iterate(folder, Objects::nonNull, Path::getParent)
-                .filter(each -> Files.exists(each.resolve(name)))
+                .filter(candidate -> Files.exists(candidate.resolve(name)))
                 .findFirst();
     }
 
-    /** Whether both paths lead to one file; false if one of them is missing. */
-    public static boolean isSameFile(Path one, Path other) {
+    /** Whether both paths lead to the same file. False if they differ and one of them is missing. */
+    public static boolean isSameFile(Path first, Path second) {
         try {
-            return Files.isSameFile(one, other);
+            return Files.isSameFile(first, second);
         } catch (IOException e) {
             return false;
         }
     }
 
-    /** When a file was last written; the epoch if it is missing. */
+    /** Returns when a file was last written, or the epoch (1970) if it is missing. */
     public static FileTime lastModified(Path file) {
         try {
             return Files.getLastModifiedTime(file);

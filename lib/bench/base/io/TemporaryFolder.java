@@ -6,16 +6,20 @@ import bench.base.os.Platform;
 import bench.base.os.ShutdownHook;
 
 /**
- * A private folder that is deleted when it is closed, or when the JVM ends before that. The clean-up is registered
- * before the folder exists, so there is no moment at which a signal leaves it behind.
+ * A temporary folder that only the current user can access. It is deleted when it is closed, or when the JVM ends
+ * before that. The shutdown hook is registered before the folder is created, so there is no moment at which a signal
+ * such as Ctrl-C would leave the folder behind.
  */
 public final class TemporaryFolder implements AutoCloseable {
 
-    /** Enough to outlast a thread that is setting up the files of a run. */
+    /** How often the shutdown hook deletes the folder: enough to outlast a thread that is creating a run's files. */
     private static final int MAX_DELETIONS = 10;
 
     private final Path path;
-    private final Lock creation = new ReentrantLock();
+
+    /** Keeps the creation of the folder from racing with the shutdown hook. */
+    private final Lock creationLock = new ReentrantLock();
+
     private final ShutdownHook hook;
 
     private TemporaryFolder(Path path) {
@@ -23,15 +27,15 @@ public final class TemporaryFolder implements AutoCloseable {
         this.hook = Children.afterKillingAll(this::deleteAtExit); // a child may still be writing to the folder
     }
 
-    /** Creates one in the system's temporary directory. */
+    /** Creates a folder in the system's temporary directory. */
     public static TemporaryFolder create(String prefix) throws IOException {
         return create(Path.of(System.getProperty("java.io.tmpdir")), prefix);
     }
 
-    /** Creates one in {@code parent}. Its name is the prefix and a random part of fixed length. */
+    /** Creates a folder in {@code parent}. Its name is the prefix and a random part of fixed length. */
     public static TemporaryFolder create(Path parent, String prefix) throws IOException {
         TemporaryFolder folder = new TemporaryFolder(parent.resolve(prefix + UUID.randomUUID()));
-        folder.creation.lock();
+        folder.creationLock.lock();
         try {
             Platform.createPrivateFolder(folder.path);
             return folder;
@@ -39,7 +43,7 @@ public final class TemporaryFolder implements AutoCloseable {
             folder.hook.close();
             throw e;
         } finally {
-            folder.creation.unlock();
+            folder.creationLock.unlock();
         }
     }
 
@@ -47,17 +51,23 @@ public final class TemporaryFolder implements AutoCloseable {
         return path;
     }
 
-    /** Other threads still run, and may create the folder again with their files. So a file holds its name. */
+    /**
+     * Deletes the folder during the JVM's shutdown. Other threads are still running, and could create the folder again
+     * to write their files. So an empty file takes the folder's name until the JVM has ended.
+     */
     private void deleteAtExit() {
-        creation.lock(); // never unlocked: a folder that does not exist yet must not be created any more
-        path.toFile().deleteOnExit(); // which happens after all shutdown hooks
+        creationLock.lock(); // never unlocked: if the folder does not exist yet, it must not be created any more
+        path.toFile().deleteOnExit(); // removes the empty file, after all shutdown hooks have finished
         try {
-            int tries = 0;
-            do {
+            for (int attempt = 0; attempt < MAX_DELETIONS; attempt++) {
                 FileTree.delete(path);
-            } while (!path.toFile().createNewFile() && ++tries < MAX_DELETIONS);
+                boolean isNameBlocked = path.toFile().createNewFile();
+                if (isNameBlocked) {
+                    return;
+                }
+            }
         } catch (IOException e) {
-            // The folder around it is gone, too.
+            // The parent folder is gone, too.
         }
     }
 

@@ -2,7 +2,10 @@ package bench.base.os;
 
 import module java.base;
 
-/** Work on a thread of its own, whose result or exception reaches the caller as if it had done the work itself. */
+/**
+ * Runs work on a daemon thread. Unlike a {@link Future}, it rethrows the work's own exception, as if the caller had
+ * done the work itself.
+ */
 public record BackgroundTask<T>(Future<T> task) {
 
     public static <T> BackgroundTask<T> start(Callable<T> work) {
@@ -11,12 +14,17 @@ public record BackgroundTask<T>(Future<T> task) {
         return new BackgroundTask<>(task);
     }
 
-    /** Waits until the work has ended. An interrupt stays pending. */
+    /** Waits for this task, like {@link #await(Future)}. */
     public T await() throws IOException {
         return await(task);
     }
 
-    /** Waits for any other task in the same way. */
+    /**
+     * Waits for a task, and returns its result or throws its exception. A checked exception other than
+     * {@link IOException} is wrapped in an {@link IllegalStateException}.
+     *
+     * @throws CancellationException if the waiting thread is interrupted. Its interrupt status stays set
+     */
     public static <T> T await(Future<T> task) throws IOException {
         try {
             return task.get();

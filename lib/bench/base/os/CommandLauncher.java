@@ -2,10 +2,13 @@ package bench.base.os;
 
 import module java.base;
 
-/** Starts the commands that one command delegates its work to, such as the workers of {@code --seeds}. */
+/**
+ * Starts the further instances of the bench to which a command delegates its work, such as the workers that run the
+ * tests of {@code --seeds}.
+ */
 public interface CommandLauncher {
 
-    /** Each command is a process, so a node that ends its JVM or never returns does no harm to the others. */
+    /** Starts each instance as a process, so that a node that exits its JVM or never returns cannot harm the others. */
     CommandLauncher PROCESSES = Children::startWorker;
 
     Process start(ProcessBuilder command) throws IOException;

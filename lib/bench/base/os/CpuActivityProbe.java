@@ -3,22 +3,28 @@ package bench.base.os;
 import module java.base;
 
 /**
- * Tells whether a process computes or waits, and how much processor time it has used. Linux shows that in {@code
- * /proc}. Elsewhere this asks {@code ps}, because Java on macOS knows the processor time of its own process only.
+ * Tells whether a process is computing or idle, and how much processor time it has used. On Linux it reads
+ * {@code /proc}. On macOS it runs {@code ps}, because Java there knows the processor time of its own process only.
  */
 public final class CpuActivityProbe {
 
-    /** A state and a time, as {@code R+ 61:02.50} on macOS and {@code R 1-01:01:02} in POSIX. */
+    /** Matches a state and a time from {@code ps}: {@code R+ 61:02.50} on macOS, or {@code R 1-01:01:02} in POSIX. */
     private static final Pattern PS_LINE =
-            Pattern.compile("(\\S)\\S*\\s+(?:(\\d+)-)?(?:(\\d+):)?(\\d+):(\\d+(?:[.,]\\d+)?)");
+            Pattern.compile(
+                    "(?<state>\\S)\\S*\\s+"
+                            + "(?:(?<days>\\d+)-)?(?:(?<hours>\\d+):)?"
+                            + "(?<minutes>\\d+):(?<seconds>\\d+(?:[.,]\\d+)?)");
 
-    /** Running or runnable, and waiting for a disk, which macOS calls U. */
+    /** The states in {@code ps} that count as busy: running or runnable (R), and waiting for a disk (D; U on macOS). */
     private static final String BUSY_STATES = "RDU";
 
-    private final Path processes;
-    private final String ps;
-    private final Map<ProcessHandle, Duration> used = new ConcurrentHashMap<>();
+    private final Path procFolder;
+    private final String psProgram;
 
+    /** The processor time of each process at the last call of {@link #computes}. Not used on Linux. */
+    private final Map<ProcessHandle, Duration> lastProcessorTimes = new ConcurrentHashMap<>();
+
+    /** One observation of a process on a system without {@code /proc}. */
     private record Sample(boolean isBusy, Duration processorTime) {
 
         static final Sample ENDED = new Sample(false, Duration.ZERO);
@@ -29,52 +35,73 @@ public final class CpuActivityProbe {
     }
 
     /**
-     * @param processes a folder as Linux has it, with one for each process; it may be missing
-     * @param ps        the program to ask if it is
+     * Creates a probe with other sources, so that a test can imitate another operating system.
+     *
+     * @param procFolder a folder like Linux's {@code /proc}. It need not exist
+     * @param psProgram the program to run as {@code ps} if that folder does not exist
      */
-    public CpuActivityProbe(Path processes, String ps) {
-        this.processes = processes;
-        this.ps = ps;
+    public CpuActivityProbe(Path procFolder, String psProgram) {
+        this.procFolder = procFolder;
+        this.psProgram = psProgram;
     }
 
     /**
-     * Whether a thread of the process runs, or waits only for a processor or a disk. Without Linux, it also counts if
-     * the process has used the processor since the last call.
+     * Whether a thread of the process is running, or waits only for a processor or a disk. On systems other than Linux,
+     * a process also counts as computing if it has used processor time since the last call.
      */
     public boolean computes(ProcessHandle process) {
-        if (!isLinux()) {
-            Sample now = sample(process);
-            Duration before = used.put(process, now.processorTime);
-            return now.isBusy || before != null && now.processorTime.compareTo(before) > 0;
+        if (hasProcFolder()) {
+            return hasBusyThread(process);
         }
-        try (Stream<Path> all = Files.list(processes.resolve(process.pid() + "/task"))) {
-            return all.anyMatch(thread -> hasState(thread, 'R') || hasState(thread, 'D'));
-        } catch (IOException e) {
-            return false; // it has ended
-        }
+        Sample now = sample(process);
+        Duration before = lastProcessorTimes.put(process, now.processorTime);
+        boolean hasUsedProcessor = before != null && now.processorTime.compareTo(before) > 0;
+        return now.isBusy || hasUsedProcessor;
     }
 
-    /** The processor time that the process has used; zero if it has ended. */
+    /** Returns the processor time that the process has used, or zero if it has ended. */
     public Duration processorTime(ProcessHandle process) {
-        return isLinux() ? process.info().totalCpuDuration().orElse(Duration.ZERO) : sample(process).processorTime;
+        return hasProcFolder() ? processorTimeFromJava(process) : sample(process).processorTime;
     }
 
-    private boolean isLinux() {
-        return Files.exists(processes.resolve("self/task"));
+    private static Duration processorTimeFromJava(ProcessHandle process) {
+        return process.info().totalCpuDuration().orElse(Duration.ZERO);
+    }
+
+    private boolean hasProcFolder() {
+        return Files.exists(procFolder.resolve("self/task"));
+    }
+
+    private boolean hasBusyThread(ProcessHandle process) {
+        try (Stream<Path> threads = Files.list(procFolder.resolve(process.pid() + "/task"))) {
+            return threads.anyMatch(thread -> hasState(thread, 'R') || hasState(thread, 'D'));
+        } catch (IOException e) {
+            return false; // the process has ended
+        }
+    }
+
+    /**
+     * Whether a process or thread is in this state, on Linux.
+     *
+     * @param processOrThread its folder in {@code /proc}
+     * @param state R for running or runnable, S for sleeping, or D for waiting for a disk
+     */
+    public static boolean hasState(Path processOrThread, char state) {
+        try {
+            // The line begins like "1234 (name) R". The name may contain parentheses itself.
+            String stat = Files.readString(processOrThread.resolve("stat"));
+            return stat.startsWith(") " + state, stat.lastIndexOf(')'));
+        } catch (IOException e) {
+            return false; // the process or thread has ended
+        }
     }
 
     private Sample sample(ProcessHandle process) {
-        if (Platform.IS_WINDOWS) { // it has no ps, but there Java knows the time
-            return new Sample(false, process.info().totalCpuDuration().orElse(Duration.ZERO));
+        if (Platform.IS_WINDOWS) { // Windows has no ps, so the state is unknown, but Java knows the time
+            return new Sample(false, processorTimeFromJava(process));
         }
         try {
-            Process asked =
-                    Children.start(
-                            new ProcessBuilder(ps, "-o", "state=", "-o", "time=", "-p", Long.toString(process.pid()))
-                                    .redirectError(ProcessBuilder.Redirect.DISCARD));
-            String line = new String(asked.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            Children.await(asked);
-            return parse(line.strip());
+            return parsePsLine(runPs(process));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -83,27 +110,29 @@ public final class CpuActivityProbe {
         }
     }
 
-    private static Sample parse(String line) {
+    private String runPs(ProcessHandle process) throws IOException, InterruptedException {
+        String pid = Long.toString(process.pid());
+        ProcessBuilder builder = new ProcessBuilder(psProgram, "-o", "state=", "-o", "time=", "-p", pid);
+        Process ps = Children.start(builder.redirectError(ProcessBuilder.Redirect.DISCARD));
+        String line = new String(ps.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        Children.await(ps);
+        return line.strip();
+    }
+
+    private static Sample parsePsLine(String line) {
         Matcher fields = PS_LINE.matcher(line);
         if (!fields.matches()) {
             return Sample.ENDED;
         }
-        IntToLongFunction number = group -> fields.group(group) == null ? 0 : Long.parseLong(fields.group(group));
         Duration time =
-                Duration.ofDays(number.applyAsLong(2))
-                        .plusHours(number.applyAsLong(3))
-                        .plusMinutes(number.applyAsLong(4))
-                        .plus(Duration.parse("PT" + fields.group(5) + "S"));
-        return new Sample(BUSY_STATES.contains(fields.group(1)), time);
+                Duration.ofDays(numberOrZero(fields.group("days")))
+                        .plusHours(numberOrZero(fields.group("hours")))
+                        .plusMinutes(numberOrZero(fields.group("minutes")))
+                        .plus(Duration.parse("PT" + fields.group("seconds") + "S")); // accepts a decimal point or comma
+        return new Sample(BUSY_STATES.contains(fields.group("state")), time);
     }
 
-    /** Whether a process or thread waits (S), waits for a disk (D), or runs or wants to (R), as its folder says. */
-    public static boolean hasState(Path processOrThread, char state) {
-        try {
-            String status = Files.readString(processOrThread.resolve("stat"));
-            return status.startsWith(") " + state, status.lastIndexOf(')'));
-        } catch (IOException e) {
-            return false; // it has ended
-        }
+    private static long numberOrZero(String digits) {
+        return digits == null ? 0 : Long.parseLong(digits);
     }
 }

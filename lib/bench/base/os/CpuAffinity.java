@@ -3,49 +3,56 @@ package bench.base.os;
 import module java.base;
 
 /**
- * Keeps threads and processes that take turns on one processor. Waking another processor for each turn takes longer
- * than the turn. This does nothing where Linux's taskset is missing.
+ * Pins threads and processes to a single processor, with Linux's {@code taskset}. Without that program, it does
+ * nothing.
  *
- * <p>On two cores, {@code maelstrom challenge 3d tests/benchmarks/nodes/all_levels.go --engine sim} takes 7.1 s (8.6 s
- * of CPU time), and 10.4 s (11.0 s) without pinning.
+ * <p>The simulator and its nodes take turns, and never run at the same time. Waking another processor for each turn
+ * takes longer than the turn itself. On two cores, {@code maelstrom challenge 3d tests/benchmarks/nodes/all_levels.go
+ * --engine sim} takes 7.1 s (8.6 s of CPU time) with pinning, and 10.4 s (11.0 s) without.
  */
 public final class CpuAffinity {
 
-    private static final Path THREAD = Path.of("/proc/thread-self");
-    private static final Pattern ALLOWED = Pattern.compile("(?m)^Cpus_allowed_list:\\s*(.+)$");
+    /** A link to the current thread's folder in {@code /proc}, whose name is the thread's id. */
+    private static final Path THREAD_FOLDER = Path.of("/proc/thread-self");
 
-    /** Where a thread's file {@code stat} names its processor, counted from the field behind the thread's name. */
+    /** Finds a line such as {@code Cpus_allowed_list: 0-3,8} in a thread's file {@code status}. */
+    private static final Pattern ALLOWED_LINE = Pattern.compile("(?m)^Cpus_allowed_list:\\s*(?<ranges>.+)$");
+
+    /** The index of "processor" among the fields after the name in a thread's file {@code stat}; see proc(5). */
     private static final int PROCESSOR_FIELD = 36;
 
-    /** The thread that has taken each processor. It has given it back if it has ended. */
+    /** Maps the number of a processor to the thread that has claimed it. A claim lasts until that thread ends. */
     private static final Map<String, Thread> OWNERS = new HashMap<>();
 
     private CpuAffinity() {}
 
     /**
-     * Keeps this process, and all that it starts, on one processor.
+     * Pins this process, and all processes that it starts, to one processor.
      *
-     * @param number that of this process among those that work together
+     * @param workerNumber this process's number among the workers of a command, which spreads them over the processors
      */
-    public static void stay(int number) throws IOException, InterruptedException {
-        List<String> processors = allowed();
+    public static void stay(int workerNumber) throws IOException, InterruptedException {
+        List<String> processors = allowedProcessors();
         if (!processors.isEmpty()) {
-            bindProcess(ProcessHandle.current(), processors.get(number % processors.size()));
+            pinProcess(ProcessHandle.current(), processors.get(workerNumber % processors.size()));
         }
     }
 
-    /** Keeps this process and the current platform thread on a processor that no other thread has taken, if any. */
+    /** Pins the current platform thread as {@link #pinThread} does, and the given process to the same processor. */
     public static void shareWith(ProcessHandle process) throws IOException, InterruptedException {
-        Optional<String> processor = take();
+        Optional<String> processor = claimProcessor();
         if (processor.isPresent()) {
-            bindProcess(process, processor.get());
+            pinProcess(process, processor.get());
         }
     }
 
-    /** Keeps the current platform thread, and all that it starts, on a processor that no other thread has taken. */
+    /**
+     * Pins the current platform thread to a processor that no other thread has claimed, if there is one. Threads and
+     * processes that it starts later inherit that processor.
+     */
     public static void pinThread() {
         try {
-            take();
+            claimProcessor();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -53,57 +60,75 @@ public final class CpuAffinity {
         }
     }
 
-    /** Prefers the processor that the thread is on: Linux has chosen it, and knows what other programs do. */
-    private static synchronized Optional<String> take() throws IOException, InterruptedException {
+    /**
+     * Pins the current thread to an unclaimed processor, unless it already has one, and returns that processor. Empty
+     * if all processors are claimed, or if there is only one.
+     */
+    private static synchronized Optional<String> claimProcessor() throws IOException, InterruptedException {
         OWNERS.values().removeIf(owner -> !owner.isAlive());
-        Optional<String> own =
-                OWNERS.keySet().stream().filter(each -> OWNERS.get(each) == Thread.currentThread()).findFirst();
-        List<String> allowed = allowed();
-        if (own.isPresent() || allowed.size() < 2) {
-            return own;
+        Optional<String> alreadyClaimed = processorClaimedBy(Thread.currentThread());
+        if (alreadyClaimed.isPresent()) {
+            return alreadyClaimed;
         }
-        String current =
-                Files.readString(THREAD.resolve("stat")).replaceFirst(".*\\) ", "").split(" ")[PROCESSOR_FIELD];
-        Optional<String> free =
-                Stream.concat(Stream.of(current), allowed.stream())
-                        .filter(each -> !OWNERS.containsKey(each))
-                        .findFirst();
+        List<String> allowed = allowedProcessors();
+        if (allowed.size() < 2) {
+            return Optional.empty();
+        }
+
+        // The current processor comes first: Linux has chosen it, and knows what other programs are doing.
+        Stream<String> candidates = Stream.concat(Stream.of(currentProcessor()), allowed.stream());
+        Optional<String> free = candidates.filter(processor -> !OWNERS.containsKey(processor)).findFirst();
         if (free.isPresent()) {
             OWNERS.put(free.get(), Thread.currentThread());
-            taskset("--pid", free.get(), Files.readSymbolicLink(THREAD).getFileName().toString());
+            String threadId = Files.readSymbolicLink(THREAD_FOLDER).getFileName().toString();
+            taskset("--pid", free.get(), threadId);
         }
         return free;
     }
 
-    /** The processors that the current thread may run on; none if this is not Linux. */
-    private static List<String> allowed() throws IOException {
-        Path status = THREAD.resolve("status");
-        Matcher allowed = ALLOWED.matcher(Files.exists(status) ? Files.readString(status) : "");
-        return allowed.find() ? Stream.of(allowed.group(1).split(",")).flatMap(CpuAffinity::all).toList() : List.of();
+    private static Optional<String> processorClaimedBy(Thread thread) {
+        return OWNERS.keySet().stream().filter(processor -> OWNERS.get(processor) == thread).findFirst();
     }
 
-    /** The numbers in a range such as {@code 0-3}. */
-    private static Stream<String> all(String range) {
-        String[] ends = range.strip().split("-");
-        return IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]))
-                .mapToObj(Integer::toString);
+    private static String currentProcessor() throws IOException {
+        String afterName = Files.readString(THREAD_FOLDER.resolve("stat")).replaceFirst(".*\\) ", "");
+        return afterName.split(" ")[PROCESSOR_FIELD];
     }
 
-    private static void bindProcess(ProcessHandle process, String processor) throws InterruptedException {
+    /** Returns the processors on which the current thread may run. Empty if this is not Linux. */
+    private static List<String> allowedProcessors() throws IOException {
+        Path status = THREAD_FOLDER.resolve("status");
+        if (!Files.exists(status)) {
+            return List.of();
+        }
+        Matcher line = ALLOWED_LINE.matcher(Files.readString(status));
+        if (!line.find()) {
+            return List.of();
+        }
+        return Stream.of(line.group("ranges").split(",")).flatMap(CpuAffinity::expandRange).toList();
+    }
+
+    /** Returns the numbers in a range such as {@code 0-3} or {@code 8}. */
+    private static Stream<String> expandRange(String range) {
+        String[] bounds = range.strip().split("-");
+        int first = Integer.parseInt(bounds[0]);
+        int last = Integer.parseInt(bounds[bounds.length - 1]);
+        return IntStream.rangeClosed(first, last).mapToObj(Integer::toString);
+    }
+
+    private static void pinProcess(ProcessHandle process, String processor) throws InterruptedException {
         taskset("--all-tasks", "--pid", processor, Long.toString(process.pid()));
     }
 
     private static void taskset(String... arguments) throws InterruptedException {
         List<String> command = new ArrayList<>(List.of("taskset", "--cpu-list"));
         command.addAll(List.of(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
         try {
-            new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .waitFor();
+            builder.start().waitFor();
         } catch (IOException e) {
-            // There is no taskset. The work takes longer, and comes out the same.
+            // There is no taskset. The work takes longer, but has the same result.
         }
     }
 }

@@ -2,106 +2,140 @@ package bench.base.os;
 
 import module java.base;
 
-/** What differs between operating systems, apart from the terminal and from each {@link Capability}. */
+/**
+ * Hides the differences between operating systems in paths, files and environment variables. Features that some systems
+ * lack altogether are listed in {@link Capability}.
+ */
 public final class Platform {
 
     public static final boolean IS_WINDOWS = System.getProperty("os.name").startsWith("Windows");
     public static final boolean IS_LINUX = System.getProperty("os.name").equals("Linux");
 
-    /** Some users of Windows may make a symbolic link to a folder, but none can replace it in one step. */
+    /**
+     * Whether the bench can use symbolic links. On Windows, only some users may create a link to a folder, and nobody
+     * can replace one atomically.
+     */
     public static final boolean HAS_LINKS = !IS_WINDOWS;
 
     public static final File NULL_FILE = new File(IS_WINDOWS ? "NUL" : "/dev/null");
 
-    /** On Windows, a virus scanner blocks the move of new files while it reads them. It gets a minute. */
-    private static final int MOVE_ATTEMPTS = IS_WINDOWS ? 1_200 : 1;
-
-    /** A target that exists gets a second, for a reader to close it. It may well be blocked for good. */
-    private static final int REPLACE_ATTEMPTS = 20;
-
+    /** The pause between two attempts to move a file: 50 ms. */
     private static final long MOVE_PAUSE_NANOS = 50_000_000;
+
+    /** On Windows, a virus scanner blocks the move of new files while it reads them. These attempts take a minute. */
+    private static final int MAX_MOVE_ATTEMPTS = IS_WINDOWS ? 1_200 : 1;
+
+    /**
+     * The lower limit that applies if the target exists. These attempts take a second, in which a reader may close the
+     * target. After that, it may well stay blocked for ever.
+     */
+    private static final int MAX_REPLACE_ATTEMPTS = 20;
 
     private Platform() {}
 
-    /** The names that the file of a command can have. */
+    /** Returns the file names under which a command may be installed, such as {@code go.exe} for {@code go}. */
     public static Stream<String> fileNames(String command) {
-        return IS_WINDOWS && !command.contains(".")
-                ? Stream.of(".exe", ".cmd", ".bat").map(command::concat)
-                : Stream.of(command);
+        if (IS_WINDOWS && !command.contains(".")) {
+            return Stream.of(".exe", ".cmd", ".bat").map(command::concat);
+        }
+        return Stream.of(command);
     }
 
-    public static Path java(Path home) {
-        return home.resolve(IS_WINDOWS ? "bin/java.exe" : "bin/java");
+    /** Returns the {@code java} executable of a JDK. */
+    public static Path java(Path javaHome) {
+        return javaHome.resolve(IS_WINDOWS ? "bin/java.exe" : "bin/java");
     }
 
-    /** One of the commands in {@code lib/bin}. */
-    public static Path launcher(Path home, String name) {
-        return home.resolve("lib/bin/" + name + (IS_WINDOWS ? ".cmd" : ""));
+    /** Returns the script in the project's {@code lib/bin} for a command such as {@code maelstrom}. */
+    public static Path launcher(Path projectFolder, String name) {
+        return projectFolder.resolve("lib/bin/" + name + (IS_WINDOWS ? ".cmd" : ""));
     }
 
+    /** Returns the bench's folder for downloads and builds, usually {@code ~/.cache/gossip-glomers}. */
     public static Path cache(Map<String, String> environment) {
-        String usual = System.getProperty("user.home") + "/.cache";
-        return Path.of(
-                environment.getOrDefault(
-                        "XDG_CACHE_HOME", IS_WINDOWS ? environment.getOrDefault("LOCALAPPDATA", usual) : usual),
-                "gossip-glomers");
+        String defaultRoot = System.getProperty("user.home") + "/.cache";
+        if (IS_WINDOWS) {
+            defaultRoot = environment.getOrDefault("LOCALAPPDATA", defaultRoot);
+        }
+        return Path.of(environment.getOrDefault("XDG_CACHE_HOME", defaultRoot), "gossip-glomers");
     }
 
-    /** A copy of an environment. Windows ignores the case of names, and calls the PATH "Path". */
+    /** Returns a modifiable copy of an environment. On Windows, where PATH is spelled "Path", its keys ignore case. */
     public static Map<String, String> copyOf(Map<String, String> environment) {
         Map<String, String> copy = IS_WINDOWS ? new TreeMap<>(String.CASE_INSENSITIVE_ORDER) : new HashMap<>();
         copy.putAll(environment);
         return copy;
     }
 
-    /** Windows allows no quote in a path, and a colon only after the drive. */
+    /**
+     * Whether the text is a valid path on this system. Windows forbids characters such as quotes, a colon anywhere but
+     * after the drive letter, and names that end with a space.
+     */
     public static boolean isPath(String text) {
-        return !IS_WINDOWS || text.matches("(?:[A-Za-z]:)?[^\"*:<>?|]*") && !text.matches(".* (?:[/\\\\].*)?");
+        if (!IS_WINDOWS) {
+            return true;
+        }
+        boolean hasOnlyValidCharacters = text.matches("(?:[A-Za-z]:)?[^\"*:<>?|]*");
+        boolean hasNameEndingInSpace = text.matches(".* (?:[/\\\\].*)?");
+        return hasOnlyValidCharacters && !hasNameEndingInSpace;
     }
 
     /**
-     * Checks that a folder can be an argument of a JVM. On Windows, letters outside the system's code page get lost.
+     * Checks that a folder can be passed to a JVM as an argument. On Windows, letters outside the system's code page
+     * would get lost.
      *
-     * @param variable the environment variable that chooses another folder
+     * @param variable the environment variable with which the user can choose another folder
      */
     public static void requireEncodable(String folder, String variable) throws IOException {
-        if (IS_WINDOWS && !Charset.forName(System.getProperty("sun.jnu.encoding")).newEncoder().canEncode(folder)) {
-            throw new IOException(
-                    ("Java cannot use %s, because this system's code page lacks some of its letters. Set "
-                                    + "%s to a folder with an ASCII path, such as C:\\glomers\\cache")
-                            .formatted(folder, variable));
+        if (!IS_WINDOWS) {
+            return;
+        }
+        Charset codePage = Charset.forName(System.getProperty("sun.jnu.encoding"));
+        if (!codePage.newEncoder().canEncode(folder)) {
+            String message =
+                    "Java cannot use %s, because this system's code page lacks some of its letters. "
+                            + "Set %s to a folder with an ASCII path, such as C:\\glomers\\cache";
+            throw new IOException(message.formatted(folder, variable));
         }
     }
 
-    /** A path as every system reads it, in a jar, a link or a script. */
+    /** Returns the path with forward slashes, which every system understands in a jar, a link or a script. */
     public static String portable(Path path) {
         return path.toString().replace(File.separatorChar, '/');
     }
 
-    /** The portable path from a folder to a file. There is no relative one to another drive. */
+    /**
+     * Returns the {@link #portable} path of a file relative to a folder. A file on another drive has no relative path,
+     * so it keeps its own.
+     */
     public static String relative(Path folder, Path file) {
-        return portable(Objects.equals(folder.getRoot(), file.getRoot()) ? folder.relativize(file) : file);
+        boolean isOnSameDrive = Objects.equals(folder.getRoot(), file.getRoot());
+        return portable(isOnSameDrive ? folder.relativize(file) : file);
     }
 
-    /** On Windows, the temporary directory is private already. */
+    /** Creates a temporary folder that only the current user can access. */
     public static void createPrivateFolder(Path folder) throws IOException {
         if (IS_WINDOWS) {
-            Files.createDirectory(folder);
+            Files.createDirectory(folder); // each user has a private temporary directory already
         } else {
-            Files.createDirectory(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+            Set<PosixFilePermission> ownerOnly = PosixFilePermissions.fromString("rwx------");
+            Files.createDirectory(folder, PosixFilePermissions.asFileAttribute(ownerOnly));
         }
     }
 
-    /** Moves a file or a folder in one step. A file replaces its target. */
+    /**
+     * Moves a file or a folder atomically, and returns the target. A file replaces an existing target. On Windows, this
+     * retries for a while, because another process that has one of the files open blocks the move.
+     */
     public static Path move(Path from, Path to) throws IOException {
         for (int attempt = 1; true; attempt++) {
             try {
                 return Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
             } catch (NoSuchFileException | AtomicMoveNotSupportedException e) {
-                throw e;
+                throw e; // a retry would not help
             } catch (FileSystemException e) {
-                if (attempt == MOVE_ATTEMPTS || attempt >= REPLACE_ATTEMPTS && Files.exists(to)) {
+                boolean isTargetBlocked = attempt >= MAX_REPLACE_ATTEMPTS && Files.exists(to);
+                if (attempt == MAX_MOVE_ATTEMPTS || isTargetBlocked) {
                     throw e;
                 }
                 LockSupport.parkNanos(MOVE_PAUSE_NANOS);
@@ -109,12 +143,12 @@ public final class Platform {
         }
     }
 
-    /** What stands before a command that should leave the processor to all others. */
+    /** Returns the arguments to put before a command so that it runs at the lowest priority. Empty on Windows. */
     public static List<String> lowPriority() {
         return IS_WINDOWS ? List.of() : List.of("nice", "-n", "19");
     }
 
-    /** Whether Linux gives huge pages to a process that asks for them. */
+    /** Whether this is a Linux that gives transparent huge pages to a process that asks for them. */
     public static boolean hasHugePages() {
         try {
             return !Files.readString(Path.of("/sys/kernel/mm/transparent_hugepage/enabled")).contains("[never]");

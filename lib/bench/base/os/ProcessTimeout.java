@@ -3,53 +3,73 @@ package bench.base.os;
 import module java.base;
 
 /**
- * A timeout for a process that holds on a busy machine, too. It counts the time in which the process is idle, and the
- * processor time that it uses, but not the time that it waits for a processor.
+ * A timeout for a process that does not expire merely because the machine is busy. It has separate limits for the time
+ * in which the process is idle, and for the processor time that it uses. Time in which the process waits for a
+ * processor counts towards neither. The descendants of the process count as a part of it.
  */
 public final class ProcessTimeout {
 
-    /** For a process that is never idle, but computes little. */
+    /**
+     * The limit on the total wait, for a process that is never idle but gets little processor time. It must be a
+     * multiple of {@link #POLL_INTERVAL}.
+     */
     private static final Duration MAX_WAIT = Duration.ofMinutes(2);
 
-    private static final Duration TICK = Duration.ofMillis(250);
+    /** How often the process is inspected. A shorter interval would measure idle time more exactly, but cost more. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
     private final Process process;
     private final Duration maxProcessorTime;
     private final CpuActivityProbe cpu = new CpuActivityProbe();
 
-    /** @param maxProcessorTime what the process and its descendants may use in all, since their start */
+    /** @param maxProcessorTime how much the process and its descendants may use together, counted from their start */
     public ProcessTimeout(Process process, Duration maxProcessorTime) {
         this.process = process;
         this.maxProcessorTime = maxProcessorTime;
     }
 
-    /** Waits for something from the process. Empty if the time is up, or if the event is null or throws. */
-    public <T> Optional<T> await(Callable<T> event, Duration maxIdle) throws InterruptedException {
-        FutureTask<T> result = new FutureTask<>(event);
-        Thread waiter = Thread.ofPlatform().daemon().start(result);
+    /**
+     * Runs a call that waits for the process, such as a read of its output, on another thread. Returns the call's
+     * result. Empty if the timeout expires first, or if the call throws or returns null.
+     *
+     * @param maxIdle how long the process may be idle in total during this call
+     */
+    public <T> Optional<T> await(Callable<T> blockingCall, Duration maxIdle) throws InterruptedException {
+        FutureTask<T> task = new FutureTask<>(blockingCall);
+        Thread waiter = Thread.ofPlatform().daemon().start(task);
+
+        Duration waited = Duration.ZERO;
         Duration idle = Duration.ZERO;
-        for (Duration waited = TICK; !waiter.join(TICK); waited = waited.plus(TICK)) {
-            List<ProcessHandle> all = family();
-            idle = all.stream().anyMatch(cpu::computes) ? idle : idle.plus(TICK);
-            if (idle.compareTo(maxIdle) >= 0 || isUsedUp(all) || waited.equals(MAX_WAIT)) {
+        while (!waiter.join(POLL_INTERVAL)) {
+            List<ProcessHandle> processes = processTree();
+            waited = waited.plus(POLL_INTERVAL);
+            if (!isAnyComputing(processes)) {
+                idle = idle.plus(POLL_INTERVAL);
+            }
+            if (idle.compareTo(maxIdle) >= 0 || isProcessorTimeUsedUp(processes) || waited.equals(MAX_WAIT)) {
                 return Optional.empty();
             }
         }
-        return result.state() == Future.State.SUCCESS ? Optional.ofNullable(result.resultNow()) : Optional.empty();
+
+        return task.state() == Future.State.SUCCESS ? Optional.ofNullable(task.resultNow()) : Optional.empty();
     }
 
-    /** Whether the process computes or waits for a processor right now, and has processor time left. */
+    /** Whether the process is computing or waiting for a processor right now, and still has processor time left. */
     public boolean isAtWork() {
-        List<ProcessHandle> all = family();
-        return all.stream().anyMatch(cpu::computes) && !isUsedUp(all);
+        List<ProcessHandle> processes = processTree();
+        return isAnyComputing(processes) && !isProcessorTimeUsedUp(processes);
     }
 
-    private List<ProcessHandle> family() {
+    private List<ProcessHandle> processTree() {
         return Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
     }
 
-    private boolean isUsedUp(List<ProcessHandle> all) {
-        Duration used = all.stream().map(cpu::processorTime).reduce(Duration.ZERO, Duration::plus);
+    private boolean isAnyComputing(List<ProcessHandle> processes) {
+        return processes.stream().anyMatch(cpu::computes);
+    }
+
+    private boolean isProcessorTimeUsedUp(List<ProcessHandle> processes) {
+        Duration used = processes.stream().map(cpu::processorTime).reduce(Duration.ZERO, Duration::plus);
         return used.compareTo(maxProcessorTime) >= 0;
     }
 }

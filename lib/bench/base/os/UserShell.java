@@ -3,46 +3,71 @@ package bench.base.os;
 import module java.base;
 import bench.base.shell.ShellQuoting;
 
-/** The shell into which the user pastes the commands that the bench suggests. */
+/** The kinds of shell into which a user may paste a command that the bench suggests, each with its rules of quoting. */
 public enum UserShell {
     POSIX,
     POWERSHELL,
     CMD;
 
-    /** On Windows, the nearest ancestor of this process tells it. A batch file always has a cmd of its own. */
-    public static final UserShell CURRENT =
-            !Platform.IS_WINDOWS
-                    ? POSIX
-                    : Stream.iterate(ProcessHandle.current().parent(), Optional::isPresent, each -> each.get().parent())
-                            .limit(10)
-                            .flatMap(each -> each.get().info().command().stream())
-                            .filter(command -> command.matches("(?i).*(powershell|pwsh|bash)\\.exe"))
-                            .findFirst()
-                            .map(command -> command.endsWith("bash.exe") ? POSIX : POWERSHELL)
-                            .orElse(CMD);
+    /** How far up the process tree {@link #detect} looks for a shell. */
+    private static final int MAX_ANCESTORS = 10;
 
-    /** An argument as this shell must get it. */
-    public String quote(String argument) {
-        if (this != POSIX && argument.matches("[\\w+=:./\\\\-]+")) {
-            return argument;
+    /** Matches an argument that needs no quotes in PowerShell and cmd. */
+    private static final String PLAIN_ON_WINDOWS = "[\\w+=:./\\\\-]+";
+
+    /** The shell from which the user has started the bench. */
+    public static final UserShell CURRENT = detect();
+
+    /**
+     * Returns the user's shell. On Windows, that is the nearest PowerShell or bash among this process's ancestors, or
+     * else cmd. A cmd among the ancestors proves nothing, because a batch file such as the bench's always runs in one.
+     */
+    private static UserShell detect() {
+        if (!Platform.IS_WINDOWS) {
+            return POSIX;
         }
+        Optional<ProcessHandle> ancestor = ProcessHandle.current().parent();
+        for (int i = 0; i < MAX_ANCESTORS && ancestor.isPresent(); i++) {
+            String executable = ancestor.get().info().command().orElse("");
+            if (executable.matches("(?i).*(powershell|pwsh|bash)\\.exe")) {
+                return executable.endsWith("bash.exe") ? POSIX : POWERSHELL;
+            }
+            ancestor = ancestor.get().parent();
+        }
+        return CMD;
+    }
+
+    /** Returns the argument with the quotes and escapes that this shell needs to pass it on unchanged. */
+    public String quote(String argument) {
         return switch (this) {
             case POSIX -> ShellQuoting.word(argument);
-            case POWERSHELL -> "'" + argument.replaceAll("['‘’‚‛]", "$0$0") + "'";
-            case CMD ->
-                    '"'
-                            + argument.replaceAll("(\\\\+)(?=[\"%]|$)", "$1$1")
-                                    .replace("\"", "\"\"")
-                                    .replace("%", "\"^%\"")
-                            + '"';
+            case POWERSHELL -> argument.matches(PLAIN_ON_WINDOWS) ? argument : quoteForPowerShell(argument);
+            case CMD -> argument.matches(PLAIN_ON_WINDOWS) ? argument : quoteForCmd(argument);
         };
     }
 
-    /** The path of a program at the start of a command. */
-    public String program(String path) {
-        return (this == POWERSHELL && !quote(path).equals(path) ? "& " : "") + quote(path);
+    /** Uses single quotes, and doubles those inside. PowerShell also treats typographic ones as quotes. */
+    private static String quoteForPowerShell(String argument) {
+        return "'" + argument.replaceAll("['‘’‚‛]", "$0$0") + "'";
     }
 
+    private static String quoteForCmd(String argument) {
+        // Backslashes would escape a quote that follows them, so they are doubled wherever one will follow.
+        String escaped = argument.replaceAll("(\\\\+)(?=[\"%]|$)", "$1$1");
+        escaped = escaped.replace("\"", "\"\"");
+        // cmd expands %NAME% even inside quotes, and its escape character ^ works only outside them.
+        escaped = escaped.replace("%", "\"^%\"");
+        return '"' + escaped + '"';
+    }
+
+    /** Returns a program's path as the first word of a command. PowerShell runs a quoted path only after {@code &}. */
+    public String program(String path) {
+        String quoted = quote(path);
+        boolean needsCallOperator = this == POWERSHELL && !quoted.equals(path);
+        return needsCallOperator ? "& " + quoted : quoted;
+    }
+
+    /** Returns the command that changes the working directory. In cmd, {@code /d} lets it change the drive, too. */
     public String changeFolder(String path) {
         return (this == CMD ? "cd /d " : "cd ") + quote(path);
     }

@@ -1,2 +1,5 @@
-/** Processes and signals. Start every process through {@link Children}, so that it cannot outlive the bench. */
+/**
+ * Processes, signals, and the differences between operating systems. Start every process through {@link Children}, so
+ * that it cannot outlive the bench.
+ */
 package bench.base.os;

@@ -2,19 +2,24 @@ package bench.base.shell;
 
 import module java.base;
 
-/** Writes words so that a shell reads them as they are. */
+/** Quotes arguments so that a POSIX shell passes them on unchanged. */
 public final class ShellQuoting {
 
-    private static final Pattern PLAIN = Pattern.compile("[\\w@%+=:,./-]+");
+    /** Matches an argument in which no character has a special meaning for a shell. */
+    private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[\\w@%+=:,./-]+");
 
     private ShellQuoting() {}
 
-    /** A command that can be typed, made from its words. */
-    public static String command(List<String> words) {
-        return words.stream().map(ShellQuoting::word).collect(Collectors.joining(" "));
+    /** Returns a command line that can be pasted into a shell. */
+    public static String command(List<String> arguments) {
+        return arguments.stream().map(ShellQuoting::word).collect(Collectors.joining(" "));
     }
 
-    public static String word(String word) {
-        return PLAIN.matcher(word).matches() ? word : "'" + word.replace("'", "'\\''") + "'";
+    /** Returns one argument, in single quotes if it needs them. For example, {@code it's} becomes {@code 'it'\''s'}. */
+    public static String word(String argument) {
+        if (NEEDS_NO_QUOTES.matcher(argument).matches()) {
+            return argument;
+        }
+        return "'" + argument.replace("'", "'\\''") + "'";
     }
 }

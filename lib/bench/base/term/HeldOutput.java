@@ -2,7 +2,10 @@ package bench.base.term;
 
 import module java.base;
 
-/** Passes output on, or holds it back until it is known whether the reader needs it. */
+/**
+ * An output stream that can hold output back until it is known whether the user needs to see it. It writes straight
+ * through at first. After {@link #hold}, it buffers everything until {@link #release} or {@link #discard}.
+ */
 public final class HeldOutput extends OutputStream {
 
     private final PrintStream out;
@@ -40,6 +43,7 @@ public final class HeldOutput extends OutputStream {
 
     @Override
     public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
-        (isHolding ? held : out).write(bytes, offset, length);
+        OutputStream target = isHolding ? held : out;
+        target.write(bytes, offset, length);
     }
 }

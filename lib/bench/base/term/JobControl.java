@@ -3,100 +3,123 @@ package bench.base.term;
 import module java.base;
 import org.jline.utils.Signals;
 
-/** Gives the terminal to the shell while this process is stopped, and takes it back afterwards. Not for Windows. */
+/**
+ * Supports the shell's job control (Ctrl-Z and {@code fg}) while the bench reads single keys. For that reading, the
+ * terminal is in raw mode, which the shell cannot use. So this class restores the terminal before the process stops,
+ * and sets raw mode again when the process continues. It is not used on Windows.
+ */
 final class JobControl implements AutoCloseable {
 
-    /** What {@code kill} takes for all processes of the caller's group. */
+    /** The process id with which {@code kill} addresses all processes in the caller's process group. */
     private static final long WHOLE_JOB = 0;
 
-    /** The time for the JVM to start the handler of a signal. If it needs more, the user types fg twice. */
-    private static final long DELIVERY_MILLIS = 100;
+    /** How long the JVM may take to start the handler of SIGCONT. If it takes longer, the user must type fg twice. */
+    private static final long SIGNAL_DELIVERY_MILLIS = 100;
 
-    private final Runnable releaseKeys;
-    private final Runnable takeKeys;
-    private final Semaphore continued = new Semaphore(0);
-    private final Object earlierStopHandler;
-    private final Object earlierContinueHandler;
-    private volatile Consumer<Runnable> aroundSuspension = Runnable::run;
+    private final Runnable restoreTerminal;
+    private final Runnable enterRawMode;
+
+    /** Gets a permit for each SIGCONT. */
+    private final Semaphore continueSignals = new Semaphore(0);
+
+    private final Object previousStopHandler;
+    private final Object previousContinueHandler;
+    private volatile Consumer<Runnable> suspensionWrapper = Runnable::run;
     private boolean isClosed;
 
-    JobControl(Runnable releaseKeys, Runnable takeKeys) {
-        this.releaseKeys = releaseKeys;
-        this.takeKeys = takeKeys;
-        this.earlierStopHandler = Signals.register("TSTP", this::onStop);
-        this.earlierContinueHandler = Signals.register("CONT", this::onContinue);
+    JobControl(Runnable restoreTerminal, Runnable enterRawMode) {
+        this.restoreTerminal = restoreTerminal;
+        this.enterRawMode = enterRawMode;
+        this.previousStopHandler = Signals.register("TSTP", this::onStopSignal);
+        this.previousContinueHandler = Signals.register("CONT", this::onContinueSignal);
     }
 
-    /** @param wrapper gets what stops the process, and returns when it goes on */
+    /**
+     * Lets the caller act before and after each suspension, for example to leave the alternate screen and enter it
+     * again.
+     *
+     * @param wrapper must run the action that it receives. The action stops the process, and returns when it continues
+     */
     void aroundSuspension(Consumer<Runnable> wrapper) {
-        aroundSuspension = wrapper;
+        suspensionWrapper = wrapper;
     }
 
-    /** Stops the whole job, as the terminal would after Ctrl-Z, but only once the shell can use the terminal. */
+    /** Handles Ctrl-Z: restores the terminal, and only then stops the whole job, as the terminal itself would. */
     void suspendJob() {
         suspend(() -> {
-            releaseKeys.run();
-            stop(WHOLE_JOB);
+            restoreTerminal.run();
+            sendStopSignal(WHOLE_JOB);
         });
     }
 
     /**
-     * If the signal has also stopped a script that started the bench, the shell may have the terminal already. Then
-     * the system stops this process while it releases the keys, and it must not stop again after {@code fg}.
+     * Handles a SIGTSTP from another process: restores the terminal, and stops this process.
+     *
+     * <p>If the signal has also stopped a script that started the bench, the shell may have taken the terminal already.
+     * The operating system then stops this process when it tries to restore the terminal. After {@code fg}, the process
+     * must not stop itself a second time.
      */
-    private void onStop() {
-        continued.drainPermits();
+    private void onStopSignal() {
+        continueSignals.drainPermits();
         suspend(() -> {
-            releaseKeys.run();
-            if (!hasContinued()) {
-                stop(ProcessHandle.current().pid());
+            restoreTerminal.run();
+            boolean wasStoppedAlready = awaitContinueSignal();
+            if (!wasStoppedAlready) {
+                sendStopSignal(ProcessHandle.current().pid());
             }
         });
     }
 
-    /** SIGSTOP cannot be handled, so this may be the only sign that the shell has used the terminal. */
-    private void onContinue() {
-        continued.release();
-        suspend(() -> {});
+    /**
+     * Handles SIGCONT by setting the terminal up again. A process cannot handle SIGSTOP, so SIGCONT may be the only
+     * sign that the process was stopped, and that the shell has used the terminal meanwhile.
+     */
+    private void onContinueSignal() {
+        continueSignals.release();
+        Runnable alreadyContinued = () -> {};
+        suspend(alreadyContinued);
     }
 
-    private boolean hasContinued() {
+    /** Waits briefly for the handler of SIGCONT, and returns whether it has run. */
+    private boolean awaitContinueSignal() {
         try {
-            return continued.tryAcquire(DELIVERY_MILLIS, TimeUnit.MILLISECONDS);
+            return continueSignals.tryAcquire(SIGNAL_DELIVERY_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    private synchronized void suspend(Runnable untilContinued) {
+    /** Runs an action that returns when the process continues, and then sets raw mode again. */
+    private synchronized void suspend(Runnable stopUntilContinued) {
         if (isClosed) {
             return;
         }
         try {
-            aroundSuspension.accept(() -> {
-                untilContinued.run();
-                takeKeys.run();
+            suspensionWrapper.accept(() -> {
+                stopUntilContinued.run();
+                enterRawMode.run();
             });
         } catch (IOError | UncheckedIOException | IllegalStateException e) {
             // The terminal is gone, or the process is ending. Both can come with a SIGCONT.
         }
     }
 
-    private void stop(long target) {
-        Signals.unregister("TSTP", earlierStopHandler);
+    /** Sends SIGTSTP, and returns when this process continues. Meanwhile, the signal has its previous handler. */
+    private void sendStopSignal(long pid) {
+        Signals.unregister("TSTP", previousStopHandler);
         try {
-            new ProcessBuilder("sh", "-c", "kill -s TSTP " + target).start().onExit().join();
+            new ProcessBuilder("sh", "-c", "kill -s TSTP " + pid).start().onExit().join();
         } catch (IOException e) {
-            // Without a shell, there is nothing to return to.
+            // Without a shell, the user has nothing to return to, so the process need not stop.
         }
-        Signals.register("TSTP", this::onStop);
+        Signals.register("TSTP", this::onStopSignal);
     }
 
     @Override
     public synchronized void close() {
         isClosed = true;
-        Signals.unregister("TSTP", earlierStopHandler);
-        Signals.unregister("CONT", earlierContinueHandler);
+        Signals.unregister("TSTP", previousStopHandler);
+        Signals.unregister("CONT", previousContinueHandler);
     }
 }

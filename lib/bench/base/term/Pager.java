@@ -3,59 +3,84 @@ package bench.base.term;
 import module java.base;
 import bench.base.text.Nouns;
 
-/** Shows a long text from its top, one window at a time. A pipe gets all of it at once. */
+/** Prints a long text one page at a time, like {@code more}. If the output is not a terminal, it prints all at once. */
 public final class Pager {
 
-    private static final int MIN_ROWS = 5;
+    /** The size of a page in a window that is too small for more. */
+    private static final int MIN_PAGE_ROWS = 5;
+
+    /** The rows below a page: one for the prompt to press Space, and one for the cursor. */
+    private static final int PROMPT_ROWS = 2;
+
+    /** How many rows of the earlier output stay visible above each page after the first. */
+    private static final int OVERLAP_ROWS = 2;
 
     private final TerminalStream out;
-    private final Deque<String> rest = new ArrayDeque<>();
+    private final Deque<String> remainingLines = new ArrayDeque<>();
 
     public Pager(TerminalStream out) {
         this.out = out;
     }
 
-    /** Pages through a text until its end, or until the key q. */
+    /** Lets the user page through a text. Returns at the end of the text, or when the user presses q. */
     public static void read(String text, TerminalStream out, InputStream in) {
         Pager pager = new Pager(out);
-        pager.show(page -> page.println(page.reflowed(text)), 0);
-        if (pager.hasMore()) {
-            try (Keys keys = new Keys(in)) {
-                while (pager.hasMore() && keys.read() != 'q') {
-                    pager.next();
+        int reservedRows = 0;
+        pager.show(stream -> stream.println(stream.reflowed(text)), reservedRows);
+        if (!pager.hasMore()) {
+            return;
+        }
+
+        try (Keys keys = new Keys(in)) {
+            while (pager.hasMore()) {
+                int key = keys.read();
+                if (key == 'q') {
+                    return;
                 }
+                pager.next();
             }
         }
     }
 
-    /** Prints the first page, and leaves this many rows for what follows it. */
+    /**
+     * Replaces the current text, and prints the first page of the new one.
+     *
+     * @param reservedRows how many rows of the window to leave for what the caller prints afterwards
+     */
     public void show(Screen.Page text, int reservedRows) {
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        text.print(out.redirectedTo(printed));
-        rest.clear();
-        printed.toString(StandardCharsets.UTF_8).lines().forEach(rest::add);
-        print(reservedRows);
+        ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+        text.print(out.redirectedTo(buffer));
+        remainingLines.clear();
+        buffer.toString(StandardCharsets.UTF_8).lines().forEach(remainingLines::add);
+        printPage(reservedRows);
     }
 
+    /** Discards the pages that have not been printed yet. */
     public void clear() {
-        rest.clear();
+        remainingLines.clear();
     }
 
     public boolean hasMore() {
-        return !rest.isEmpty();
+        return !remainingLines.isEmpty();
     }
 
+    /** Prints the next page. */
     public void next() {
-        print(2);
+        printPage(OVERLAP_ROWS);
     }
 
-    private void print(int reservedRows) {
-        int rows = out.isTerminal() ? Math.max(MIN_ROWS, out.rows() - reservedRows - 2) : rest.size();
-        for (int row = 0; row < rows && hasMore(); row++) {
-            out.println(rest.remove());
+    private void printPage(int reservedRows) {
+        int pageRows = remainingLines.size();
+        if (out.isTerminal()) {
+            pageRows = Math.max(MIN_PAGE_ROWS, out.rows() - reservedRows - PROMPT_ROWS);
         }
+        for (int row = 0; row < pageRows && hasMore(); row++) {
+            out.println(remainingLines.remove());
+        }
+
         if (hasMore()) {
-            out.println(out.doubtful("-- %s: press Space --".formatted(Nouns.count(rest.size(), "more line"))));
+            String remaining = Nouns.count(remainingLines.size(), "more line");
+            out.println(out.doubtful("-- %s: press Space --".formatted(remaining)));
         }
     }
 }

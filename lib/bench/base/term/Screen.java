@@ -7,39 +7,64 @@ import bench.base.text.Printable;
 import org.jline.utils.AttributedString;
 
 /**
- * The terminal's alternate screen: a fixed line at the top, one at the bottom, and a page that scrolls between them.
- * It leaves the mouse alone, and draws the page only when that changes, so that text can be selected.
+ * A full-screen view on the terminal's alternate screen, like that of {@code less}. It has a status bar at the top, one
+ * at the bottom, and a page that scrolls between them.
+ *
+ * <p>The user can select text as usual, because the view does not capture the mouse, and redraws the page only when it
+ * changes.
  */
 public final class Screen implements AutoCloseable {
 
-    /** The rows that the page does not get. */
+    /** The number of rows that the two status bars take from the page. */
     public static final int BARS = 2;
 
-    // Both also hide or show the cursor.
-    private static final String ENTER = "\033[?1049h\033[?25l";
-    private static final String LEAVE = "\033[?25h\033[?1049l";
+    // ANSI escape sequences. The first two also hide and show the cursor.
+    private static final String ENTER_ALTERNATE_SCREEN = "\033[?1049h\033[?25l";
+    private static final String LEAVE_ALTERNATE_SCREEN = "\033[?25h\033[?1049l";
     private static final String GO_TO_ROW = "\033[%d;1H";
     private static final String CLEAR_BELOW = "\033[J";
+    private static final String CLEAR_ROW = "\033[2K";
+    private static final String REVERSE_VIDEO = "\033[7m";
+    private static final String RESET_STYLE = "\033[0m";
+
+    // The terminal counts its rows from 1.
+    private static final int TOP_BAR_ROW = 1;
+    private static final int FIRST_PAGE_ROW = 2;
+
+    /**
+     * The columns of a bar that hold no text: a space before each of its two texts, and the last column. Writing to the
+     * last column would make some terminals scroll.
+     */
     private static final int BAR_MARGINS = 3;
-    private static final Tty.Size USUAL_SIZE = new Tty.Size(24, 80);
+
+    /** The size to assume if the terminal does not know its own. */
+    private static final Tty.Size DEFAULT_SIZE = new Tty.Size(24, 80);
 
     private final TerminalStream out;
     private final Keys keys;
     private final ShutdownHook onExit = ShutdownHook.of(this::leaveForGood);
 
     private Tty.Size size;
-    private String top = "";
-    private String bottom = "";
+    private String topText = "";
+    private String bottomText = "";
     private Page page = _ -> {};
-    private Page remains = _ -> {};
+
+    /** What is printed on the normal screen at the end. */
+    private Page finalPage = _ -> {};
+
+    /** The whole page, laid out for the current width. */
     private List<Row> rows = List.of();
+
+    /** The index in {@link #rows} of the first visible row. */
     private int offset;
+
     private boolean isClosed;
 
-    /** Prints a text for the width of a stream. It does so again after a resize. */
+    /** A text that prints itself to fit the width of a stream. It is printed again whenever the window is resized. */
     public interface Page {
         void print(TerminalStream out);
 
+        /** Returns a page that consists of this page followed by the next. */
         default Page then(Page next) {
             return out -> {
                 print(out);
@@ -48,64 +73,83 @@ public final class Screen implements AutoCloseable {
         }
     }
 
-    /** @param continuesLine if so, the terminal's own wrapping leads to it, and a copy has no line break before it */
+    /**
+     * One row of the window. A long line of the page takes several.
+     *
+     * @param continuesLine whether the row continues the line of the row above. The terminal's own wrapping then moves
+     *     the cursor to this row, so that a user who copies the line gets no line break in it
+     */
     private record Row(String text, boolean continuesLine) {}
 
+    /** Switches the terminal to the alternate screen, until {@link #close} or the end of the process. */
     public Screen(TerminalStream out, Keys keys) {
         this.out = out;
         this.keys = keys;
-        write(ENTER);
+        write(ENTER_ALTERNATE_SCREEN);
         resize();
         keys.onResize(this::resize);
-        keys.aroundSuspension(this::leaveFor);
+        keys.aroundSuspension(this::leaveDuring);
     }
 
     public synchronized void setBars(String topLine, String bottomLine) {
-        top = topLine;
-        bottom = bottomLine;
-        write(bars());
+        topText = topLine;
+        bottomText = bottomLine;
+        write(renderBars());
     }
 
     public synchronized boolean fitsInBar(String line) {
         return Printable.width(line) <= size.columns() - BAR_MARGINS;
     }
 
-    /** Shows a page from its top. If it begins as the last one did, the reader keeps their place. */
-    public synchronized void show(Page next) {
-        List<Row> before = rows;
-        page = next;
+    /**
+     * Replaces the page. The scroll position stays if the rows above it are the same in the new page. Otherwise the new
+     * page is shown from its top.
+     */
+    public synchronized void show(Page newPage) {
+        List<Row> oldRows = rows;
+        page = newPage;
         rows = layOut();
-        if (!rows.equals(before)) {
-            scrollTo(offset < rows.size() && rows.subList(0, offset).equals(before.subList(0, offset)) ? offset : 0);
+        if (rows.equals(oldRows)) {
+            return;
         }
+        boolean hasSameBeginning = offset < rows.size() && rows.subList(0, offset).equals(oldRows.subList(0, offset));
+        drawFrom(hasSameBeginning ? offset : 0);
     }
 
-    /** Sets what stays in the terminal when the screen is closed, or the process ends. */
-    public synchronized void leaveBehind(Page last) {
-        remains = last;
+    /** Sets the text that stays in the terminal after the screen is closed, or after the process has ended. */
+    public synchronized void leaveBehind(Page text) {
+        finalPage = text;
     }
 
-    /** Returns false if the key does not scroll. */
+    /** Scrolls as the key asks. Returns false if it is not a key for scrolling. */
     public synchronized boolean scroll(char key) {
+        int pageDistance = Math.max(1, pageHeight() - 1); // one row stays visible
         int distance =
                 switch (key) {
                     case Keys.UP -> -1;
                     case Keys.DOWN -> 1;
-                    case Keys.PAGE_UP -> -Math.max(1, height() - 1);
-                    case Keys.PAGE_DOWN, ' ' -> Math.max(1, height() - 1);
+                    case Keys.PAGE_UP -> -pageDistance;
+                    case Keys.PAGE_DOWN, ' ' -> pageDistance;
                     case Keys.HOME -> -rows.size();
                     case Keys.END -> rows.size();
                     default -> 0;
                 };
-        if (distance != 0) {
-            scrollTo(offset + distance);
+        if (distance == 0) {
+            return false;
         }
-        return distance != 0;
+        drawFrom(offset + distance);
+        return true;
     }
 
-    /** Scrolls to the row that a function chooses, given the plain text of all rows and how many of them are shown. */
-    public synchronized void scrollTo(ToIntBiFunction<List<String>, Integer> choice) {
-        scrollTo(choice.applyAsInt(rows.stream().map(row -> AttributedString.stripAnsi(row.text)).toList(), height()));
+    /**
+     * Scrolls to a row that the caller chooses.
+     *
+     * @param chooseRow receives the text of all rows without colours, and the number of rows that fit into the window.
+     *     It returns the index of the row to show at the top
+     */
+    public synchronized void scrollTo(ToIntBiFunction<List<String>, Integer> chooseRow) {
+        List<String> plainRows = rows.stream().map(row -> AttributedString.stripAnsi(row.text)).toList();
+        drawFrom(chooseRow.applyAsInt(plainRows, pageHeight()));
     }
 
     public synchronized boolean isAtTop() {
@@ -116,59 +160,75 @@ public final class Screen implements AutoCloseable {
         return size;
     }
 
-    private int height() {
+    private int pageHeight() {
         return Math.max(1, size.rows() - BARS);
     }
 
     private synchronized void resize() {
-        size = keys.windowSize().orElse(USUAL_SIZE);
+        size = keys.windowSize().orElse(DEFAULT_SIZE);
         rows = layOut();
-        scrollTo(offset);
+        drawFrom(offset);
     }
 
+    /** Splits the page into rows of the window's width. */
     private List<Row> layOut() {
-        List<Row> all = new ArrayList<>();
+        List<Row> result = new ArrayList<>();
         for (String line : linesOf(page)) {
             List<AttributedString> parts = AttributedString.fromAnsi(line).columnSplitLength(size.columns());
-            IntStream.range(0, parts.size()).forEach(i -> all.add(new Row(parts.get(i).toAnsi(), i > 0)));
+            for (int i = 0; i < parts.size(); i++) {
+                boolean continuesLine = i > 0;
+                result.add(new Row(parts.get(i).toAnsi(), continuesLine));
+            }
         }
-        return all;
+        return result;
     }
 
-    /** Whatever a page prints, it cannot move the cursor. */
+    /** Returns the lines that a page prints. They keep their colours, but no code that could move the cursor. */
     private List<String> linesOf(Page text) {
-        ByteArrayOutputStream printed = new ByteArrayOutputStream();
-        text.print(out.redirectedTo(printed).in(size));
-        return printed.toString(StandardCharsets.UTF_8)
-                .stripTrailing()
-                .lines()
+        ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+        text.print(out.redirectedTo(buffer).in(size));
+        String printed = buffer.toString(StandardCharsets.UTF_8).stripTrailing();
+        return printed.lines()
                 .dropWhile(String::isBlank)
                 .map(line -> Printable.withColours(line.replace("\t", "    ")))
                 .toList();
     }
 
-    private void scrollTo(int row) {
-        offset = Math.clamp(row, 0, Math.max(0, rows.size() - height()));
-        StringBuilder frame = new StringBuilder(GO_TO_ROW.formatted(2) + CLEAR_BELOW);
-        for (int i = 0; i < height() && offset + i < rows.size(); i++) {
-            Row next = rows.get(offset + i);
-            frame.append(next.continuesLine ? "" : GO_TO_ROW.formatted(2 + i)).append(next.text);
+    /** Redraws the screen with this row at the top, or as near to that as the length of the page allows. */
+    private void drawFrom(int firstRow) {
+        int maxOffset = Math.max(0, rows.size() - pageHeight());
+        offset = Math.clamp(firstRow, 0, maxOffset);
+
+        StringBuilder frame = new StringBuilder(GO_TO_ROW.formatted(FIRST_PAGE_ROW) + CLEAR_BELOW);
+        for (int i = 0; i < pageHeight() && offset + i < rows.size(); i++) {
+            Row row = rows.get(offset + i);
+            if (!row.continuesLine) {
+                frame.append(GO_TO_ROW.formatted(FIRST_PAGE_ROW + i));
+            }
+            frame.append(row.text);
         }
-        write(frame + bars());
+        write(frame + renderBars());
     }
 
-    private String bars() {
-        int below = rows.size() - offset - height();
-        String position = below > 0 ? "↓ " + Nouns.count(below, "more line") : offset > 0 ? "↑ end" : "";
-        return bar(1, top, "") + bar(size.rows(), bottom, position);
+    private String renderBars() {
+        return renderBar(TOP_BAR_ROW, topText, "") + renderBar(size.rows(), bottomText, describeScrollPosition());
     }
 
-    /** It stays out of the last column, where some terminals would scroll. */
-    private String bar(int row, String left, String right) {
-        int room = Math.max(1, size.columns() - right.length() - BAR_MARGINS);
-        String text = Printable.fitted(Printable.text(left), room);
-        String line = " " + text + " ".repeat(room - Printable.width(text)) + " " + right;
-        return GO_TO_ROW.formatted(row) + "\033[2K\033[7m" + Printable.fitted(line, size.columns()) + "\033[0m";
+    private String describeScrollPosition() {
+        int rowsBelow = rows.size() - offset - pageHeight();
+        if (rowsBelow > 0) {
+            return "↓ " + Nouns.count(rowsBelow, "more line");
+        }
+        return offset > 0 ? "↑ end" : "";
+    }
+
+    /** Returns the codes that draw a bar with a text at each end. The left text is shortened if both do not fit. */
+    private String renderBar(int row, String left, String right) {
+        int leftWidth = Math.max(1, size.columns() - right.length() - BAR_MARGINS);
+        String fittedLeft = Printable.fitted(Printable.text(left), leftWidth);
+        String padding = " ".repeat(leftWidth - Printable.width(fittedLeft));
+        String line = Printable.fitted(" " + fittedLeft + padding + " " + right, size.columns());
+        return GO_TO_ROW.formatted(row) + CLEAR_ROW + REVERSE_VIDEO + line + RESET_STYLE;
     }
 
     private void write(String codes) {
@@ -178,18 +238,19 @@ public final class Screen implements AutoCloseable {
         }
     }
 
-    private synchronized void leaveFor(Runnable suspension) {
-        write(LEAVE);
+    /** Shows the normal screen while the process is suspended, as by Ctrl-Z. */
+    private synchronized void leaveDuring(Runnable suspension) {
+        write(LEAVE_ALTERNATE_SCREEN);
         suspension.run();
-        write(ENTER);
+        write(ENTER_ALTERNATE_SCREEN);
         resize();
     }
 
     private synchronized void leaveForGood() {
         if (!isClosed) {
-            write(LEAVE);
+            write(LEAVE_ALTERNATE_SCREEN);
             isClosed = true;
-            linesOf(remains).forEach(out::println);
+            linesOf(finalPage).forEach(out::println);
         }
     }
 

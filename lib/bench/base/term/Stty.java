@@ -2,42 +2,51 @@ package bench.base.term;
 
 import module java.base;
 
-/** Asks {@code stty} for the size of the terminal. For a command that reads no keys, that is quicker than JLine. */
+/**
+ * The terminal on Linux and macOS. It gets the window's size from the program {@code stty}, which is quicker than
+ * loading JLine for a command that reads no keys.
+ */
 final class Stty implements Tty {
 
-    private static final long SECOND_NANOS = 1_000_000_000;
+    /** How long a size is reused: one second. After that, the window may have been resized. */
+    private static final long CACHE_NANOS = 1_000_000_000;
 
-    private Optional<Size> size;
-    private long askedNanos;
+    /** Matches the output of {@code stty size}, such as {@code 24 80}. A width of 0 means that the size is unknown. */
+    private static final String SIZE_REGEX = "\\d{1,6} [1-9]\\d{0,5}";
+
+    private boolean hasMeasured;
+    private long measuredAtNanos;
+    private Optional<Size> cachedSize = Optional.empty();
 
     @Override
     public boolean prepareOutput() {
-        return true;
+        return true; // these terminals need no preparation
     }
 
-    /** The terminal's size. It is asked for again after a second, because the window may have been resized. */
     @Override
     public synchronized Optional<Size> size() {
-        if (size == null || System.nanoTime() - askedNanos > SECOND_NANOS) {
-            size =
-                    Optional.of(askForSize())
-                            .filter(answer -> answer.matches("\\d{1,6} [1-9]\\d{0,5}"))
-                            .map(answer -> answer.split(" "))
-                            .map(numbers -> new Size(Integer.parseInt(numbers[0]), Integer.parseInt(numbers[1])));
-            askedNanos = System.nanoTime();
+        if (!hasMeasured || System.nanoTime() - measuredAtNanos > CACHE_NANOS) {
+            cachedSize = parseSize(runStty());
+            measuredAtNanos = System.nanoTime();
+            hasMeasured = true;
         }
-        return size;
+        return cachedSize;
     }
 
-    /** What {@code stty} prints; empty if there is no terminal, or no {@code stty}. */
-    private static String askForSize() {
+    private static Optional<Size> parseSize(String output) {
+        if (!output.matches(SIZE_REGEX)) {
+            return Optional.empty();
+        }
+        String[] rowsAndColumns = output.split(" ");
+        return Optional.of(new Size(Integer.parseInt(rowsAndColumns[0]), Integer.parseInt(rowsAndColumns[1])));
+    }
+
+    /** Returns the output of {@code stty size}, or "" if there is no terminal or no {@code stty}. */
+    private static String runStty() {
+        ProcessBuilder builder = new ProcessBuilder("sh", "-c", "stty size </dev/tty"); // stdin may be a pipe
         try {
-            return new ProcessBuilder("sh", "-c", "stty size </dev/tty") // stdin may be a pipe
-                    .redirectError(ProcessBuilder.Redirect.DISCARD)
-                    .start()
-                    .inputReader()
-                    .readAllAsString()
-                    .strip();
+            Process stty = builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
+            return stty.inputReader().readAllAsString().strip();
         } catch (IOException e) {
             return "";
         }

@@ -3,78 +3,95 @@ package bench.base.term;
 import module java.base;
 import bench.base.text.LineWrapper;
 
-/** An output stream that knows whether it leads to a terminal, and only then colours text and wraps lines. */
+/**
+ * A {@link PrintStream} that knows whether it leads to a terminal. Its methods colour text and wrap lines for a
+ * terminal, and leave text unchanged for a pipe or a file.
+ */
 public final class TerminalStream extends PrintStream {
 
-    /** The widest line that is comfortable to read; also the width of a terminal that does not tell its own. */
-    private static final int WIDEST = 100;
+    /** The widest line that is comfortable to read. It is also the width to assume if the real one is unknown. */
+    private static final int READABLE_COLUMNS = 100;
 
-    /** With less, there would be one word a line. */
-    private static final int NARROWEST = 40;
+    /** Text is never wrapped to fewer columns, because many lines would then have only one word. */
+    private static final int MIN_COLUMNS = 40;
 
-    private static final int USUAL_ROWS = 30;
+    /** The height to assume if the real one is unknown. */
+    private static final int DEFAULT_ROWS = 30;
+
+    // ANSI style codes (SGR parameters).
+    private static final String BOLD_GREEN = "1;32";
+    private static final String BOLD_RED = "1;31";
+    private static final String BOLD_YELLOW = "1;33";
+    private static final String FAINT = "2";
 
     private final boolean isTerminal;
     private final boolean hasColours;
-    private final Supplier<Optional<Tty.Size>> window;
+
+    /** Gives the current size of the window, or nothing if that is unknown. */
+    private final Supplier<Optional<Tty.Size>> windowSize;
+
+    /** When the command opened its first stream, by {@link System#nanoTime}. Derived streams inherit the value. */
     private final long openedNanos;
 
     private TerminalStream(
             OutputStream out,
             boolean isTerminal,
             boolean hasColours,
-            Supplier<Optional<Tty.Size>> window,
+            Supplier<Optional<Tty.Size>> windowSize,
             long openedNanos) {
-        super(out, true, StandardCharsets.UTF_8);
+        super(out, /* autoFlush= */ true, StandardCharsets.UTF_8);
         this.isTerminal = isTerminal;
         this.hasColours = hasColours;
-        this.window = window;
+        this.windowSize = windowSize;
         this.openedNanos = openedNanos;
     }
 
-    /** A dumb terminal, such as Emacs's shell, counts as a pipe. {@code NO_COLOR} turns colours off (no-color.org). */
+    /**
+     * Wraps a stream. A dumb terminal, such as Emacs's shell, counts as a pipe. The variable {@code NO_COLOR} turns
+     * colours off; see no-color.org.
+     */
     public static TerminalStream of(OutputStream out, boolean isTerminal, Map<String, String> environment) {
-        boolean isSmart = isTerminal && !"dumb".equals(environment.get("TERM"));
-        return new TerminalStream(
-                out,
-                isSmart,
-                isSmart && environment.getOrDefault("NO_COLOR", "").isEmpty(),
-                () -> isSmart ? Tty.OF_PROCESS.size() : Optional.empty(),
-                System.nanoTime());
+        boolean isSmartTerminal = isTerminal && !"dumb".equals(environment.get("TERM"));
+        boolean hasColours = isSmartTerminal && environment.getOrDefault("NO_COLOR", "").isEmpty();
+        Supplier<Optional<Tty.Size>> windowSize = () -> isSmartTerminal ? Tty.OF_PROCESS.size() : Optional.empty();
+        return new TerminalStream(out, isSmartTerminal, hasColours, windowSize, System.nanoTime());
     }
 
-    /** A stream with the same formatting, for output that is filtered, held back or discarded. */
-    public TerminalStream redirectedTo(OutputStream other) {
-        return new TerminalStream(other, isTerminal, hasColours, window, openedNanos);
+    /** Returns a stream that formats like this one, but writes elsewhere, so that output can be filtered or held. */
+    public TerminalStream redirectedTo(OutputStream target) {
+        return new TerminalStream(target, isTerminal, hasColours, windowSize, openedNanos);
     }
 
-    /** A stream whose output ends up in a window of this size, which another process has measured. */
+    /** Returns a stream that writes to this one, but formats for a window of the given size. */
     public TerminalStream in(Tty.Size size) {
         return new TerminalStream(this, isTerminal, hasColours, () -> Optional.of(size), openedNanos);
     }
 
-    /** Whether it shows colours and can overwrite a line. */
+    /** Whether the output goes to a terminal that obeys escape codes, so that a line can be overwritten. */
     public boolean isTerminal() {
         return isTerminal;
     }
 
-    /** The width of the window; that of a usual one if this is no terminal. */
+    /** Returns the width of the window, or a default if there is none. It is never below {@value #MIN_COLUMNS}. */
     public int columns() {
-        return Math.max(NARROWEST, window.get().map(Tty.Size::columns).orElse(WIDEST));
+        return Math.max(MIN_COLUMNS, windowSize.get().map(Tty.Size::columns).orElse(READABLE_COLUMNS));
     }
 
-    /** The height of the window; that of a usual one if this is no terminal. */
+    /** Returns the height of the window, or a default if there is none. */
     public int rows() {
-        return window.get().map(Tty.Size::rows).filter(rows -> rows > 0).orElse(USUAL_ROWS);
+        return windowSize.get().map(Tty.Size::rows).filter(rows -> rows > 0).orElse(DEFAULT_ROWS);
     }
 
-    /** A terminal breaks a long line wherever its row ends, so this makes each row end between words. */
+    /**
+     * Prints the text. A terminal breaks a long line wherever its row ends, so this method pads the text with spaces to
+     * make each row end between two words.
+     */
     @Override
     public void print(String text) {
         super.print(padded(String.valueOf(text)));
     }
 
-    /** Prints the text in one piece, so that its lines can be measured. */
+    /** Formats the text, and then prints it in one piece, so that {@link #print(String)} can measure its lines. */
     @Override
     public PrintStream format(String format, Object... arguments) {
         print(format.formatted(arguments));
@@ -82,49 +99,60 @@ public final class TerminalStream extends PrintStream {
     }
 
     private String padded(String text) {
-        return isTerminal && text.length() > NARROWEST
-                ? window.get().map(size -> LineWrapper.pad(text, size.columns())).orElse(text)
-                : text;
+        if (!mayNeedWrapping(text)) {
+            return text;
+        }
+        return windowSize.get().map(size -> LineWrapper.pad(text, size.columns())).orElse(text);
     }
 
-    /** A notice of progress. All of them count the seconds since the command has opened this stream. */
+    private boolean mayNeedWrapping(String text) {
+        return isTerminal && text.length() > MIN_COLUMNS;
+    }
+
+    /** Returns a progress line with the seconds since the command began, such as {@code 12 s building}. */
     public String timed(String activity) {
-        return "%4d s  %s".formatted(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - openedNanos), activity);
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - openedNanos);
+        return "%4d s  %s".formatted(seconds, activity);
     }
 
     public String good(String text) {
-        return paint("1;32", text);
+        return styled(BOLD_GREEN, text);
     }
 
     public String bad(String text) {
-        return paint("1;31", text);
+        return styled(BOLD_RED, text);
     }
 
     public String doubtful(String text) {
-        return paint("1;33", text);
+        return styled(BOLD_YELLOW, text);
     }
 
     public String dim(String text) {
-        return paint("2", text);
+        return styled(FAINT, text);
     }
 
-    private String paint(String code, String text) {
-        return hasColours ? "\033[" + code + "m" + text + "\033[0m" : text;
+    private String styled(String style, String text) {
+        return hasColours ? "\033[" + style + "m" + text + "\033[0m" : text;
     }
 
-    /** The text wrapped to the terminal's width, with continuation lines indented. A pipe gets whole lines. */
+    /** Returns the text wrapped to the terminal's width, with continuation lines indented by this many spaces. */
     public String fitted(String text, int indent) {
-        return isTerminal && text.length() > NARROWEST
-                ? LineWrapper.wrap(text, indent, Math.min(columns(), WIDEST))
-                : text;
+        if (!mayNeedWrapping(text)) {
+            return text;
+        }
+        return LineWrapper.wrap(text, indent, Math.min(columns(), READABLE_COLUMNS));
     }
 
-    /** The same for a text that already has line breaks within its sentences. */
+    /** Like {@link #fitted}, but first removes the line breaks inside sentences. Those after a sentence stay. */
     public String paragraph(String text, int indent) {
-        return isTerminal ? fitted(text.replaceAll("(?<![.!?:])\n\\s*", " "), indent) : text;
+        if (!isTerminal) {
+            return text;
+        }
+        String joined = text.replaceAll("(?<![.!?:])\n\\s*", " ");
+        return fitted(joined, indent);
     }
 
-    /** Fits a text that was written for a wider window. A pipe gets it as it is. */
+    /** Fits a text that was written for a wider window, such as a help page, to the terminal's width. */
     public String reflowed(String text) {
         return isTerminal ? LineWrapper.reflow(text, columns()) : text;
     }

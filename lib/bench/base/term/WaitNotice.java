@@ -3,58 +3,73 @@ package bench.base.term;
 import module java.base;
 
 /**
- * Says what the bench is doing if that takes more than a second, until it is closed. A terminal gets a status line
- * with the command's seconds. A pipe gets a line, and another one every ten seconds.
+ * Tells the user what the bench is doing, once that has taken more than a second. On a terminal, a status line shows
+ * the activity and the seconds since the command began. A pipe gets a line after the first second, and then another
+ * every ten seconds. Close the notice when the activity has ended.
  */
 public final class WaitNotice implements AutoCloseable {
 
     private static final Duration TICK = Duration.ofSeconds(1);
-    private static final int TICKS_IN_A_PIPE = 10;
+
+    /** A pipe cannot overwrite a line, so it gets fewer updates. */
+    private static final int TICKS_PER_LINE_IN_PIPE = 10;
 
     private final TerminalStream out;
-    private final StatusLine line;
+    private final StatusLine statusLine;
+    private final Thread ticker = Thread.ofPlatform().daemon().name("wait-notice").unstarted(this::tickUntilClosed);
+
     private String activity;
-    private final Thread ticker = Thread.ofPlatform().daemon().name("wait-notice").unstarted(this::tick);
-    private boolean isShown;
+    private boolean hasShownStatusLine;
+
+    /** Whether the next tick must leave the status line alone. */
     private boolean isPostponed;
+
     private boolean isClosed;
 
     private WaitNotice(TerminalStream out, String activity) {
         this.out = out;
-        this.line = new StatusLine(out);
+        this.statusLine = new StatusLine(out);
         this.activity = activity;
     }
 
-    /** @param activity such as "building the program" */
+    /** Starts a notice for an activity such as "building the program". */
     public static WaitNotice of(TerminalStream out, String activity) {
         WaitNotice notice = new WaitNotice(out, activity);
         notice.ticker.start();
         return notice;
     }
 
-    /** Leaves the terminal's status line to somebody else for the moment, such as a progress bar. */
+    /**
+     * Changes the activity, and skips the next update of the terminal's status line. Call this while something else,
+     * such as a progress bar, uses that line.
+     */
     public synchronized void postpone(String newActivity) {
         activity = newActivity;
         isPostponed = true;
     }
 
-    private void tick() {
+    private void tickUntilClosed() {
         try {
-            for (int ticks = 1; true; ticks++) {
+            for (int tick = 1; true; tick++) {
                 Thread.sleep(TICK);
-                show(ticks);
+                show(tick);
             }
         } catch (InterruptedException e) {
-            // It is closed.
+            // The notice has been closed.
         }
     }
 
-    private synchronized void show(int ticks) {
+    private synchronized void show(int tick) {
+        if (isClosed) {
+            return;
+        }
         String text = out.timed(activity);
-        if (!isClosed && out.isTerminal() && !isPostponed) {
-            line.show(() -> text);
-            isShown = true;
-        } else if (!isClosed && !out.isTerminal() && ticks % TICKS_IN_A_PIPE == 1) {
+        if (out.isTerminal()) {
+            if (!isPostponed) {
+                statusLine.show(() -> text);
+                hasShownStatusLine = true;
+            }
+        } else if (tick % TICKS_PER_LINE_IN_PIPE == 1) {
             out.println(text);
         }
         isPostponed = false;
@@ -64,8 +79,8 @@ public final class WaitNotice implements AutoCloseable {
     public synchronized void close() {
         isClosed = true;
         ticker.interrupt();
-        if (isShown) {
-            line.clear();
+        if (hasShownStatusLine) {
+            statusLine.clear();
         }
     }
 }

@@ -3,56 +3,84 @@ package bench.base.term;
 import module java.base;
 import bench.base.os.ShutdownHook;
 
-/** The console of Windows, through Kernel32. */
+/** The terminal on Windows. It calls the console functions of Kernel32 through Java's foreign function API. */
 final class WindowsConsole implements Tty {
 
+    // Constants of the Windows API.
     private static final long STD_OUTPUT_HANDLE = -11;
-    private static final int VIRTUAL_TERMINAL_PROCESSING = 0x4;
+    private static final int ENABLE_VIRTUAL_TERMINAL_PROCESSING = 0x4;
     private static final long UTF_8_CODE_PAGE = 65_001;
 
-    /** CONSOLE_SCREEN_BUFFER_INFO consists of shorts. The window's left, top, right and bottom begin at this index. */
-    private static final int INFO_SHORTS = 11;
+    /** The size of the struct CONSOLE_SCREEN_BUFFER_INFO, which consists only of shorts. */
+    private static final int BUFFER_INFO_SHORTS = 11;
 
-    private static final int WINDOW = 5;
+    // The indexes of the shorts in that struct's field srWindow, which has the bounds of the window, inclusive.
+    private static final int WINDOW_LEFT = 5;
+    private static final int WINDOW_TOP = 6;
+    private static final int WINDOW_RIGHT = 7;
+    private static final int WINDOW_BOTTOM = 8;
 
     @Override
     public boolean prepareOutput() {
-        long codePage = call("GetConsoleOutputCP");
+        useUtf8UntilExit();
+        return enableEscapeCodes();
+    }
+
+    private static void useUtf8UntilExit() {
+        long originalCodePage = call("GetConsoleOutputCP");
         call("SetConsoleOutputCP", UTF_8_CODE_PAGE);
-        ShutdownHook.of(() -> call("SetConsoleOutputCP", codePage));
+        ShutdownHook.of(() -> call("SetConsoleOutputCP", originalCodePage));
+    }
+
+    /** Makes the console interpret ANSI escape codes. Returns false if it cannot. */
+    private static boolean enableEscapeCodes() {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment mode = arena.allocate(ValueLayout.JAVA_INT);
-            return succeeds("GetConsoleMode", mode.address())
-                    && succeeds("SetConsoleMode", mode.get(ValueLayout.JAVA_INT, 0) | VIRTUAL_TERMINAL_PROCESSING);
+            boolean hasMode = callOnStdout("GetConsoleMode", mode.address());
+            if (!hasMode) {
+                return false;
+            }
+            int newMode = mode.get(ValueLayout.JAVA_INT, 0) | ENABLE_VIRTUAL_TERMINAL_PROCESSING;
+            return callOnStdout("SetConsoleMode", newMode);
         }
     }
 
     @Override
     public Optional<Size> size() {
         try (Arena arena = Arena.ofConfined()) {
-            MemorySegment info = arena.allocate(ValueLayout.JAVA_SHORT, INFO_SHORTS);
-            if (!succeeds("GetConsoleScreenBufferInfo", info.address())) {
+            MemorySegment bufferInfo = arena.allocate(ValueLayout.JAVA_SHORT, BUFFER_INFO_SHORTS);
+            boolean hasInfo = callOnStdout("GetConsoleScreenBufferInfo", bufferInfo.address());
+            if (!hasInfo) {
                 return Optional.empty();
             }
-            short[] window = Arrays.copyOfRange(info.toArray(ValueLayout.JAVA_SHORT), WINDOW, INFO_SHORTS);
-            return Optional.of(new Size(window[3] - window[1] + 1, window[2] - window[0] + 1));
+
+            short[] fields = bufferInfo.toArray(ValueLayout.JAVA_SHORT);
+            int rows = fields[WINDOW_BOTTOM] - fields[WINDOW_TOP] + 1;
+            int columns = fields[WINDOW_RIGHT] - fields[WINDOW_LEFT] + 1;
+            return Optional.of(new Size(rows, columns));
         }
     }
 
-    private static boolean succeeds(String function, long argument) {
-        return (int) call(function, call("GetStdHandle", STD_OUTPUT_HANDLE), argument) != 0;
+    /** Calls a function with the handle of stdout and one more argument, and returns whether it has succeeded. */
+    private static boolean callOnStdout(String function, long argument) {
+        long stdout = call("GetStdHandle", STD_OUTPUT_HANDLE);
+        int result = (int) call(function, stdout, argument); // a BOOL has only 32 bits
+        return result != 0;
     }
 
-    /** On 64-bit Windows, each integer, handle and pointer travels in a register of its own, like a long. */
+    /**
+     * Calls a function of Kernel32, and returns its result. All arguments can be declared as longs, because 64-bit
+     * Windows passes each integer, handle and pointer in a register of its own.
+     */
     @SuppressWarnings("restricted") // the manifest of the bench allows native access
     private static long call(String function, Long... arguments) {
         MemorySegment address = SymbolLookup.libraryLookup("kernel32", Arena.ofAuto()).findOrThrow(function);
-        FunctionDescriptor type =
-                FunctionDescriptor.of(
-                        ValueLayout.JAVA_LONG,
-                        Stream.of(arguments).map(_ -> ValueLayout.JAVA_LONG).toArray(MemoryLayout[]::new));
+        MemoryLayout[] parameters = new MemoryLayout[arguments.length];
+        Arrays.fill(parameters, ValueLayout.JAVA_LONG);
+        FunctionDescriptor signature = FunctionDescriptor.of(ValueLayout.JAVA_LONG, parameters);
         try {
-            return (long) Linker.nativeLinker().downcallHandle(address, type).invokeWithArguments(List.of(arguments));
+            MethodHandle handle = Linker.nativeLinker().downcallHandle(address, signature);
+            return (long) handle.invokeWithArguments(List.of(arguments));
         } catch (Throwable e) {
             throw new IllegalStateException(function + " failed", e);
         }

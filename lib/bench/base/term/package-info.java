@@ -1,2 +1,2 @@
-/** Output for a terminal: colours, wrapping, progress lines, and escaping of what nodes print. */
+/** The user's terminal: colours, line wrapping, progress lines, single keys, a pager and a full-screen view. */
 package bench.base.term;

@@ -2,30 +2,42 @@ package bench.base.text;
 
 import module java.base;
 
-/** Writes a table for a spreadsheet, in which text stays text. */
+/**
+ * Formats a table as CSV for a spreadsheet. Text that looks like a formula is escaped, so that the spreadsheet does not
+ * evaluate it (CSV injection).
+ */
 public final class Csv {
 
-    /** What a spreadsheet takes for the beginning of a formula, also in the wide letters of East Asia. */
+    /** Matches text that a spreadsheet takes for a formula. The last four characters are full-width =, +, - and @. */
     private static final Pattern FORMULA = Pattern.compile("(?s)[=+\\-@\\t\\r\uFF1D\uFF0B\uFF0D\uFF20].*");
 
-    /** Some spreadsheets take text for an old encoding unless it begins with this mark; ASCII needs none. */
+    /** Without this mark, some spreadsheets read UTF-8 as a legacy encoding. Pure ASCII does not need it. */
     private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+    private static final int MAX_ASCII = 0x7F;
 
     private Csv() {}
 
-    /** The whole file. What is null is an empty cell. */
+    /** Returns the text of the CSV file. A null value becomes an empty cell. */
     public static String write(List<List<Object>> rows) {
-        String text =
-                rows.stream()
-                        .map(row -> row.stream().map(Csv::cell).collect(Collectors.joining(",", "", "\n")))
-                        .collect(Collectors.joining());
-        return (text.chars().allMatch(c -> c < 0x80) ? "" : BYTE_ORDER_MARK) + text;
+        String text = rows.stream().map(Csv::line).collect(Collectors.joining());
+        boolean isAscii = text.chars().allMatch(c -> c <= MAX_ASCII);
+        return isAscii ? text : BYTE_ORDER_MARK + text;
     }
 
-    /** An apostrophe in front keeps a spreadsheet from computing a text. */
+    private static String line(List<Object> row) {
+        return row.stream().map(Csv::cell).collect(Collectors.joining(",")) + "\n";
+    }
+
     private static String cell(Object value) {
         String text = Objects.toString(value, "");
-        String safe = Printable.text(!(value instanceof Number) && FORMULA.matcher(text).matches() ? "'" + text : text);
-        return safe.matches("[^\",]*") ? safe : "\"" + safe.replace("\"", "\"\"") + "\"";
+        boolean looksLikeFormula = !(value instanceof Number) && FORMULA.matcher(text).matches();
+        if (looksLikeFormula) {
+            text = "'" + text; // a leading apostrophe marks a cell as text
+        }
+
+        String printable = Printable.text(text);
+        boolean needsQuotes = printable.contains("\"") || printable.contains(",");
+        return needsQuotes ? "\"" + printable.replace("\"", "\"\"") + "\"" : printable;
     }
 }

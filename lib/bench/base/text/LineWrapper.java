@@ -2,82 +2,127 @@ package bench.base.text;
 
 import module java.base;
 
-/** Breaks long lines between words. */
+/**
+ * Fits text into the width of a terminal without splitting words. There are three ways to do that:
+ *
+ * <ul>
+ *   <li>{@link #wrap} inserts line breaks into long lines.
+ *   <li>{@link #pad} inserts only spaces, and leaves the wrapping to the terminal.
+ *   <li>{@link #reflow} moves the line breaks of a text that was written for a wider window.
+ * </ul>
+ */
 public final class LineWrapper {
 
-    /** A margin or a label, and then the text of a line. */
-    private static final Pattern MARGIN = Pattern.compile("(// |[A-Z][\\w .]{3,9}: +| *)(.*)");
+    /** Splits a line into a margin and its text. A margin is {@code //}, a label like "Usage:", or indentation. */
+    private static final Pattern MARGIN_AND_TEXT = Pattern.compile("(?<margin>// |[A-Z][\\w .]{3,9}: +| *)(?<text>.*)");
 
-    /** Text without code and columns. */
+    /**
+     * Matches prose, as opposed to code and tables: text that begins like a sentence, and has no double space, brace,
+     * equals sign or final semicolon.
+     */
     private static final Pattern PROSE = Pattern.compile("(?!.*(?: {2}|[{}=]|;$))[\\w\"(`].*");
 
-    /** Blanks, and a word. What a shell or JSON has in quotes is part of one word. */
-    private static final Pattern WORD = Pattern.compile("( *+)((?:(?<!\\w)'[^']*+'|\"[^\"]*+\"|[^ ])++|$)");
+    /**
+     * Matches a word and the spaces before it. Text in quotes, as in a shell command or JSON, counts as part of one
+     * word, but the apostrophe in "node's" opens no quote. At the end of a line, the word may be empty.
+     */
+    private static final Pattern WORD =
+            Pattern.compile("(?<spaces> *+)(?<word>(?:(?<!\\w)'[^']*+'|\"[^\"]*+\"|[^ ])++|$)");
 
     private static final Pattern LINE = Pattern.compile(".+");
 
+    /** The extra indentation of the rest of a broken line of code or of a table, which shows that it continues. */
+    private static final int CONTINUATION_INDENT = 4;
+
     private LineWrapper() {}
 
-    /** Breaks each line that is longer than {@code columns}, and indents the rest of it. */
+    /** Breaks each line that is longer than {@code columns}, and indents the rest of it by {@code indent} spaces. */
     public static String wrap(String text, int indent, int columns) {
-        return text.lines().map(line -> broken(line, indent, columns)).collect(Collectors.joining("\n"));
+        return text.lines().map(line -> wrapLine(line, indent, columns)).collect(Collectors.joining("\n"));
+    }
+
+    private static String wrapLine(String line, int indent, int columns) {
+        StringBuilder wrapped = new StringBuilder();
+        String rest = line;
+        while (rest.length() > columns) {
+            int end = findBreak(rest, columns);
+            if (end < 0) {
+                break;
+            }
+            wrapped.append(rest, 0, end).append('\n');
+            rest = " ".repeat(indent) + rest.substring(end).stripLeading();
+        }
+        return wrapped + rest;
     }
 
     /**
-     * Moves each word that would cross the edge of a window to the next row, with blanks. That adds no line break, so a
-     * command can still be copied.
+     * Returns the index of the space at which to break a long line, or -1 if there is none. A first word that is too
+     * long, such as a path, stays whole, and the break comes after it.
      */
-    public static String pad(String text, int columns) {
-        return LINE.matcher(text).replaceAll(line -> Matcher.quoteReplacement(padded(line.group(), columns)));
+    private static int findBreak(String line, int columns) {
+        int firstWordStart = line.length() - line.stripLeading().length();
+        int lastFittingSpace = line.lastIndexOf(' ', columns);
+        return lastFittingSpace > firstWordStart ? lastFittingSpace : line.indexOf(' ', columns);
     }
 
-    private static String padded(String line, int columns) {
+    /**
+     * Inserts spaces before each word that would cross the right edge of the window, so that the terminal moves the
+     * whole word to the next row. That adds no line break, so a command can still be copied as one line.
+     */
+    public static String pad(String text, int columns) {
+        return LINE.matcher(text).replaceAll(line -> Matcher.quoteReplacement(padLine(line.group(), columns)));
+    }
+
+    private static String padLine(String line, int columns) {
         StringBuilder padded = new StringBuilder();
         int column = 0;
-        for (MatchResult word : WORD.matcher(line).results().toList()) {
-            int begin = (column + word.group(1).length()) % columns;
-            int width = Printable.width(Printable.colourless(word.group(2)));
-            int blanks = begin + width > columns && width <= columns ? columns - begin : 0;
-            padded.repeat(' ', blanks).append(word.group());
-            column = begin + blanks + width;
+        Matcher next = WORD.matcher(line);
+        while (next.find()) {
+            int start = (column + next.group("spaces").length()) % columns;
+            int width = Printable.width(Printable.colourless(next.group("word")));
+            boolean crossesEdge = start + width > columns;
+            boolean fitsInOneRow = width <= columns;
+            int padding = crossesEdge && fitsInOneRow ? columns - start : 0;
+
+            padded.repeat(' ', padding).append(next.group());
+            column = start + padding + width;
         }
         return padded.toString();
     }
 
-    /** Fits a text that was written for a wider window. In prose, the overflow of a line joins the next one. */
+    /**
+     * Fits a text that was written for a wider window. In prose, the overflow of a line is joined with the next line,
+     * so that long and short rows do not alternate. Lines of code and of tables are broken, but never joined.
+     */
     public static String reflow(String text, int columns) {
         List<String> rows = new ArrayList<>();
-        String openMargin = null;
+        String overflowMargin = null; // the margin of the last row if that row is the overflow of prose
         for (String line : text.lines().toList()) {
-            MatchResult parts = MARGIN.matcher(line).results().findFirst().orElseThrow();
-            String margin = parts.group(1).replaceAll("[^/]", " ");
-            boolean isProse = PROSE.matcher(parts.group(2)).matches();
-            String whole =
-                    isProse && parts.group(1).equals(openMargin) ? rows.removeLast() + " " + parts.group(2) : line;
-            int indent = Math.min(margin.length() + (isProse ? 0 : 4), columns / 2);
-            rows.addAll(
-                    List.of(
-                            broken(whole, indent, columns)
-                                    .replace("\n" + " ".repeat(margin.length()), "\n" + margin)
-                                    .split("\n")));
-            openMargin = isProse && whole.length() > columns ? margin : null;
+            MatchResult parts = MARGIN_AND_TEXT.matcher(line).results().findFirst().orElseThrow();
+            boolean isProse = PROSE.matcher(parts.group("text")).matches();
+
+            String joined = line;
+            if (isProse && parts.group("margin").equals(overflowMargin)) {
+                String overflow = rows.removeLast();
+                joined = overflow + " " + parts.group("text");
+            }
+
+            // Further rows repeat a comment's slashes, but have spaces in place of a label.
+            String nextMargin = parts.group("margin").replaceAll("[^/]", " ");
+            int extraIndent = isProse ? 0 : CONTINUATION_INDENT;
+            rows.addAll(wrapWithMargin(joined, nextMargin, extraIndent, columns));
+
+            boolean hasOverflow = isProse && joined.length() > columns;
+            overflowMargin = hasOverflow ? nextMargin : null;
         }
         return String.join("\n", rows);
     }
 
-    private static String broken(String line, int indent, int columns) {
-        StringBuilder broken = new StringBuilder();
-        String rest = line;
-        while (rest.length() > columns) {
-            int begin = rest.length() - rest.stripLeading().length();
-            int blank = rest.lastIndexOf(' ', columns);
-            int end = blank > begin ? blank : rest.indexOf(' ', columns); // a long word, such as a path, stays whole
-            if (end < 0) {
-                break;
-            }
-            broken.append(rest, 0, end).append('\n');
-            rest = " ".repeat(indent) + rest.substring(end).stripLeading();
-        }
-        return broken + rest;
+    /** Breaks a line into rows. All but the first begin with the margin, and at most half of a row is indentation. */
+    private static List<String> wrapWithMargin(String line, String margin, int extraIndent, int columns) {
+        int indent = Math.min(margin.length() + extraIndent, columns / 2);
+        String blankMargin = " ".repeat(margin.length());
+        String wrapped = wrapLine(line, indent, columns).replace("\n" + blankMargin, "\n" + margin);
+        return List.of(wrapped.split("\n"));
     }
 }
