@@ -5,92 +5,113 @@ import java.lang.classfile.ClassFile.StackMapsOption;
 import java.util.jar.Attributes;
 import javax.tools.ToolProvider;
 
-// Makes the bench's jar in a folder, with the libraries beside it:
+// Builds the bench from its sources. Java runs this file directly:
 //
 //     java lib/bench/BenchJar.java lib FOLDER LOCAL_MAVEN_REPOSITORY
 //
-// JBang can do it, too, as the head of Bench.java says, but needs three times as long.
+// Afterwards, FOLDER contains:
+//
+//     bench.jar        the bench, with its resources
+//     lib/*.jar        the libraries, which the manifest of bench.jar names
+//     lib/helper.jar   the helper (lib/Maelstrom.java) by itself
+//     classes/         the compiler's output, which the caller may delete
+//
+// JBang can build the bench, too, from the directives at the top of Bench.java, but needs three times as long.
 
-/** What one compiler needs. Each also reads the declarations in the files of the others. */
-static final long COMPILER_BYTES = 300_000_000;
+/**
+ * The heap that one compiler needs. Several compilers run in parallel, and each also reads the declarations in the
+ * files of the others.
+ */
+static final long HEAP_BYTES_PER_COMPILER = 300_000_000;
 
-static final int MIN_FILES_OF_COMPILER = 100;
+/** Keeps a small set of sources from being spread over compilers that would have little to do. */
+static final int MIN_FILES_PER_COMPILER = 100;
+
+/** Where a class file has its major version: after the magic number (4 bytes) and the minor version (2 bytes). */
+static final int MAJOR_VERSION_OFFSET = 6;
 
 void main(String[] args) throws IOException, InterruptedException, NoSuchAlgorithmException {
-    Path lib = Path.of(args[0]).toRealPath(); // as the compiler names its files
+    Path lib = Path.of(args[0]).toRealPath(); // the compiler names files by their real paths
     Path folder = Path.of(args[1]);
-    List<Path> libraries = new BenchLibraries(lib, Path.of(args[2])).jars(folder);
+    Path mavenRepository = Path.of(args[2]);
+    List<Path> libraries = new BenchLibraries(lib, mavenRepository).jars(folder);
+
     Path classes = Files.createDirectories(folder.resolve("classes"));
-    if (!parts(sources(lib)).parallelStream().allMatch(part -> compile(lib, part, libraries, classes))) {
+    List<List<Path>> batches = splitIntoBatches(findSources(lib));
+    boolean hasCompiled = batches.parallelStream().allMatch(batch -> compile(lib, batch, libraries, classes));
+    if (!hasCompiled) {
         System.exit(1);
     }
-    copyFiles(lib.resolve("bench"), classes);
-    Files.createDirectories(folder.resolve("lib"));
+    copyResources(lib.resolve("bench"), classes);
+
+    Path libraryFolder = Files.createDirectories(folder.resolve("lib"));
     for (Path library : libraries) {
-        copyLibrary(library, folder.resolve("lib").resolve(library.getFileName()));
+        copyLibrary(library, libraryFolder.resolve(library.getFileName()));
     }
-    pack(classes, libraries, folder.resolve("bench.jar"));
+    packBench(classes, libraries, folder.resolve("bench.jar"));
     packHelper(lib.resolve("Maelstrom.java"), classes, folder.resolve("lib/helper.jar"));
 }
 
-/** The bench and the helper. */
-List<Path> sources(Path lib) throws IOException {
-    try (Stream<Path> bench = Files.walk(lib.resolve("bench"))) {
-        return Stream.concat(
-                        bench.filter(file -> file.toString().endsWith(".java")),
-                        Stream.of(lib.resolve("Maelstrom.java")))
-                .toList();
+/** Returns the Java files of the bench, and the helper. */
+List<Path> findSources(Path lib) throws IOException {
+    try (Stream<Path> files = Files.walk(lib.resolve("bench"))) {
+        Stream<Path> benchSources = files.filter(file -> file.toString().endsWith(".java"));
+        return Stream.concat(benchSources, Stream.of(lib.resolve("Maelstrom.java"))).toList();
     }
 }
 
-/** One part for each core. Neighbours stay together, because they use the same declarations. */
-List<List<Path>> parts(List<Path> sources) {
-    Runtime machine = Runtime.getRuntime();
-    int count = Math.clamp(machine.maxMemory() / COMPILER_BYTES, 1, machine.availableProcessors());
-    int size = Math.max(MIN_FILES_OF_COMPILER, Math.ceilDiv(sources.size(), count));
-    return sources.stream().sorted().gather(Gatherers.windowFixed(size)).toList();
+/**
+ * Splits the sources into one batch per core, or fewer if the heap is too small for that many compilers. Files of the
+ * same package stay together, because they use the same declarations.
+ */
+List<List<Path>> splitIntoBatches(List<Path> sources) {
+    Runtime runtime = Runtime.getRuntime();
+    int compilers = Math.clamp(runtime.maxMemory() / HEAP_BYTES_PER_COMPILER, 1, runtime.availableProcessors());
+    int batchSize = Math.max(MIN_FILES_PER_COMPILER, Math.ceilDiv(sources.size(), compilers));
+    return sources.stream().sorted().gather(Gatherers.windowFixed(batchSize)).toList();
 }
 
+/** Compiles one batch of sources into {@code classes}. Returns false if the compiler has reported an error. */
 boolean compile(Path lib, List<Path> sources, List<Path> libraries, Path classes) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
         files.setLocationFromPaths(StandardLocation.CLASS_PATH, libraries);
         files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(classes));
         files.setLocationFromPaths(StandardLocation.SOURCE_PATH, List.of(lib, lib.resolve("bench")));
+        JavaFileManager benchFiles = withSourcesOnlyIn(lib.resolve("bench"), files);
+
+        // With -implicit:none, this compiler writes no classes for the files of other batches.
         List<String> options = List.of("-g", "-parameters", "-proc:none", "-nowarn", "-implicit:none");
-        return compiler.getTask(
-                        null,
-                        withSourcesOnlyIn(lib.resolve("bench"), files),
-                        null,
-                        options,
-                        null,
-                        files.getJavaFileObjectsFromPaths(sources))
-                .call();
+        Iterable<? extends JavaFileObject> units = files.getJavaFileObjectsFromPaths(sources);
+        return compiler.getTask(null, benchFiles, null, options, null, units).call();
     } catch (IOException e) {
         throw new UncheckedIOException(e);
     }
 }
 
-/** The root of the bench's packages is lib. A user's file there, such as Process.java, would hide a class of Java. */
+/**
+ * Returns a file manager whose source path shows only the files below {@code bench}. The source path must include
+ * {@code lib}, the root of the bench's packages. A user's file there, such as Process.java, would hide a JDK class.
+ */
 JavaFileManager withSourcesOnlyIn(Path bench, StandardJavaFileManager files) {
     return new ForwardingJavaFileManager<>(files) {
         @Override
         public Iterable<JavaFileObject> list(
                 Location location, String packageName, Set<JavaFileObject.Kind> kinds, boolean recurse)
                 throws IOException {
-            Iterable<JavaFileObject> all = super.list(location, packageName, kinds, recurse);
+            Iterable<JavaFileObject> listed = super.list(location, packageName, kinds, recurse);
             if (location != StandardLocation.SOURCE_PATH) {
-                return all;
+                return listed;
             }
-            return StreamSupport.stream(all.spliterator(), false)
+            return StreamSupport.stream(listed.spliterator(), false)
                     .filter(file -> files.asPath(file).startsWith(bench))
                     .toList();
         }
     };
 }
 
-/** Puts pages and texts among the classes, each into the folder {@code bench} as it lies here. */
-void copyFiles(Path bench, Path classes) throws IOException {
+/** Copies all files except Java sources and images, such as help texts, to the same path below {@code classes}. */
+void copyResources(Path bench, Path classes) throws IOException {
     try (Stream<Path> files = Files.walk(bench)) {
         for (Path file : files.filter(Files::isRegularFile).toList()) {
             if (file.toString().matches(".*\\.(java|png)")) {
@@ -104,51 +125,59 @@ void copyFiles(Path bench, Path classes) throws IOException {
 }
 
 /**
- * Copies a library. Classes older than Java 6 get the form of today: the JVM keeps no others in its start-up archive,
- * and those of picocli are that old. {@code maelstrom test --help} takes 0.69 s of CPU time, and 0.84 s without this.
+ * Copies a library, and upgrades class files that are older than Java 6 to the current format. The JVM leaves such
+ * classes out of its start-up archive, and those of picocli are that old. {@code maelstrom test --help} takes 0.69 s of
+ * CPU time with the upgrade, and 0.84 s without it.
  */
 void copyLibrary(Path from, Path to) throws IOException {
     try (JarFile jar = new JarFile(from.toFile())) {
         List<JarEntry> entries = Collections.list(jar.entries());
-        ClassFile modern =
-                ClassFile.of(
-                        StackMapsOption.GENERATE_STACK_MAPS,
-                        ClassHierarchyResolverOption.of(
-                                ClassHierarchyResolver.ofResourceParsing(name ->
-                                                open(
-                                                        jar,
-                                                        name.packageName().replace('.', '/')
-                                                                + "/"
-                                                                + name.displayName()
-                                                                + ".class"))
-                                        .orElse(ClassHierarchyResolver.defaultResolver())));
-        if (entries.stream().noneMatch(entry -> entry.getName().endsWith(".class") && isOld(read(jar, entry)))) {
+        boolean hasOldClasses = entries.stream().anyMatch(entry -> isClass(entry) && isBeforeJava6(read(jar, entry)));
+        if (!hasOldClasses) {
             Files.copy(from, to);
             return;
         }
+
+        ClassFile writer = stackMapWriter(jar);
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(to))) {
             for (JarEntry entry : entries) {
                 byte[] bytes = read(jar, entry);
                 out.putNextEntry(new JarEntry(entry.getName()));
-                out.write(entry.getName().endsWith(".class") && isOld(bytes) ? modernized(bytes, modern) : bytes);
+                out.write(isClass(entry) && isBeforeJava6(bytes) ? upgrade(bytes, writer) : bytes);
             }
         }
     }
 }
 
-boolean isOld(byte[] type) {
-    return ByteBuffer.wrap(type).getShort(6) < ClassFile.JAVA_6_VERSION; // after the magic number and the minor version
+boolean isClass(JarEntry entry) {
+    return entry.getName().endsWith(".class");
 }
 
-byte[] modernized(byte[] type, ClassFile modern) {
-    ClassTransform methods = ClassTransform.transformingMethodBodies((code, element) -> code.with(element));
-    return modern.transformClass(
-            modern.parse(type),
-            methods.andThen(ClassTransform.endHandler(each -> each.withVersion(ClassFile.latestMajorVersion(), 0))));
+boolean isBeforeJava6(byte[] classFile) {
+    return ByteBuffer.wrap(classFile).getShort(MAJOR_VERSION_OFFSET) < ClassFile.JAVA_6_VERSION;
 }
 
-InputStream open(JarFile jar, String name) {
-    JarEntry entry = jar.getJarEntry(name);
+/**
+ * Returns a class file writer that generates the stack maps which the current format requires. For that it must know
+ * the superclasses of the library's classes, so it looks them up in the jar, and then in the JDK.
+ */
+ClassFile stackMapWriter(JarFile jar) {
+    ClassHierarchyResolver inJar = ClassHierarchyResolver.ofResourceParsing(type -> openClass(jar, type));
+    ClassHierarchyResolver resolver = inJar.orElse(ClassHierarchyResolver.defaultResolver());
+    return ClassFile.of(StackMapsOption.GENERATE_STACK_MAPS, ClassHierarchyResolverOption.of(resolver));
+}
+
+/** Returns the class file in the current format. */
+byte[] upgrade(byte[] classFile, ClassFile writer) {
+    // Copying each instruction makes the writer build the method again, this time with a stack map.
+    ClassTransform rebuildMethods = ClassTransform.transformingMethodBodies((code, element) -> code.with(element));
+    ClassTransform setVersion = ClassTransform.endHandler(type -> type.withVersion(ClassFile.latestMajorVersion(), 0));
+    return writer.transformClass(writer.parse(classFile), rebuildMethods.andThen(setVersion));
+}
+
+/** Returns the contents of a class file in the jar, or null if the jar does not have this class. */
+InputStream openClass(JarFile jar, ClassDesc type) {
+    JarEntry entry = jar.getJarEntry(type.packageName().replace('.', '/') + "/" + type.displayName() + ".class");
     return entry == null ? null : new ByteArrayInputStream(read(jar, entry));
 }
 
@@ -160,38 +189,41 @@ byte[] read(JarFile jar, JarEntry entry) {
     }
 }
 
-void pack(Path classes, List<Path> libraries, Path jar) throws IOException {
+/** Writes the executable jar with everything in {@code classes}. */
+void packBench(Path classes, List<Path> libraries, Path jar) throws IOException {
+    String classPath =
+            libraries.stream().map(library -> "lib/" + library.getFileName()).collect(Collectors.joining(" "));
     Manifest manifest = new Manifest();
-    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, "Bench");
-    // Otherwise Java warns of scripts whose libraries have parts in C, such as SQLite's.
-    manifest.getMainAttributes().put(new Attributes.Name("Enable-Native-Access"), "ALL-UNNAMED");
-    manifest.getMainAttributes()
-            .put(
-                    Attributes.Name.CLASS_PATH,
-                    libraries.stream().map(library -> "lib/" + library.getFileName()).collect(Collectors.joining(" ")));
+    Attributes attributes = manifest.getMainAttributes();
+    attributes.put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    attributes.put(Attributes.Name.MAIN_CLASS, "Bench");
+    // Without this, Java prints a warning for scripts whose libraries have native code, such as SQLite's driver.
+    attributes.put(new Attributes.Name("Enable-Native-Access"), "ALL-UNNAMED");
+    attributes.put(Attributes.Name.CLASS_PATH, classPath);
+
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest);
             Stream<Path> files = Files.walk(classes)) {
-        write(files, classes, out);
+        addToJar(files, classes, out);
     }
 }
 
 /**
- * The helper's classes once more, by themselves: what nodes have in common is in the archive with which they start.
- * The source goes with them, so that the bench can tell which scripts need not compile it again.
+ * Writes a jar with only the helper's classes. All nodes share these, so they go into the nodes' start-up archive. The
+ * jar also has the helper's source, from which the bench can tell whether a script needs to compile the helper again.
  */
 void packHelper(Path source, Path classes, Path jar) throws IOException {
     try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
             Stream<Path> files = Files.list(classes)) {
-        write(files.filter(file -> file.getFileName().toString().matches("Maelstrom.*\\.class")), classes, out);
+        addToJar(files.filter(file -> file.getFileName().toString().matches("Maelstrom.*\\.class")), classes, out);
         out.putNextEntry(new JarEntry("Maelstrom.source"));
         Files.copy(source, out);
     }
 }
 
-void write(Stream<Path> files, Path classes, JarOutputStream out) throws IOException {
+/** Adds the regular files among {@code files} in sorted order, under their paths relative to {@code root}. */
+void addToJar(Stream<Path> files, Path root, JarOutputStream out) throws IOException {
     for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-        out.putNextEntry(new JarEntry(classes.relativize(file).toString().replace(File.separatorChar, '/')));
+        out.putNextEntry(new JarEntry(root.relativize(file).toString().replace(File.separatorChar, '/')));
         Files.copy(file, out);
     }
 }

@@ -4,92 +4,143 @@ import module java.base;
 import bench.base.os.Platform;
 
 /**
- * The command line of a JVM that runs the bench: for a user's command, a worker, a debugger, or the training.
+ * Assembles the command line of a JVM that runs the bench: for a user's command, a worker process, a debugging session,
+ * or the training run that makes the start-up archive (the JVM's AOT cache).
  *
- * @param build   the folder of {@code bench.jar}; empty if JBang or an IDE has put the bench on the class path
- * @param archive the start-up archive, if there is one that goes with the user's options
+ * @param home the project's folder, which contains {@code lib}
+ * @param build the folder of {@code bench.jar}; empty if JBang or an IDE has put the bench on the class path
+ * @param cache the folder for downloads and builds
+ * @param archive the start-up archive; empty if there is none, or if it does not work with the user's options
+ * @param user the JVM options in the user's environment
  */
 public record BenchJvm(Path home, Optional<Path> build, Path cache, Optional<Path> archive, UserOptions user) {
 
-    /**
-     * Simulated nodes take turns, so a second carrier of virtual threads would only cost time. Long loops are compiled
-     * early. What survives one garbage collection is mostly history, and is not copied again. The JVM checks the
-     * archive, and prints nothing on stdout. Nor does it warn when a node's library uses Unsafe, as Guava does.
-     */
-    private static final String COMMON =
-            """
-            -Djdk.virtualThreadScheduler.parallelism=1 -Djdk.trackAllThreads=false -XX:Tier3BackEdgeThreshold=5000
-            -XX:MaxTenuringThreshold=0 -XX:-UsePerfData -XX:CompressedClassSpaceSize=256m -XX:+VerifySharedSpaces
-            -XX:+DisplayVMOutputToStderr -Xlog:disable -Xlog:all=error:stderr
-            -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 --sun-misc-unsafe-memory-access=allow\
-            """;
+    private static final List<String> COMMON_OPTIONS =
+            List.of(
+                    // Simulated nodes take turns, so a second carrier of virtual threads would only cost time.
+                    "-Djdk.virtualThreadScheduler.parallelism=1",
+                    "-Djdk.trackAllThreads=false",
+                    // Compiles long loops early.
+                    "-XX:Tier3BackEdgeThreshold=5000",
+                    // What survives one garbage collection is mostly a run's history, so it is not copied again.
+                    "-XX:MaxTenuringThreshold=0",
+                    "-XX:-UsePerfData",
+                    "-XX:CompressedClassSpaceSize=256m",
+                    // Detects a damaged start-up archive.
+                    "-XX:+VerifySharedSpaces",
+                    // The JVM itself prints nothing on stdout.
+                    "-XX:+DisplayVMOutputToStderr",
+                    "-Xlog:disable",
+                    "-Xlog:all=error:stderr",
+                    "-Dstdout.encoding=UTF-8",
+                    "-Dstderr.encoding=UTF-8",
+                    // Avoids a warning when a node's library uses Unsafe, as Guava does.
+                    "--sun-misc-unsafe-memory-access=allow");
 
-    /** How much the JIT compilers should invest. */
+    /** How long the JVM is expected to run, which decides how much work its JIT compilers should do. */
     public enum Lifetime {
         /**
-         * Most commands end before the optimizing compiler (C2) has saved the time that it takes. Without it, the code
-         * cache is small, and would soon ask for a full collection. Most of javac runs too briefly even for C1.
+         * For most commands, which end before the optimizing compiler (C2) has saved the time that it takes. Without
+         * C2 the code cache is small, and at the default sweeper threshold it would soon cause a full collection. Most
+         * methods of javac run too briefly even for the quick compiler (C1).
          */
         SHORT(
-                """
-                -XX:TieredStopAtLevel=1 -XX:SweeperThreshold=60
-                -XX:CompileCommand=quiet -XX:CompileCommand=CompileThresholdScaling,com/sun/tools/*.*,10.0\
-                """),
-        /** A scorecard and a watch session run long enough, if C2 keeps to the hottest code and inlines little. */
+                "-XX:TieredStopAtLevel=1",
+                "-XX:SweeperThreshold=60",
+                "-XX:CompileCommand=quiet",
+                "-XX:CompileCommand=CompileThresholdScaling,com/sun/tools/*.*,10.0"),
+
+        /** For a scorecard or a watch session. C2 pays off if it compiles only the hottest code, and inlines little. */
         MEDIUM(
-                """
-                -XX:Tier4InvocationThreshold=40000 -XX:Tier4MinInvocationThreshold=5000 -XX:Tier4CompileThreshold=100000
-                -XX:Tier4BackEdgeThreshold=150000 -XX:MaxInlineLevel=5 -XX:FreqInlineSize=100 -XX:InlineSmallCode=800
-                """),
-        /** Thousands of seeds are worth all of C2. */
+                "-XX:Tier4InvocationThreshold=40000",
+                "-XX:Tier4MinInvocationThreshold=5000",
+                "-XX:Tier4CompileThreshold=100000",
+                "-XX:Tier4BackEdgeThreshold=150000",
+                "-XX:MaxInlineLevel=5",
+                "-XX:FreqInlineSize=100",
+                "-XX:InlineSmallCode=800"),
+
+        /** For thousands of seeds, which are worth all of C2's work. */
         LONG("-XX:TieredStopAtLevel=4");
 
-        private final String options;
+        private final List<String> options;
 
-        Lifetime(String options) {
-            this.options = options;
+        Lifetime(String... options) {
+            this.options = List.of(options);
         }
     }
 
+    /** Prepares a process that runs the bench with these arguments. */
     public ProcessBuilder process(Lifetime lifetime, List<String> arguments) {
-        return user.java(Stream.of(options(lifetime), arguments));
+        List<String> javaArguments = new ArrayList<>(options(lifetime));
+        javaArguments.addAll(arguments);
+        return user.javaProcess(javaArguments);
     }
 
-    /** An option that saves a tenth of a start; empty where it does not apply. */
-    static String hugePages() {
-        return Platform.hasHugePages() ? "-XX:+UseTransparentHugePages" : "";
-    }
-
-    /** All that stands between {@code java} and the arguments of the bench. */
+    /** Returns everything that stands between {@code java} and the arguments of the bench. */
     List<String> options(Lifetime lifetime) {
-        // Otherwise Java moves an archive, and adapts each pointer in it. Another Java may not know these options.
-        String inPlace =
-                Runtime.version().feature() == 25 ? "-XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0" : "";
-        String hugePages = hugePages();
-        // Jackson makes Java read its own locale data. Other hosts would write numbers such as 9,94 into files.
-        String locales = Platform.IS_LINUX ? "-Djava.locale.providers=HOST" : "";
-        List<String> options =
-                new ArrayList<>(
-                        List.of(String.join(" ", lifetime.options, inPlace, hugePages, locales, COMMON).split("\\s+")));
-        if (Runtime.version().feature() >= 26) { // it would warn when a node's Gson sets a final field
+        List<String> inPlace = mapArchiveInPlaceOptions();
+        List<String> hugePages = hugePageOptions();
+
+        List<String> options = new ArrayList<>(lifetime.options);
+        options.addAll(inPlace);
+        options.addAll(hugePages);
+        if (Platform.IS_LINUX) {
+            // Saves loading Java's own locale data, which Jackson would trigger. On other systems, the host's data
+            // would put numbers such as 9,94 into files.
+            options.add("-Djava.locale.providers=HOST");
+        }
+        options.addAll(COMMON_OPTIONS);
+        if (Runtime.version().feature() >= 26) {
+            // Avoids a warning when a node's library sets a final field, as Gson does.
             options.add("--enable-final-field-mutation=ALL-UNNAMED");
         }
-        options.addAll(user.collector("Serial")); // it starts fastest, and keeps the heap small
-        if (user.all().anyMatch(option -> option.contains("jdwp"))) {
-            options.add("-XX:AOTMode=off"); // a JVM with a debugger cannot use the archive
-        } else {
-            archive.ifPresent(file -> options.addAll(List.of("-XX:AOTCache=" + file, "-Dbench.archive=" + file)));
-        }
-        user.in(UserOptions.OF_BENCH).forEach(options::add);
-        options.addAll(
-                List.of(
-                        "-Dbench.home=" + home,
-                        "-Dbench.cache=" + cache,
-                        "-Dbench.huge-pages=" + hugePages,
-                        "-Dbench.in-place=" + inPlace));
-        options.addAll(
-                build.map(at -> List.of("-Dbench.build=" + at, "-jar", at.resolve("bench.jar").toString()))
-                        .orElse(List.of("-cp", System.getProperty("java.class.path"), "Bench")));
+        options.addAll(user.collectorOption("Serial")); // this collector starts fastest, and keeps the heap small
+        options.addAll(archiveOptions());
+        options.addAll(user.in(UserOptions.BENCH_VARIABLE).toList());
+
+        // The new JVM reads these properties into its Context.
+        options.add("-Dbench.home=" + home);
+        options.add("-Dbench.cache=" + cache);
+        options.add("-Dbench.huge-pages=" + String.join(" ", hugePages));
+        options.add("-Dbench.in-place=" + String.join(" ", inPlace));
+
+        options.addAll(mainClassOptions());
         return options;
+    }
+
+    /** Returns the option for transparent huge pages, if this machine has them. It saves a tenth of the start time. */
+    static List<String> hugePageOptions() {
+        return Platform.hasHugePages() ? List.of("-XX:+UseTransparentHugePages") : List.of();
+    }
+
+    /**
+     * Returns the options that map a start-up archive at the address for which it was made. By default, Java relocates
+     * the archive, and must adjust each pointer in it. Versions other than Java 25 may not know these options.
+     */
+    private static List<String> mapArchiveInPlaceOptions() {
+        if (Runtime.version().feature() != 25) {
+            return List.of();
+        }
+        return List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:ArchiveRelocationMode=0");
+    }
+
+    private List<String> archiveOptions() {
+        boolean hasDebugger = user.all().anyMatch(option -> option.contains("jdwp"));
+        if (hasDebugger) {
+            return List.of("-XX:AOTMode=off"); // a JVM with a debugger cannot use the archive
+        }
+        if (archive.isEmpty()) {
+            return List.of();
+        }
+        return List.of("-XX:AOTCache=" + archive.get(), "-Dbench.archive=" + archive.get());
+    }
+
+    /** Returns the last options, which name what to run: the jar, or the main class on this JVM's class path. */
+    private List<String> mainClassOptions() {
+        if (build.isEmpty()) {
+            return List.of("-cp", System.getProperty("java.class.path"), "Bench");
+        }
+        return List.of("-Dbench.build=" + build.get(), "-jar", build.get().resolve("bench.jar").toString());
     }
 }

@@ -5,127 +5,161 @@ import module java.compiler;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles the edited files of the bench against the jar of an earlier build, and replaces their classes in a copy.
+ * Rebuilds the bench quickly after an edit. It compiles only the edited files, against the jar of an earlier build, and
+ * replaces their classes in a copy of that jar.
  *
- * <p>That gives the same jar as a full build only if no other file would compile differently. So the new classes must
- * equal the old ones in all but the code of their methods. A constant is no code, because its users have a copy of it.
+ * <p>The result equals a full build only if no other file would compile differently now. So an edit may change nothing
+ * but the bodies of methods. For example, a new value of a constant needs a full build, because javac has copied the
+ * old value into each class that uses the constant.
  *
+ * @param lib the project's folder {@code lib}, which has the sources
  * @param earlier the folder of an intact build
- * @param edited  the Java files in which the sources differ from that build, relative to {@code lib}
+ * @param edited the Java files that have changed since that build, relative to {@code lib}
  */
 record IncrementalBuild(Path lib, Path earlier, List<String> edited) {
 
-    /** The files directly in {@code bench} say how it is built, and the helper has a jar of its own. */
+    /**
+     * Matches the files that can be compiled by themselves: Java files in a subfolder of {@code bench}. The files
+     * directly in {@code bench} define how the bench is built, and the helper also has a jar of its own.
+     */
     private static final Pattern COMPILED_ALONE = Pattern.compile("bench/.+/\\w+\\.java");
 
-    /** Empty if a file is new or gone, or if anything but a class of the bench has changed. */
+    /**
+     * Returns the incremental build that leads from an earlier build to these sources. Empty if no file has changed, if
+     * a file was added or removed, or if a changed file cannot be compiled by itself.
+     */
     static Optional<IncrementalBuild> after(Path earlier, Path lib, SourceChecksums sources) throws IOException {
-        return sources.editedSince(earlier)
-                .filter(files -> !files.isEmpty() && files.stream().allMatch(COMPILED_ALONE.asMatchPredicate()))
-                .map(files -> new IncrementalBuild(lib, earlier, files));
+        List<String> edited = sources.editedSince(earlier).orElse(List.of());
+        if (edited.isEmpty() || !edited.stream().allMatch(COMPILED_ALONE.asMatchPredicate())) {
+            return Optional.empty();
+        }
+        return Optional.of(new IncrementalBuild(lib, earlier, edited));
     }
 
-    /** Fills the folder with a build. Returns false if a declaration has changed, so that a full build is needed. */
-    boolean makeIn(Path work) throws IOException {
+    /** Builds the bench in this folder. Returns false if a declaration has changed, so that a full build is needed. */
+    boolean buildIn(Path work) throws IOException {
         Path classes = Files.createDirectory(work.resolve("classes"));
         compileTo(classes);
-        try (FileSystem jar =
-                FileSystems.newFileSystem(Files.copy(earlier.resolve("bench.jar"), work.resolve("bench.jar")))) {
+
+        Path jarCopy = Files.copy(earlier.resolve("bench.jar"), work.resolve("bench.jar"));
+        try (FileSystem jar = FileSystems.newFileSystem(jarCopy)) {
             for (String source : edited) {
-                if (!replaceClassesOf(source, classes, jar.getPath("/"))) {
+                boolean isReplaced = replaceClassesOf(source, classes, jar.getPath("/"));
+                if (!isReplaced) {
                     return false;
                 }
             }
         }
-        Path libraries = Files.createDirectory(work.resolve("lib"));
-        try (Stream<Path> files = Files.list(earlier.resolve("lib"))) {
-            for (Path library : files.toList()) {
-                Files.copy(library, libraries.resolve(library.getFileName()));
-            }
-        }
+
+        copyLibrariesTo(Files.createDirectory(work.resolve("lib")));
         return true;
     }
 
     private void compileTo(Path classes) throws IOException {
+        List<String> options = new ArrayList<>(List.of("-g", "-parameters", "-proc:none", "-nowarn")); // as in BenchJar
+        options.addAll(List.of("-cp", earlier.resolve("bench.jar").toString(), "-d", classes.toString()));
+        List<Path> sources = edited.stream().map(lib::resolve).toList();
+
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
-            List<String> options =
-                    List.of(
-                            "-g",
-                            "-parameters",
-                            "-proc:none",
-                            "-nowarn", // as in BenchJar
-                            "-cp",
-                            earlier.resolve("bench.jar").toString(),
-                            "-d",
-                            classes.toString());
-            List<Path> sources = edited.stream().map(lib::resolve).toList();
-            if (!compiler.getTask(null, files, null, options, null, files.getJavaFileObjectsFromPaths(sources))
-                    .call()) {
+            Iterable<? extends JavaFileObject> units = files.getJavaFileObjectsFromPaths(sources);
+            boolean hasCompiled = compiler.getTask(null, files, null, options, null, units).call();
+            if (!hasCompiled) {
                 throw new IOException("cannot build the bench");
             }
         }
     }
 
-    private static boolean replaceClassesOf(String source, Path classes, Path jar) throws IOException {
-        Map<Path, ClassModel> before = classesOf(jar.resolve(source));
-        Map<Path, ClassModel> after = classesOf(classes.resolve(source));
-        if (!declarations(before.values()).equals(declarations(after.values()))) {
+    private void copyLibrariesTo(Path folder) throws IOException {
+        try (Stream<Path> libraries = Files.list(earlier.resolve("lib"))) {
+            for (Path library : libraries.toList()) {
+                Files.copy(library, folder.resolve(library.getFileName()));
+            }
+        }
+    }
+
+    /**
+     * Replaces the classes of one source file in the jar with those in the folder {@code classes}. Returns false, and
+     * replaces nothing, if their declarations differ.
+     */
+    private static boolean replaceClassesOf(String source, Path classes, Path jarRoot) throws IOException {
+        Map<Path, ClassModel> oldClasses = classesOf(source, jarRoot);
+        Map<Path, ClassModel> newClasses = classesOf(source, classes);
+        if (!declarations(oldClasses.values()).equals(declarations(newClasses.values()))) {
             return false;
         }
-        for (Path stale : before.keySet()) {
-            Files.delete(stale);
+
+        for (Path oldFile : oldClasses.keySet()) {
+            Files.delete(oldFile);
         }
-        for (Path fresh : after.keySet()) {
-            Files.copy(fresh, jar.resolve(source).resolveSibling(fresh.getFileName().toString()));
+        for (Path newFile : newClasses.keySet()) {
+            Files.copy(newFile, jarRoot.resolve(source).resolveSibling(newFile.getFileName().toString()));
         }
         return true;
     }
 
-    /** @param source where the source file would lie among the class files */
-    private static Map<Path, ClassModel> classesOf(Path source) throws IOException {
+    /** Returns the class files below {@code root} that were compiled from this source file, with their contents. */
+    private static Map<Path, ClassModel> classesOf(String source, Path root) throws IOException {
+        Path sourcePath = root.resolve(source); // no such file exists, but its folder is that of the package
+        Path packageFolder = Files.createDirectories(sourcePath.getParent());
         Map<Path, ClassModel> classes = new HashMap<>();
-        try (Stream<Path> files = Files.list(Files.createDirectories(source.getParent()))) {
-            for (Path file : files.filter(each -> each.toString().endsWith(".class")).toList()) {
-                ClassModel type = ClassFile.of().parse(file);
-                String name =
-                        type.findAttribute(java.lang.classfile.Attributes.sourceFile())
-                                .orElseThrow()
-                                .sourceFile()
-                                .stringValue();
-                if (source.endsWith(name)) {
-                    classes.put(file, type);
+        try (Stream<Path> files = Files.list(packageFolder)) {
+            for (Path classFile : files.filter(file -> file.toString().endsWith(".class")).toList()) {
+                ClassModel type = ClassFile.of().parse(classFile);
+                if (sourcePath.endsWith(sourceFileName(type))) {
+                    classes.put(classFile, type);
                 }
             }
         }
         return classes;
     }
 
-    /** The class files without what the bodies of methods put into them: code, lambdas, and local classes. */
+    private static String sourceFileName(ClassModel type) {
+        SourceFileAttribute attribute = type.findAttribute(java.lang.classfile.Attributes.sourceFile()).orElseThrow();
+        return attribute.sourceFile().stringValue();
+    }
+
+    /**
+     * Returns the bytes of these classes without all that comes from the bodies of methods: code, lambdas, and local
+     * and anonymous classes. What remains is what other files can depend on.
+     */
     private static Set<ByteBuffer> declarations(Collection<ClassModel> classes) {
+        // A new constant pool leaves out the entries that only the code has used.
         ClassFile writer = ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL);
         return classes.stream()
-                .filter(type -> type.elementStream().noneMatch(EnclosingMethodAttribute.class::isInstance))
+                .filter(type -> !isLocalOrAnonymous(type))
                 .map(type -> ByteBuffer.wrap(writer.transformClass(type, withoutBodies(type))))
                 .collect(Collectors.toSet());
+    }
+
+    private static boolean isLocalOrAnonymous(ClassModel type) {
+        return type.elementStream().anyMatch(EnclosingMethodAttribute.class::isInstance);
     }
 
     private static ClassTransform withoutBodies(ClassModel type) {
         return (builder, element) -> {
             switch (element) {
-                case MethodModel method when method.flags().has(AccessFlag.SYNTHETIC) -> {}
+                case MethodModel method when method.flags().has(AccessFlag.SYNTHETIC) -> {
+                    // Dropped: javac has generated this method, for example for a lambda.
+                }
                 case MethodModel method ->
                         builder.transformMethod(method, MethodTransform.dropping(CodeModel.class::isInstance));
-                case NestMembersAttribute _ -> {}
-                // It lists each nested class that the code uses. The class's own entry has its modifiers.
-                case InnerClassesAttribute nested ->
-                        builder.with(
-                                InnerClassesAttribute.of(
-                                        nested.classes().stream()
-                                                .filter(each -> each.innerClass().equals(type.thisClass()))
-                                                .toList()));
+                case NestMembersAttribute _ -> {
+                    // Dropped: this list includes the local and anonymous classes.
+                }
+                case InnerClassesAttribute innerClasses -> builder.with(onlyOwnEntry(innerClasses, type));
                 default -> builder.with(element);
             }
         };
+    }
+
+    /**
+     * Returns the attribute with only the entry of the class itself, which holds the modifiers of a nested class. The
+     * other entries depend on method bodies, because the attribute lists each nested class that the code uses.
+     */
+    private static InnerClassesAttribute onlyOwnEntry(InnerClassesAttribute innerClasses, ClassModel type) {
+        List<InnerClassInfo> ownEntry =
+                innerClasses.classes().stream().filter(entry -> entry.innerClass().equals(type.thisClass())).toList();
+        return InnerClassesAttribute.of(ownEntry);
     }
 }

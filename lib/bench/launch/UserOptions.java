@@ -3,63 +3,95 @@ package bench.launch;
 import module java.base;
 import bench.base.os.Platform;
 
-/** The JVM options in a user's environment. */
+/**
+ * The JVM options that a user has set in environment variables, such as {@code JAVA_TOOL_OPTIONS}. They reach each JVM
+ * that the bench starts, so the bench must avoid options that conflict with them, and sometimes remove them.
+ *
+ * @param environment all of the user's environment variables
+ */
 public record UserOptions(Map<String, String> environment) {
 
-    /** The variables that every JVM reads. */
+    /** The variables from which every JVM reads options. */
     public static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-    /** Parts of the options that choose a garbage collector, or name a file with more options. */
+    /** An option that contains one of these chooses a garbage collector, or names a file with more options. */
     public static final List<String> COLLECTOR_CHOICES =
             List.of("GC", "AggressiveHeap", "@", "Flags=", "VMOptionsFile=");
 
-    /** The variable with options for the bench alone. */
-    static final String OF_BENCH = "MAELSTROM_JAVA_OPTIONS";
+    /** The variable with options that are only for the JVM of the bench. */
+    static final String BENCH_VARIABLE = "MAELSTROM_JAVA_OPTIONS";
 
+    /** Matches an option that loads the debugger agent (JDWP). */
+    static final String DEBUGGER_REGEX = "-agentlib:jdwp.*|-Xrunjdwp.*";
+
+    /** Matches an option that sizes the heap or chooses a collector, such as {@code -Xmx64m} or {@code -XX:+UseZGC}. */
+    private static final String MEMORY_REGEX = "-Xm[nsx].*|-XX:[+-]Use\\w*GC|-XX:\\w*(HeapSize|NewSize|RAM).*";
+
+    /** Returns the options in one variable. */
     Stream<String> in(String variable) {
         return Stream.of(environment.getOrDefault(variable, "").split("\\s+")).filter(option -> !option.isEmpty());
     }
 
+    /** Returns the options in all variables, including {@link #BENCH_VARIABLE}. */
     Stream<String> all() {
-        return Stream.concat(VARIABLES.stream(), Stream.of(OF_BENCH)).flatMap(this::in);
+        return allVariables().flatMap(this::in);
     }
 
-    /** The option for a garbage collector. A JVM refuses two, so there is none if the user may have chosen one. */
-    List<String> collector(String name) {
-        return all().anyMatch(option -> COLLECTOR_CHOICES.stream().anyMatch(option::contains))
-                ? List.of()
-                : List.of("-XX:+Use" + name + "GC");
+    private static Stream<String> allVariables() {
+        return Stream.concat(VARIABLES.stream(), Stream.of(BENCH_VARIABLE));
     }
 
+    /**
+     * Returns the option that selects a garbage collector, such as "Serial". Returns no option if the user may have
+     * chosen a collector, because a JVM refuses to start with two.
+     */
+    List<String> collectorOption(String name) {
+        boolean mayHaveChosen = all().anyMatch(UserOptions::mayChooseCollector);
+        return mayHaveChosen ? List.of() : List.of("-XX:+Use" + name + "GC");
+    }
+
+    private static boolean mayChooseCollector(String option) {
+        return COLLECTOR_CHOICES.stream().anyMatch(option::contains);
+    }
+
+    /** Returns a copy in which a variable has this value. A blank value removes the variable. */
     UserOptions with(String variable, String value) {
         Map<String, String> changed = Platform.copyOf(environment);
-        changed.compute(variable, (_, _) -> value.isBlank() ? null : value);
+        if (value.isBlank()) {
+            changed.remove(variable);
+        } else {
+            changed.put(variable, value);
+        }
         return new UserOptions(changed);
     }
 
     UserOptions withoutDebugger() {
-        return without("-agentlib:jdwp.*|-Xrunjdwp.*");
+        return without(DEBUGGER_REGEX);
     }
 
-    /** What fills the cache must suit later commands with other options, and needs more heap than a node may get. */
+    /**
+     * Returns the options for a JVM that fills the cache with a build or a start-up archive. Its result must suit later
+     * commands that have other options, and it needs more heap than the user may have allowed for a node.
+     */
     UserOptions forCache() {
-        return with(OF_BENCH, "")
-                .withoutDebugger()
-                .without("-Xm[nsx].*|-XX:[+-]Use\\w*GC|-XX:\\w*(HeapSize|NewSize|RAM).*");
+        return with(BENCH_VARIABLE, "").withoutDebugger().without(MEMORY_REGEX);
     }
 
-    private UserOptions without(String unwanted) {
-        UserOptions rest = this;
-        for (String variable : Stream.concat(VARIABLES.stream(), Stream.of(OF_BENCH)).toList()) {
-            rest = rest.with(variable, String.join(" ", in(variable).filter(each -> !each.matches(unwanted)).toList()));
+    /** Returns a copy in which no variable has an option that matches the regex. */
+    private UserOptions without(String regex) {
+        UserOptions result = this;
+        for (String variable : allVariables().toList()) {
+            List<String> kept = in(variable).filter(option -> !option.matches(regex)).toList();
+            result = result.with(variable, String.join(" ", kept));
         }
-        return rest;
+        return result;
     }
 
-    /** A process of this JDK's Java in this environment. */
-    ProcessBuilder java(Stream<List<String>> arguments) {
-        ProcessBuilder builder = new ProcessBuilder(Platform.java(Path.of(System.getProperty("java.home"))).toString());
-        arguments.forEach(builder.command()::addAll);
+    /** Prepares a process that runs this JDK's {@code java} with these arguments, in exactly this environment. */
+    ProcessBuilder javaProcess(List<String> arguments) {
+        Path java = Platform.java(Path.of(System.getProperty("java.home")));
+        ProcessBuilder builder = new ProcessBuilder(java.toString());
+        builder.command().addAll(arguments);
         builder.environment().clear();
         builder.environment().putAll(environment);
         return builder;
