@@ -2,119 +2,183 @@ package bench.rules;
 
 import module java.base;
 
-/** A behaviour that only some runs have. Code asks for a rule, and never for the version or option that has set it. */
+/**
+ * A switch for a behaviour that only some runs have. A rule is turned on by a version of the simulator (see
+ * {@link SimVersion}), or by an option such as {@code --allow-slow}. That is how the simulator can change while the
+ * seeds of earlier releases still give the same runs.
+ *
+ * <p>Code asks for a rule, as in {@code options.follows(Rule.TOLERATE_LAG)}, and never for the version or the option
+ * that has turned it on.
+ *
+ * <p>Some terms recur below. The <em>official run</em> is a level's test as fly.io defines it, and a <em>search</em> is
+ * the series of randomized runs that follows. The <em>quiet run</em> has no faults, and compares each reply with a
+ * model. An <em>audit</em> reads the state of all nodes after a run.
+ */
 public enum Rule {
 
     // ---- how nodes start and run ----
 
     /** Simulated nodes start up to a second apart. Otherwise their timers fire together, which distorts latencies. */
     STAGGER_STARTS,
-    /** Java programs with threads of their own run in the bench's JVM, and not as processes. */
+
+    /** Java programs with threads of their own run in-process, and not as separate processes. */
     THREADS_IN_JVM,
-    /** A receiver with a long inbox takes its messages faster, so that the simulator does not overload it. */
+
+    /** A node with a long inbox receives its messages faster, so that the simulator does not overload it. */
     DRAIN_LONG_INBOXES,
-    /** A restarted node gets {@code init} first. A delayed message that would come before it is lost. */
+
+    /** A restarted node gets {@code init} first. A delayed message that would arrive before {@code init} is lost. */
     INIT_BEFORE_DELAYED,
-    /** A few messages to services take a little longer, so that retries do not collide for ever. */
+
+    /** A few messages to services take a little longer, so that the retries of two nodes do not collide for ever. */
     SERVICE_JITTER,
-    /** A kill can land inside a {@code Files.move} that is not atomic. */
+
+    /** A node can be killed in the middle of a {@code Files.move} that is not atomic. */
     KILL_INSIDE_MOVE,
+
     /**
-     * Under {@code --power-loss}, the seed spares a tenth of all file names, so that one file can be ahead of another.
-     * The test kit waives this: a test has only one seed, so it would never lose a byte of such a file.
+     * Under {@code --power-loss}, the seed chooses a tenth of all file names whose files lose no data, so that one file
+     * can be ahead of another. The test kit turns this off: a test has only one seed, so it would never lose a byte of
+     * such a file.
      */
     SPARE_SOME_FILE_NAMES,
 
-    // ---- Java's threads in the bench's JVM ----
+    // ---- Java programs with their own threads, in-process. OF_THREADED_JVM depends on the order of this section ----
 
-    /** A shell script that only starts Java counts as its {@code java} command, which may ask for headless mode. */
+    /** A shell script that only starts Java is treated as its {@code java} command, which may set headless mode. */
     START_SCRIPTS_IN_JVM,
-    /** A thread may stall before any call out of the program, and a strategy inspired by PCT chooses where. */
-    STALL_ANYWHERE,
-    /** The monitors that the JDK's streams and old collections take themselves are simulated like the program's. */
-    SIMULATE_JDK_MONITORS,
-    /** A loop that retries without waiting lets time pass, and lets stalled threads go on. */
-    YIELD_IN_RETRY_LOOPS,
-    /** Log4j 2 and the handlers of {@code java.util.logging} need no processes. */
-    LOGGING_IN_JVM,
+
     /**
-     * A suspicion is no reason for processes: an unsupported method must be called and not only referred to, a wait
-     * must be inside a parallel stream and not after one, and a linkage error must concern a rewritten class.
+     * A thread may be stalled before any call that leaves the program's own code. A strategy inspired by PCT
+     * (probabilistic concurrency testing) chooses where.
+     */
+    STALL_ANYWHERE,
+
+    /** The monitors that the JDK's streams and legacy collections lock internally are simulated like the program's. */
+    SIMULATE_JDK_MONITORS,
+
+    /** A loop that retries without waiting lets virtual time pass, and lets stalled threads continue. */
+    YIELD_IN_RETRY_LOOPS,
+
+    /** A program can use Log4j 2 or the handlers of {@code java.util.logging}, and still run in-process. */
+    LOGGING_IN_JVM,
+
+    /**
+     * A program falls back to separate processes only when that is really necessary. An unsupported method must be
+     * called, and not merely referenced. A wait must be inside a parallel stream, and not after one. A linkage error
+     * must concern a rewritten class.
      */
     EXACT_FALLBACK,
 
     // ---- what is tolerated ----
 
-    /** Requests may time out or be refused. In place of the liveness checks, they are repeated after the test. */
+    /** Requests may time out or be refused. Instead of failing the liveness checks, they are repeated after the run. */
     TOLERATE_FAILED_REQUESTS,
-    /** Under chaos, in which only safety counts, no request need succeed. */
+
+    /** Under {@code --chaos}, where only safety counts, a run may pass even if no request succeeds. */
     TOLERATE_NO_PROGRESS,
-    /** A kind of request need not succeed before the recovery phase, which repeats it. */
+
+    /** All requests of one type may fail during the run, if that type is served in the {@link #RECOVERY_PHASE}. */
     TOLERATE_STARVATION,
 
     /**
-     * A kind of request need not succeed if faults have hit each one, as a scenario or aimed faults do on purpose. A
-     * correct node may refuse a read during a partition, or while it recovers. The rule needs {@code --require safety}:
-     * without that, a scenario whose only read is refused fails with {@code never-succeeded}.
+     * All requests of one type may fail if a fault has hit each of them, as a scenario or {@code --aim} does on
+     * purpose. A correct node may refuse a read during a partition, or while it recovers. The rule needs
+     * {@code --require safety}: without that, a scenario whose only read is refused fails with {@code never-succeeded}.
      */
     EXCUSE_HINDERED_REQUESTS,
-    /** Final reads may lack values. Nodes then get time to catch up, for as long as they make progress. */
+
+    /** The final reads may lack values. The nodes then get time to catch up, for as long as they make progress. */
     TOLERATE_LAG,
-    /** A scenario needs no final phase, because only the final reads that it has are checked. */
+
+    /** A scenario need not end with final reads. Only the final reads that it contains are checked. */
     OPTIONAL_FINAL_READS,
 
     // ---- what is checked ----
 
-    /** A malformed reply fails the run, and so does an exception that costs a reply. */
+    /** A malformed reply fails the run, and so does an exception that leaves a request unanswered. */
     CHECK_HANDLERS,
-    /** The final values of registers order the writes of transactions, and a search has runs that look for cycles. */
+
+    /**
+     * The final values of registers are used to order the writes of transactions. A search also has runs that look for
+     * cycles in that order.
+     */
     CHECK_FINAL_WRITES,
-    /** A {@code ConcurrentModificationException} that costs a reply fails a run with requirements. */
+
+    /** A {@code ConcurrentModificationException} that leaves a request unanswered fails a run with requirements. */
     CHECK_CONCURRENT_MODIFICATION,
-    /** The quiet run refuses an offset that is too high for upstream Maelstrom's checker of logs. */
+
+    /** The quiet run of the Kafka workload rejects an offset that is too high for upstream Maelstrom's checker. */
     CHECK_HIGHEST_OFFSET,
-    /** After a run that requires safety, each node must list the commits of offsets that it has acknowledged. */
+
+    /** After a Kafka run that requires safety, each node must list the committed offsets that it has acknowledged. */
     AUDIT_COMMITS,
-    /** Under stress, the final polls before that audit commit nothing, because they would restore lost commits. */
+
+    /** Under stress, the polls before {@link #AUDIT_COMMITS} commit nothing, since that would restore lost commits. */
     READ_ONLY_FINAL_POLLS,
-    /** Under {@code --chaos}, clients of registers write many keys, and mostly read those that were written lately. */
+
+    /** Under {@code --chaos}, clients of registers write many keys, and mostly read the keys written most recently. */
     READ_RECENT_WRITES,
-    /** In some stressed runs, each key gets only a few writes or commits, and timers fire between two requests. */
+
+    /**
+     * In some stressed runs, each key gets only a few writes or commits, so that no later write hides a lost one. The
+     * nodes' timers get to fire between two requests.
+     */
     SINGLE_USE_KEYS,
-    /** Audits allow for slow nodes: they list a few commits at a time, and read again after a pending write. */
+
+    /**
+     * Audits allow for slow nodes. They ask for only a few committed offsets at a time, and read again if a pending
+     * write may explain why the nodes differ.
+     */
     PATIENT_AUDITS,
-    /** A run that requires liveness, or tolerates failed requests, ends by repeating those until they are served. */
+
+    /**
+     * A run that requires liveness, or that tolerates failed requests, ends with a recovery phase. That phase repeats
+     * the failed requests until they are served.
+     */
     RECOVERY_PHASE,
-    /** Where safety is required, a value that was read proves that its key exists, as an acknowledged write does. */
+
+    /** If safety is required, a successful read proves that its key exists, just as an acknowledged write does. */
     READS_PROVE_KEYS,
-    /** The quiet run refuses a listed offset that is no number, as the clients of logs do. */
+
+    /** The quiet run of the Kafka workload rejects a listed offset that is not a number, as its clients do. */
     CHECK_LISTED_OFFSETS,
-    /** The work budget takes {@code "in_reply_to": null} for no reply, as all other code does. */
+
+    /** The limit on a run's traffic does not count {@code "in_reply_to": null} as a reply, nor does any other code. */
     NULL_IS_NO_REPLY,
 
     // ---- searching and shrinking ----
 
-    /** A search keeps to the cap of each kind of run. */
+    /** A search keeps to a maximum number of runs for each kind of randomized run that has one. */
     CAP_RUNS,
-    /** A search spends little work on repeating an official test that has no limits. */
+
+    /** A search spends little of its budget on repeating an official run that has no limits on messages or latency. */
     FEW_OFFICIAL_REPEATS,
-    /** The runs of a search for a workload without state have caps, too. */
+
+    /** A search for a workload without state, such as echo, also has a maximum number of runs. */
     CAP_STATELESS_RUNS,
 
-    /** Once large messages have used up their part of a search's budget, each kind is sure of only one run. */
+    /** Once large messages have used up their part of a search's budget, each kind of run is guaranteed only once. */
     COUNT_BYTES,
 
-    /** A search has runs beyond the sizes of its test. */
+    /** A search includes runs that are larger than the official run, for example with more writes or clients. */
     LARGER_RUNS,
-    /** A search has runs with {@code --aim}, in place of some others. */
+
+    /** A search includes runs with {@code --aim}, in place of some others. */
     AIMED_FAULTS,
-    /** Goroutines stall at the lines of a data race in larger runs, too, which have added clients. */
+
+    /** In Go nodes, goroutines are also stalled at the lines of a data race in larger runs, which have more clients. */
     PROVOKE_RACES_IN_LARGER_RUNS,
-    /** A soak's runs with further faults have {@code --allow-starvation}. */
+
+    /** The runs of a soak test that have additional faults use {@code --allow-starvation}. */
     SOAKS_CHECK_RECOVERY,
-    /** A failure may need a certain size, so shrinking looks for the fewest writes and clients that show it. */
+
+    /** A failure may need a large run, so shrinking looks for the fewest writes and clients that still show it. */
     SHRINK_SIZES;
 
-    /** The section on Java's threads. A program is rewritten and tried again only if one of these differs. */
+    /**
+     * The rules for Java programs that run in-process with their own threads. The bench rewrites and tries such a
+     * program again only if one of these rules differs from the last time.
+     */
     public static final Set<Rule> OF_THREADED_JVM = Set.copyOf(EnumSet.range(START_SCRIPTS_IN_JVM, EXACT_FALLBACK));
 }

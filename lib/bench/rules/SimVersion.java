@@ -3,10 +3,12 @@ package bench.rules;
 import module java.base;
 
 /**
- * The values of {@code --sim-version}, each with the rules that it adds to the version before it. A seed must keep its
- * run, and all these rows are released, so none may change. Whatever changes the history, the search or the verdict of
- * an existing command needs a new rule in a new row. A check that the user must ask for, a warning and better shrinking
- * change none of these, so they need no new row.
+ * The versions of the simulator, which {@code --sim-version} selects. Each constant lists the rules that its version
+ * adds to the version before it.
+ *
+ * <p>A seed must always give the same run. All of these versions are released, so none of them may change. A change to
+ * the history, the search or the verdict of an existing command needs a new {@link Rule} in a new version. A check that
+ * the user must ask for, a warning, and better shrinking change none of these, so they need no new version.
  */
 public enum SimVersion {
     V1,
@@ -48,23 +50,27 @@ public enum SimVersion {
             Rule.CHECK_LISTED_OFFSETS,
             Rule.NULL_IS_NO_REPLY);
 
-    /** The version of a run that no seed or scenario names. */
+    /** The number of the newest version. A run uses it unless its seed or scenario names another version. */
     public static final int LATEST = values().length;
 
-    private final List<Rule> added;
+    private final List<Rule> addedRules;
 
-    SimVersion(Rule... added) {
-        this.added = List.of(added);
+    SimVersion(Rule... addedRules) {
+        this.addedRules = List.of(addedRules);
     }
 
-    /** Returns a new set with all rules of the version with this number. */
+    /** Returns a new, modifiable set with the rules of the version with this number, and of all earlier versions. */
     public static Set<Rule> rulesOf(int number) {
         Set<Rule> rules = EnumSet.noneOf(Rule.class);
         for (SimVersion version : values()) {
-            if (version.ordinal() < number) {
-                rules.addAll(version.added);
+            if (version.number() <= number) {
+                rules.addAll(version.addedRules);
             }
         }
         return rules;
+    }
+
+    private int number() {
+        return ordinal() + 1;
     }
 }
