@@ -3,134 +3,232 @@ package bench.finding;
 import bench.finding.Finding.Kind;
 import bench.finding.Finding.Severity;
 
-/** What the bench can notice besides a checker's anomalies. {@code report/explain/findings.txt} has the sentences. */
+/**
+ * The catalogue of everything that the bench can report about a test, apart from the anomalies that checkers find in a
+ * history. Each code gives a {@link Finding} its kind and its default severity.
+ *
+ * <p>The sentences for each code are in {@code report/explain/findings.txt}. The names of the constants appear in
+ * stored results, where other programs read them, so they must not change.
+ */
 public enum Code {
 
-    // The test could not begin or end.
+    // ---- the test could not begin or end ----
+
+    /** No run took place, for a reason that the finding gives. */
     NOT_RUN(Kind.BREAKDOWN, Severity.ERROR),
+    /** A stored run has no {@code results.edn}. */
     NO_RESULTS(Kind.BREAKDOWN, Severity.ERROR),
+    /** A stored run's {@code results.edn} cannot be read. */
     DAMAGED_RESULTS(Kind.BREAKDOWN, Severity.ERROR),
+    /** Upstream Maelstrom ended without writing a history. */
     UPSTREAM_BROKE(Kind.BREAKDOWN, Severity.ERROR),
+    /** Upstream Maelstrom left no results against which a level's limits could be checked. */
     LIMITS_UNCHECKED(Kind.BREAKDOWN, Severity.ERROR),
+    /** The nodes sent so many messages that the run was stopped. */
     FLOOD(Kind.BREAKDOWN, Severity.ERROR),
+    /** A Raft implementation does not serve clients yet. */
     RAFT_UNFINISHED(Kind.BREAKDOWN, Severity.ERROR),
 
-    // From the log of a node.
+    // ---- found in the log of a node ----
+
+    /** A script uses Java in a way that does not fit the helper library. */
     MISUSE(Kind.MISUSE, Severity.WARNING),
+    /** {@code Thread.sleep} has blocked a whole node, so that its messages stayed unread. */
     BLOCKING_SLEEP(Kind.MISUSE, Severity.WARNING),
     EXCEPTION(Kind.EXCEPTION, Severity.WARNING),
     FAILED_ASSERTION(Kind.EXCEPTION, Severity.WARNING),
+    /** An rpc timed out, and the node did not catch the exception. */
     UNCAUGHT_TIMEOUT(Kind.EXCEPTION, Severity.WARNING),
+    /** A node could not handle a message, or the helper has warned about one of its handlers. */
     UNHANDLED_MESSAGE(Kind.EXCEPTION, Severity.WARNING),
+    /** An exception left a request unanswered, and only its wording suggests that it was a timeout. */
     EXCUSED_EXCEPTION(Kind.EXCEPTION, Severity.WARNING),
 
-    // From a replay.
+    // ---- found by replaying a run ----
+
     DEADLOCK(Kind.HANG, Severity.ERROR),
 
-    // From what a node sent.
+    // ---- found in the messages that a node sent ----
+
+    /** A node printed a line after which Maelstrom no longer reads its output. */
     DEAF_NODE(Kind.DEAF_NODE, Severity.WARNING),
     MISSING_REPLY(Kind.PROTOCOL, Severity.NOTE),
+    /** A node replied after the client had given up. */
     LATE_REPLY(Kind.PROTOCOL, Severity.NOTE),
+    /** A node forwarded a request with its client's {@code src}. */
     FORWARDED(Kind.PROTOCOL, Severity.NOTE),
+    /** A node sent a message in the name of somebody else. */
     WRONG_SENDER(Kind.PROTOCOL, Severity.WARNING),
+    /** A node printed more than one message on a line. */
     SEVERAL_ON_A_LINE(Kind.PROTOCOL, Severity.WARNING),
+    /** A node sent a reply that answers no request. */
     STRAY_REPLY(Kind.PROTOCOL, Severity.WARNING),
+    /** A node sent a client a message without {@code in_reply_to}. */
     NOT_A_REPLY(Kind.PROTOCOL, Severity.WARNING),
     SECOND_REPLY(Kind.PROTOCOL, Severity.WARNING),
     MALFORMED_REPLY(Kind.PROTOCOL, Severity.WARNING),
+    /** A node sent a service a request that the service does not know. */
     UNKNOWN_REQUEST(Kind.PROTOCOL, Severity.WARNING),
 
-    // From a search, or from a test of the user.
+    // ---- found by a search (a series of randomized runs), or by a user's JUnit test ----
+
     FAILED_TEST(Kind.VIOLATION, Severity.ERROR),
     RANDOMIZED_RUN_FAILS(Kind.SEARCH, Severity.ERROR),
+    /** A run has failed, but its replay is valid. */
     VALID_REPLAY(Kind.SEARCH, Severity.ERROR),
+    /** The generated ids are so short that a collision is too likely. */
     SHORT_IDS(Kind.SEARCH, Severity.WARNING),
+    /** A randomized run has failed in a way that can be chance. */
     SUSPECT_RUN(Kind.SEARCH, Severity.WARNING),
-    /** A larger run has failed. Programs read this name. */
+    /** A randomized run has failed that is larger than the test asks for. */
     WIDE_RUN_FAILS(Kind.SEARCH, Severity.WARNING),
+    /** Simulated runs have failed, in a test whose verdict does not depend on them. */
     FAILS_IN_SIMULATION(Kind.SEARCH, Severity.WARNING),
     DATA_RACE(Kind.DATA_RACE, Severity.WARNING),
+    /** Goroutines race on a map. */
     MAP_RACE(Kind.DATA_RACE, Severity.ERROR),
+    /** A run fails when goroutines are stalled at a data race. */
     HARMFUL_RACE(Kind.DATA_RACE, Severity.ERROR),
+    /** A failing run that an earlier test has stored ("remembered") still fails. */
     REMEMBERED_RUN_FAILS(Kind.SEARCH, Severity.NOTE),
     REMEMBERED_FAILURE_FIXED(Kind.SEARCH, Severity.NOTE),
     REMEMBERED_SCENARIO_FAILS(Kind.SEARCH, Severity.WARNING),
+    /** The replay of a remembered failure had no verdict. */
     REMEMBERED_RUN_UNDECIDED(Kind.SEARCH, Severity.WARNING),
 
-    // Limits of what a verdict says.
+    // ---- limitations of a verdict ----
+
+    /** No run of a series has tested what the options ask for. */
     NEVER_CONCLUSIVE(Kind.UNTESTED, Severity.ERROR),
+    /** The clients sent no request. */
     NO_REQUESTS(Kind.UNTESTED, Severity.NOTE),
+    /** No partition separated the nodes. */
     NO_PARTITION(Kind.UNTESTED, Severity.NOTE),
+    /** No request overlapped a fault. */
     FAULT_MISSED(Kind.UNTESTED, Severity.NOTE),
+    /** No transaction depended on another. */
     NO_DEPENDENCIES(Kind.UNTESTED, Severity.NOTE),
+    /** Tells how large a run had to be to show the failure. */
     NEEDED_SIZES(Kind.CAVEAT, Severity.NOTE),
+    /** The nodes have left files behind, which a later run could read. */
     LEFTOVER_FILES(Kind.CAVEAT, Severity.NOTE),
+    /** The machine was so busy that the bench's own delays may have inflated latencies. */
     BENCH_LATE(Kind.CAVEAT, Severity.NOTE),
+    /** A node did not reach the point at which it was to be killed. */
     KILL_POINT_MISSED(Kind.CAVEAT, Severity.NOTE),
+    /** The fault {@code slow} had no effect, because there was no latency or no server message. */
     SLOW_DOES_NOTHING(Kind.CAVEAT, Severity.NOTE),
+    /** A power failure lost none of the unsynced data, because the seed spares those files. */
     NOTHING_LOST(Kind.CAVEAT, Severity.NOTE),
+    /** A node did not exit after its stdin was closed, and was killed. */
     NODE_NOT_ENDED(Kind.CAVEAT, Severity.NOTE),
+    /** The recovery phase ran out of time before it had repeated all failed requests. */
     RECOVERY_CUT_SHORT(Kind.CAVEAT, Severity.NOTE),
+    /** The audit, which reads the nodes' state after a run, could not be checked. */
     AUDIT_FAILED(Kind.CAVEAT, Severity.NOTE),
     AUDIT_UNANSWERED(Kind.CAVEAT, Severity.NOTE),
+    /** Polls named a key without ever returning a message, for which upstream Maelstrom gives no verdict. */
     EMPTY_POLLS(Kind.CAVEAT, Severity.NOTE),
+    /** Upstream Maelstrom accepts the run, but the level asks for more. */
     UPSTREAM_OVERRULED(Kind.CAVEAT, Severity.NOTE),
     UNREADABLE_HISTORY(Kind.CAVEAT, Severity.NOTE),
+    /** The test requires more than fly.io's test of the same level. */
     BEYOND_FLY_IO(Kind.CAVEAT, Severity.NOTE),
+    /** No message broke one of the Raft invariants that were checked. */
     RAFT_RULES_HELD(Kind.CAVEAT, Severity.NOTE),
+    /** A single node sends no messages on which Raft's invariants could be checked. */
     RAFT_ON_ONE_NODE(Kind.CAVEAT, Severity.NOTE),
     SHRUNK_TO_ONE_NODE(Kind.CAVEAT, Severity.NOTE),
+    /** Some fields of Raft's messages cannot be read, so some invariants are unchecked. */
     RAFT_HALF_READ(Kind.CAVEAT, Severity.WARNING),
     NEEDLESS_ELECTIONS(Kind.CAVEAT, Severity.WARNING),
+    /** Upstream Maelstrom would not have reported this failure. */
     STRICTER_THAN_UPSTREAM(Kind.CAVEAT, Severity.NOTE),
     INCOMPLETE_JOURNAL(Kind.CAVEAT, Severity.NOTE),
+    /** Some files of the run could not be written. */
     NOT_STORED(Kind.CAVEAT, Severity.NOTE),
+    /** A failure could not be stored for the next test to replay. */
     NOT_REMEMBERED(Kind.CAVEAT, Severity.NOTE),
+    /** A remembered failure could not be deleted. */
     NOT_FORGOTTEN(Kind.CAVEAT, Severity.NOTE),
+    /** The trace has no source lines at all. */
     NO_SOURCE_LINES(Kind.CAVEAT, Severity.NOTE),
+    /** The trace may lack some source lines and fields. */
     SOURCE_LINES_MISSING(Kind.CAVEAT, Severity.NOTE),
-
-    /** It only carries the trace of such a scenario, and is not among the findings of a test. */
+    /** Only carries the trace of a scenario that passes. It is never among the findings of a test. */
     SCENARIO_PASSES(Kind.CAVEAT, Severity.NOTE),
 
-    // What a pass has not checked.
+    // ---- what a passing test has not checked ----
+
+    /** Other timings, because no search ran. */
     NO_SEARCH(Kind.UNCHECKED, Severity.NOTE),
+    /** Rare timings, because few randomized runs were possible. */
     FEW_RUNS(Kind.UNCHECKED, Severity.NOTE),
+    /** The runs that were left out because large messages had used up the search's budget. */
     LARGE_MESSAGES(Kind.UNCHECKED, Severity.NOTE),
+    /** The runs in which a node did something that the simulator does not support. */
     RUNS_GIVEN_UP(Kind.UNCHECKED, Severity.NOTE),
+    /** The larger runs that the nodes did not complete within the search's budget. */
     SIZES_NOT_REACHED(Kind.UNCHECKED, Severity.NOTE),
+    /** Larger runs, which some options turn off. */
     NO_LARGER_RUNS(Kind.UNCHECKED, Severity.NOTE),
+    /** Replies against the workload's model, because no fault-free ("quiet") run was completed. */
     NO_QUIET_RUN(Kind.UNCHECKED, Severity.NOTE),
+    /** Races between the threads of a node that runs as a separate process. */
     THREADS(Kind.UNCHECKED, Severity.NOTE),
+    /** A missing {@code volatile}, and races inside one call of the JDK or a library. */
     MEMORY_MODEL(Kind.UNCHECKED, Severity.NOTE),
+    /** Lost commits, because a node did not list its committed offsets after the run. */
     COMMITS_UNAUDITED(Kind.UNCHECKED, Severity.NOTE),
+    /** Consensus bugs that clients rarely see, because the test had no {@code --invariants}. */
     NO_INVARIANTS(Kind.UNCHECKED, Severity.NOTE),
+    /** Those of Raft's invariants whose checks had to be suspended. */
     RAFT_RULES_SUSPENDED(Kind.UNCHECKED, Severity.NOTE),
+    /** Those of Raft's invariants that need a field which the messages lack. */
     RAFT_FIELD_MISSING(Kind.UNCHECKED, Severity.NOTE),
+    /** Torn writes and missing syncs, because the test had no {@code --power-loss}. */
     POWER_LOSS(Kind.UNCHECKED, Severity.NOTE),
+    /** Torn writes only. */
     TORN_WRITES(Kind.UNCHECKED, Severity.NOTE),
+    /** Some missing syncs, because the bench could not tell which of a node's files were synced. */
     SYNCS_GUESSED(Kind.UNCHECKED, Severity.NOTE),
+    /** Kills inside a handler, because nodes could be killed only while they waited. */
     KILLS_INSIDE_STEPS(Kind.UNCHECKED, Severity.NOTE),
+    /** Whether the program behaves the same in-process and as a separate process. */
     NO_PARITY(Kind.UNCHECKED, Severity.NOTE),
 
-    // Fallbacks.
+    // ---- the nodes ran in a weaker or slower way than the bench prefers ----
+
+    /** The test ran in real time, and not in the simulator. */
     REAL_TIME(Kind.FALLBACK, Severity.NOTE),
+    /** A randomized run failed beside other runs, but not when it was replayed alone. */
     FAILS_BESIDE_OTHERS(Kind.FALLBACK, Severity.NOTE),
+    /** Only upstream Maelstrom ran the test, so there were no randomized runs. */
     UPSTREAM_ALONE(Kind.FALLBACK, Severity.NOTE),
+    /** Upstream Maelstrom has not confirmed the bench's verdict. */
     BENCH_ALONE(Kind.FALLBACK, Severity.NOTE),
+    /** A Go program ran with the preloaded library, because it cannot use the patched Go runtime. */
     PRELOADED_LIBRARY(Kind.FALLBACK, Severity.NOTE),
+    /** The nodes ran as separate processes, and not in-process. */
     PROCESSES(Kind.FALLBACK, Severity.NOTE),
+    /** Some runs had to be repeated with separate processes. */
     SOME_PROCESSES(Kind.FALLBACK, Severity.NOTE),
+    /** The nodes ran in-process, although the program should run as separate processes. */
     SHARED_JVM(Kind.FALLBACK, Severity.NOTE),
+    /** Some options apply only to separate processes, and were ignored. */
     IGNORED_OPTIONS(Kind.FALLBACK, Severity.NOTE),
+    /** The program's start script redirects stderr, but is not run for in-process nodes. */
     LOG_NOT_REDIRECTED(Kind.FALLBACK, Severity.NOTE),
+    /** The start script would find too old a Java under upstream Maelstrom. */
     SCRIPT_CANNOT_START(Kind.FALLBACK, Severity.WARNING),
+    /** Go's race detector could not be used. */
     NO_RACE_DETECTOR(Kind.FALLBACK, Severity.NOTE),
+    /** Goroutines could not be stalled at a data race. */
     NO_STALLS(Kind.FALLBACK, Severity.NOTE);
 
     final Kind kind;
 
-    /** The usual one. What else happens in a test can change it. */
+    /** The default severity. Other events in a test can raise or lower the severity of a finding. */
     final Severity severity;
 
     Code(Kind kind, Severity severity) {

@@ -3,36 +3,43 @@ package bench.finding;
 import module java.base;
 
 /**
- * The facts about a {@link Finding} that decisions need and that only some findings have. A detail that needs the types
- * of a later package is declared there, such as a node's failure or a checker's violation.
+ * Typed data that only some kinds of {@link Finding} have, and that the bench's code needs for its decisions.
+ *
+ * <p>The interface is not sealed, because a detail that needs the types of a higher layer is declared in that layer.
+ * Examples are a node's failure and a checker's violation.
  */
 public interface Detail {
 
-    /** The details that have no values. */
+    /** The details that carry no values. */
     enum Plain implements Detail {
         NONE,
-        /** The helper has logged that a handler returned no reply to a client, or replaced an earlier one. */
+        /** The helper has logged that a handler returned no reply to a client, or has replaced an earlier handler. */
         HANDLER_WARNING,
-        /** An exception has ended a thread of the node. */
+        /** The exception has ended a thread or a periodic task of the node. */
         ENDED_THREAD
     }
 
     /**
-     * Why a node went deaf.
+     * Why a node went deaf: it printed a line after which Maelstrom no longer reads its output.
      *
-     * @param namesClient whether the mistake is an unusable address, and that address is a client's
+     * @param mistake what was wrong with the line
+     * @param namesClient whether the line had an unusable address, and that address is a client's
      */
     record Deafness(NodeError mistake, boolean namesClient) implements Detail {}
 
-    /** How long an rpc waited before it threw a timeout that nobody caught. */
+    /** An rpc has waited this long, and then threw a timeout that the node did not catch. */
     record Timeout(long millis) implements Detail {}
 
-    /** A script has read a reply as another record than the one of this name, which was sent. */
+    /**
+     * A script has decoded a reply as the wrong record type.
+     *
+     * @param name the name of the record that was actually sent
+     */
     record MisreadReply(String name) implements Detail {}
 
-    /** The violation that follows from a mistake. Its trace is the evidence for both. */
+    /** The finding is the cause of this violation. The violation's trace is the evidence for both. */
     record CauseOf(Finding violation) implements Detail {}
 
-    /** The file or folder that holds a remembered failure. */
+    /** The finding concerns a failure that an earlier test has stored for replay in this file or folder. */
     record Remembered(Path file) implements Detail {}
 }

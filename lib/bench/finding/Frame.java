@@ -3,34 +3,45 @@ package bench.finding;
 import module java.base;
 
 /**
- * One frame of a call stack. Stacks are lists of frames, innermost first, and may include frames of libraries.
+ * One frame of a node's call stack, in any language. A stack is a list of frames, innermost first, and may include
+ * frames of libraries.
  *
- * @param file the source file: an absolute path if the runtime knows it, otherwise the end of its path. For a
- *             class, that is its package and the name of its file, as in {@code org/example/Main.java}
+ * @param file the source file: an absolute path if the runtime knows it, and otherwise the end of the path. For a JVM
+ *     class, that is its package and the name of its file, as in {@code org/example/Main.java}
  * @param line the line of the call, counted from 1
  */
 public record Frame(String file, int line) {
 
-    private static final List<String> JVM_SOURCES = List.of(".java", ".kt", ".scala", ".groovy");
+    private static final List<String> JVM_EXTENSIONS = List.of(".java", ".kt", ".scala", ".groovy");
 
-    public static Frame of(StackTraceElement frame) {
-        return new Frame(
-                fileOf(frame.getClassName(), Objects.toString(frame.getFileName(), "")), frame.getLineNumber());
+    public static Frame of(StackTraceElement element) {
+        String fileName = Objects.toString(element.getFileName(), "");
+        return new Frame(fileOf(element.getClassName(), fileName), element.getLineNumber());
     }
 
-    /** The {@link #file} of a class, whose name may have dots or slashes. */
+    /**
+     * Returns the {@link #file} for a class. For example, {@code org.example.Main$1} in {@code Main.java} gives
+     * {@code org/example/Main.java}.
+     *
+     * @param className the qualified name, with dots or with slashes
+     */
     public static String fileOf(String className, String fileName) {
-        String path = className.replace('.', '/');
-        return isJvmSource(fileName) ? path.substring(0, path.lastIndexOf('/') + 1) + fileName : fileName;
+        if (!isJvmSource(fileName)) {
+            return fileName;
+        }
+        String classPath = className.replace('.', '/');
+        String packagePath = classPath.substring(0, classPath.lastIndexOf('/') + 1);
+        return packagePath + fileName;
     }
 
     /** Whether a file is in a language that declares packages as Java does. */
     public static boolean isJvmSource(String file) {
-        return JVM_SOURCES.stream().anyMatch(file::endsWith);
+        return JVM_EXTENSIONS.stream().anyMatch(file::endsWith);
     }
 
-    /** Such as {@code Main.java:12}, without a package, as in a stack trace and in {@code --stall-at}. */
+    /** Returns the file and line as in a stack trace and in {@code --stall-at}: {@code Main.java:12}, no package. */
     public String place() {
-        return (isJvmSource(file) ? file.substring(file.lastIndexOf('/') + 1) : file) + ":" + line;
+        String withoutPackage = isJvmSource(file) ? file.substring(file.lastIndexOf('/') + 1) : file;
+        return withoutPackage + ":" + line;
     }
 }

@@ -1,2 +1,5 @@
-/** What was noticed in a test, as data: a {@link bench.finding.Finding}. Its sentences are in {@code bench.report}. */
+/**
+ * What the bench has noticed in a test, such as an exception or a lost write, as data: see
+ * {@link bench.finding.Finding}. The package {@code bench.report} turns findings into sentences.
+ */
 package bench.finding;
