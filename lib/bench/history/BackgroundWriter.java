@@ -5,97 +5,119 @@ import bench.base.io.FastGzip;
 import bench.history.format.JournalFile;
 
 /**
- * Writes {@code journal.jsonl} on a thread of its own while the run goes on, and keeps a compressed copy for the
- * report. After an error it writes nothing more, so the file may end too early but has no gaps.
+ * Writes the events of a run to {@code journal.jsonl} on a background thread, so that the run need not wait for the
+ * disk. It also keeps a compressed copy of the file in memory, for the HTML report.
+ *
+ * <p>After an I/O error it writes nothing more. So the file may end too early, but it never has a gap.
  */
 final class BackgroundWriter {
 
     private final Path file;
-    private final ExecutorService thread =
+    private final ExecutorService executor =
             Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("journal").factory());
 
-    /** The last task. Waiting for it makes the fields below visible to other threads. */
-    private CompletableFuture<?> last;
+    /**
+     * The task that was submitted last. Only the background thread changes the fields below, and waiting for this task
+     * makes their values visible to another thread.
+     */
+    private CompletableFuture<?> lastTask;
 
+    /** Null until the first events are written. */
     private JournalFile.Writer writer;
+
+    /** The error that has stopped the writing, or null. */
     private IOException failure;
 
-    /** Null once the journal is too long for a report. */
+    /** The file's contents in gzip format. Null once the journal is too long for a report. */
     private ByteArrayOutputStream compressed = new ByteArrayOutputStream();
 
-    private interface Task {
+    private interface IoTask {
         void run() throws IOException;
     }
 
     BackgroundWriter(Path file) {
         this.file = file;
-        // Starts the thread now. Started by a simulator, it would inherit that thread's CPU affinity.
-        this.last = CompletableFuture.runAsync(() -> {}, thread);
+        // An empty task starts the thread now. If the simulator's thread started it, it would inherit the CPU affinity.
+        this.lastTask = CompletableFuture.runAsync(() -> {}, executor);
     }
 
-    /** Returns at once. The events are written later, in the order of the calls. */
-    void append(Consumer<Journal> events) {
-        submit(() -> {
-            if (failure == null) {
-                writer = writer != null ? writer : new JournalFile.Writer(new Copying(Files.newOutputStream(file)));
-                events.accept(writer);
-                writer.flush();
-            }
-        });
+    /**
+     * Queues a batch of events, and returns at once. Batches are written in the order of the calls.
+     *
+     * @param batch is called on the background thread, and records its events in the journal that it receives
+     */
+    void append(Consumer<Journal> batch) {
+        submit(() -> write(batch));
     }
 
-    /** Waits until all events are written. Returns why some are missing, if they are. */
+    private void write(Consumer<Journal> batch) throws IOException {
+        if (failure != null) {
+            return;
+        }
+        if (writer == null) {
+            writer = new JournalFile.Writer(new CopyingStream(Files.newOutputStream(file)));
+        }
+        batch.accept(writer);
+        writer.flush();
+    }
+
+    /** Waits until all queued events are written. Returns the error, if one has kept events out of the file. */
     Optional<IOException> await() {
-        last.join();
+        lastTask.join();
         return Optional.ofNullable(failure);
     }
 
-    /** Closes the file after the last events. */
+    /** Closes the file after the queued events, and then ends the background thread. Returns at once. */
     void close() {
         submit(() -> {
             if (writer != null) {
                 writer.close();
             }
         });
-        last.whenComplete((_, _) -> thread.shutdown());
+        lastTask.whenComplete((_, _) -> executor.shutdown());
     }
 
-    /** The closed file in gzip format; empty if it is incomplete, or too long for a report. */
+    /**
+     * Returns the file in gzip format. Call this after {@link #close}. Empty if the file is incomplete, or too long for
+     * a report.
+     */
     Optional<byte[]> compressed() {
-        return await().isPresent()
-                ? Optional.empty()
-                : Optional.ofNullable(compressed).map(ByteArrayOutputStream::toByteArray);
+        Optional<IOException> error = await();
+        if (error.isPresent() || compressed == null) {
+            return Optional.empty();
+        }
+        return Optional.of(compressed.toByteArray());
     }
 
-    private void submit(Task task) {
-        last =
-                last.thenRunAsync(
-                        () -> {
-                            try {
-                                task.run();
-                            } catch (IOException e) {
-                                failure = e;
-                            } catch (UncheckedIOException e) {
-                                failure = e.getCause();
-                            }
-                        },
-                        thread);
+    private void submit(IoTask task) {
+        lastTask = lastTask.thenRunAsync(() -> runAndKeepFailure(task), executor);
     }
 
-    private final class Copying extends FilterOutputStream {
+    private void runAndKeepFailure(IoTask task) {
+        try {
+            task.run();
+        } catch (IOException e) {
+            failure = e;
+        } catch (UncheckedIOException e) {
+            failure = e.getCause();
+        }
+    }
+
+    /** Writes to the file, and to the compressed copy for as long as the journal is short enough for a report. */
+    private final class CopyingStream extends FilterOutputStream {
 
         private final OutputStream copy = new FastGzip(compressed);
-        private long size;
+        private long writtenBytes;
 
-        Copying(OutputStream toFile) throws IOException {
-            super(toFile);
+        CopyingStream(OutputStream fileStream) throws IOException {
+            super(fileStream);
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
             out.write(bytes, offset, length);
-            size += length;
-            if (size <= Recording.MAX_TEXT_BYTES) {
+            writtenBytes += length;
+            if (writtenBytes <= Recording.MAX_TEXT_BYTES) {
                 copy.write(bytes, offset, length);
             } else {
                 compressed = null;

@@ -3,15 +3,17 @@ package bench.history;
 import module java.base;
 
 /**
- * Computes something from the body of a message, once for consecutive messages that share their body. A node that sends
- * its whole state to every peer fills a journal with those. The network gives them the same string, so no text has to
- * be compared here.
+ * Caches a value that is computed from the body of a message, so that consecutive messages with the same body need only
+ * one computation.
+ *
+ * <p>A node that sends its whole state to every peer fills a journal with such messages. The network gives them the
+ * same {@code String} instance, so this class compares references, and never has to compare long texts.
  */
 public final class BodyMemo<T> {
 
     private final Function<Event.Send, T> computation;
-    private String body;
-    private T result;
+    private String lastBody;
+    private T lastResult;
 
     /** @param computation must give equal results for equal bodies */
     public BodyMemo(Function<Event.Send, T> computation) {
@@ -19,10 +21,10 @@ public final class BodyMemo<T> {
     }
 
     public T get(Event.Send send) {
-        if (send.body() != body) {
-            result = computation.apply(send);
-            body = send.body();
+        if (send.body() != lastBody) { // compares references on purpose
+            lastResult = computation.apply(send);
+            lastBody = send.body();
         }
-        return result;
+        return lastResult;
     }
 }

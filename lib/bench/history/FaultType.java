@@ -4,13 +4,15 @@ import module java.base;
 import bench.history.format.Edn;
 
 /**
- * The faults that the bench injects. A fault begins on a {@link FaultTarget}, and lasts until it is ended.
+ * The types of fault that the bench injects. A fault begins on a {@link FaultTarget}, and lasts until it is ended.
  *
- * <p>Code that treats faults differently asks for a property, or switches over all of them without a default, so that
- * a new fault is either handled or does not compile. Names occur only in options, scenarios, histories and journals.
+ * <p>Code that treats faults differently should ask for a {@link Property}, or switch over all types without a default.
+ * A new type is then either handled, or fails to compile. Only options, scenarios, histories and journals refer to
+ * faults by name.
  *
- * <p>A new fault must allow for another one that hits the same node at the same time. {@code Testbed} gives
- * {@code Faults} the things that it acts on; the disks of simulated nodes are in {@code SimulatedLauncher}.
+ * <p>A new type must work when another fault hits the same node at the same time. Its effect belongs in {@code Faults},
+ * which gets the objects that it acts on from {@code Testbed}. The disks of simulated nodes are in
+ * {@code SimulatedLauncher}.
  */
 public enum FaultType {
     PARTITION("partition", "cut", "heal"),
@@ -20,36 +22,46 @@ public enum FaultType {
     DUPLICATE("duplicate", Property.HITS_SINGLE_MESSAGES),
     REORDER("reorder", Property.CHANGES_LATENCY),
     SLOW("slow", Property.CHANGES_LATENCY),
+    /** A node's clock leaps ahead, and then runs fast or slow. */
     CLOCK("clock", Property.NEEDS_VIRTUAL_TIME),
+    /** A node's wall clock is set back. */
     CLOCK_BACK("clock-back", Property.NEEDS_VIRTUAL_TIME),
+    /** A user's JUnit test holds back the messages on one link. */
     HOLD("hold", Property.ONLY_IN_TEST_KIT),
+    /** A user's JUnit test drops messages that it chooses. */
     DROP("drop", Property.ONLY_IN_TEST_KIT);
 
+    /** A trait that several types of fault may share. */
     public enum Property {
         /** The node does nothing until the fault ends. */
         STOPS_NODE,
-        /** The node is killed, and then starts again. */
+        /** The node is killed, and then starts again without its memory. */
         LOSES_MEMORY,
-        /** It loses or duplicates some messages. A recorded scenario names those instead of the fault. */
+        /** The fault loses or duplicates some messages. A recorded scenario names those messages, and not the fault. */
         HITS_SINGLE_MESSAGES,
         CHANGES_LATENCY,
-        /** It needs a clock for each node. */
+        /** The fault works only in the simulator, where each node has a clock of its own. */
         NEEDS_VIRTUAL_TIME,
-        /** No option or scenario has it. */
+        /** Only the test kit can inject the fault. No option or scenario can name it. */
         ONLY_IN_TEST_KIT
     }
 
-    /** Those that {@code --nemesis} and scenarios may name. */
+    /** The types that {@code --nemesis} and scenarios may name. */
     public static final List<FaultType> OF_NEMESIS =
             Stream.of(values()).filter(fault -> !fault.has(Property.ONLY_IN_TEST_KIT)).toList();
 
+    /** The names of the types in {@link #OF_NEMESIS}. */
     public static final List<String> NAMES = OF_NEMESIS.stream().map(FaultType::toString).toList();
 
-    /** The words with which a scenario begins and ends it. */
+    /** The words with which a scenario begins this fault, such as {@code cut} or {@code begin loss}. */
     public final String beginWords;
 
+    /** The words with which a scenario ends this fault, such as {@code heal} or {@code end loss}. */
     public final String endWords;
+
+    /** The name in options, histories and journals. */
     private final String label;
+
     private final Set<Property> properties;
 
     FaultType(String label, Property... properties) {
@@ -71,19 +83,24 @@ public enum FaultType {
         return properties.contains(property);
     }
 
-    /** Reads what follows its {@link #beginWords}. An {@link IllegalArgumentException} says what is wrong. */
+    /**
+     * Reads the target that follows {@link #beginWords} in a scenario, such as {@code n1 | n0} after {@code cut}.
+     *
+     * @throws IllegalArgumentException if the text is not a valid target for this type, with a message for the user
+     */
     public FaultTarget parseTarget(String text) {
-        if (text.isEmpty() && (this == PARTITION || has(Property.STOPS_NODE))) {
-            throw new IllegalArgumentException(
-                    "the fault %s names nodes, as in \"%s %s\""
-                            .formatted(this, beginWords, this == PARTITION ? "n1 | n0" : "n1"));
+        boolean needsNodes = this == PARTITION || has(Property.STOPS_NODE);
+        if (needsNodes && text.isEmpty()) {
+            String example = beginWords + " " + (this == PARTITION ? "n1 | n0" : "n1");
+            throw new IllegalArgumentException("the fault %s names nodes, as in \"%s\"".formatted(this, example));
         }
+
         return switch (this) {
             case PARTITION -> Partition.parse(text);
-            case KILL -> text.matches("\\S+") ? FaultTarget.of(text) : KillPoint.parse(text);
+            case KILL -> parseKillTarget(text);
             case PAUSE -> FaultTarget.of(text);
-            case CLOCK -> Skew.of(text.isEmpty() ? null : Edn.read(text));
-            case CLOCK_BACK -> ClockStep.of(text.isEmpty() ? null : Edn.read(text));
+            case CLOCK -> Skew.of(readEdnOrNull(text));
+            case CLOCK_BACK -> ClockStep.of(readEdnOrNull(text));
             case LOSS, DUPLICATE, REORDER, SLOW, HOLD, DROP -> {
                 if (!text.isEmpty()) {
                     throw new IllegalArgumentException("the fault " + this + " takes no value");
@@ -93,7 +110,17 @@ public enum FaultType {
         };
     }
 
-    /** Its name, such as {@code clock-back}. */
+    private static FaultTarget parseKillTarget(String text) {
+        boolean isOnlyNodeName = text.matches("\\S+");
+        return isOnlyNodeName ? FaultTarget.of(text) : KillPoint.parse(text);
+    }
+
+    /** Returns null for an empty text, so that the target's own error message explains what is missing. */
+    private static Object readEdnOrNull(String text) {
+        return text.isEmpty() ? null : Edn.read(text);
+    }
+
+    /** Returns the name in options, histories and journals, such as {@code clock-back}. */
     @Override
     public String toString() {
         return label;

@@ -2,34 +2,40 @@ package bench.history;
 
 import module java.base;
 
-/** Why an operation did not succeed, or why its outcome is unknown. */
+/**
+ * Why a client's operation has failed, or why its outcome is unknown. {@link #of} and {@link #value} convert to and
+ * from the field {@code :error} of an operation in a Jepsen history.
+ */
 public sealed interface OpError {
 
-    /** Maelstrom does not keep the code of an error that it does not know. */
+    /** Stands for an error code that upstream Maelstrom does not know, and therefore does not record. */
     int UNKNOWN_CODE = -1;
 
-    /** The code of a request that a node has no handler for, or none yet. */
+    /** The error code for a request for which the node has no handler, or none yet. */
     int NOT_SUPPORTED = 10;
 
-    /** The code with which a node says that it cannot serve now, as a follower does. */
+    /** The error code with which a node says that it cannot serve a request now, as a Raft follower does. */
     int TEMPORARILY_UNAVAILABLE = 11;
 
+    /** How a history names a {@link Timeout}. */
     String TIMEOUT = "net-timeout";
+
+    /** How a history names a {@link Malformed} reply. */
     String MALFORMED = "malformed-rpc-response";
 
-    /** No answer came in time. */
+    /** No reply came in time. */
     record Timeout() implements OpError {}
 
-    /** The node answered with an error. */
+    /** The node replied with an error. */
     record Reply(int code, String text) implements OpError {}
 
-    /** The node's answer breaks the protocol, for this reason. */
+    /** The node's reply violates the protocol, for this reason. */
     record Malformed(String reason) implements OpError {}
 
-    /** What else Jepsen noted. */
+    /** Any other error that Jepsen has recorded, as its EDN value. */
     record Other(Object value) implements OpError {}
 
-    /** Reads the error of an operation in a history; null if there is none. */
+    /** Reads the error of an operation in a history. Returns null if the value is null, which means no error. */
     static OpError of(Object value) {
         return switch (value) {
             case null -> null;
@@ -50,7 +56,7 @@ public sealed interface OpError {
         return this instanceof Reply(int code, _) && code == NOT_SUPPORTED;
     }
 
-    /** The same in the notation of the history. */
+    /** Returns this error as a history records it, such as {@code [11 "not the leader"]}. */
     default Object value() {
         return switch (this) {
             case Timeout _ -> TIMEOUT;

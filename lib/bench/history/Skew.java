@@ -3,28 +3,43 @@ package bench.history;
 import module java.base;
 
 /**
- * What happens to the clock of a node: it leaps ahead, as on a laptop that was suspended, and then runs fast or slow.
- * The leap remains, because a monotonic clock never goes back. {@link ClockStep} sets the wall clock back.
+ * The target of the fault {@code clock}: a node's clock leaps ahead, as on a laptop that was suspended, and then runs
+ * fast or slow. The leap remains after the fault, because a monotonic clock never goes back. To set the wall clock
+ * back, there is {@link ClockStep}.
  *
- * @param percent how fast the clock runs; 100 is right
+ * @param leapMillis how far the clock leaps ahead
+ * @param percent the clock's speed after the leap, where 100 is the correct speed
  */
 public record Skew(String node, long leapMillis, int percent) implements FaultTarget {
 
-    /** Reads the value of a fault. Throws an {@link IllegalArgumentException} if it is no skew. */
+    /**
+     * Reads the fault's value in a history or a scenario, such as {@code {"n1" [35000 107]}}.
+     *
+     * @throws IllegalArgumentException if the value has another form, or is out of range
+     */
     public static Skew of(Object value) {
-        if (value instanceof Map<?, ?> map && map.size() == 1) {
-            Map.Entry<?, ?> entry = map.entrySet().iterator().next();
-            if (entry.getKey() instanceof String node
-                    && entry.getValue() instanceof List<?> list
-                    && list.size() == 2
-                    && list.getFirst() instanceof Number leap
-                    && list.getLast() instanceof Number percent
-                    && leap.longValue() >= 0
-                    && percent.intValue() > 0) {
-                return new Skew(node, leap.longValue(), percent.intValue());
-            }
+        if (!(value instanceof Map<?, ?> map) || map.size() != 1) {
+            throw invalidValue();
         }
-        throw new IllegalArgumentException(
+        Map.Entry<?, ?> entry = map.entrySet().iterator().next();
+        if (entry.getKey() instanceof String node && entry.getValue() instanceof List<?> pair && pair.size() == 2) {
+            return ofParts(node, pair.getFirst(), pair.getLast());
+        }
+        throw invalidValue();
+    }
+
+    private static Skew ofParts(String node, Object leapValue, Object percentValue) {
+        if (!(leapValue instanceof Number leap) || !(percentValue instanceof Number percent)) {
+            throw invalidValue();
+        }
+        if (leap.longValue() < 0 || percent.intValue() <= 0) {
+            throw invalidValue();
+        }
+        return new Skew(node, leap.longValue(), percent.intValue());
+    }
+
+    private static IllegalArgumentException invalidValue() {
+        return new IllegalArgumentException(
                 "the fault clock names a node, by how many ms its clock leaps "
                         + "ahead, and its speed from then on in %, as in {\"n1\" [35000 107]}");
     }
@@ -39,7 +54,7 @@ public record Skew(String node, long leapMillis, int percent) implements FaultTa
         return List.of(node);
     }
 
-    /** Such as {@code n1 leaps 35000 ms ahead and runs at 107 %}. */
+    /** Returns a sentence such as {@code n1 leaps 35000 ms ahead and runs at 107 %}. */
     public String describe() {
         return "%s leaps %d ms ahead and runs at %d %%".formatted(node, leapMillis, percent);
     }

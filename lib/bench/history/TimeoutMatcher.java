@@ -3,40 +3,59 @@ package bench.history;
 import module java.base;
 
 /**
- * Says whether an exception is a timeout. Unless the helper has thrown it, only its text can tell. A match excuses the
- * exception, and a wrong guess does different harm to each caller, so each has a matcher of its own.
+ * Guesses whether an exception in a node reports a timeout. A timeout is normal during faults, so the bench excuses it.
+ * Unless the helper library has thrown the exception, only its text can tell.
+ *
+ * <p>There are two matchers, because their callers must avoid opposite errors.
  */
 public enum TimeoutMatcher {
-    /** The words of Java's libraries and the helper. In the parity check, a wrong match would hide a difference. */
+    /**
+     * Knows only the wording of Java's libraries and of the helper. It is for the parity check, which compares a
+     * program in-process and as a separate process. There, a false match would hide a real difference.
+     */
     STRICT(
-            "(Timeout|Interrupted|Cancellation)\\w*Exception"
-                    + "|(?i: timed out)|RpcError.*( has not answered within | was not free for |(?i:timeout))"),
-    /** The words of all usual languages, also for an error reply. In a verdict, a miss would fail a correct node. */
+            "(Timeout|Interrupted|Cancellation)\\w*Exception",
+            "(?i: timed out)",
+            "RpcError.*( has not answered within | was not free for |(?i:timeout))"),
+
+    /**
+     * Knows the wording of all common languages, and also matches an rpc's error reply. It is for verdicts, where a
+     * missed timeout would fail a correct node.
+     */
     LENIENT("(?i)time(?:d)?[ _-]?out|deadline|elapsed|cancel|queue\\.Empty|rpc[ _]?(?:error|exception)");
 
-    private static final Pattern ACCIDENTS =
+    /** Maelstrom's error code for a timeout. */
+    private static final int TIMEOUT_CODE = 0;
+
+    /** Finds the programming errors of Java, Python and Go, such as a null pointer or an index out of bounds. */
+    private static final Pattern PROGRAMMING_ERROR =
             Pattern.compile("NullPointer|OutOfBounds|ConcurrentModification|IndexError|changed size|runtime error");
 
-    private final Pattern words;
+    private final Pattern timeoutWording;
 
-    TimeoutMatcher(String words) {
-        this.words = Pattern.compile(words);
+    TimeoutMatcher(String... regexes) {
+        this.timeoutWording = Pattern.compile(String.join("|", regexes));
     }
 
-    /** Whether it is an exception that nobody throws to report a timeout, whatever else its text says. */
+    /** Whether the exception is a programming error, which never reports a timeout, whatever else its text says. */
     public static boolean isAccident(Thrown thrown) {
-        return ACCIDENTS.matcher(thrown.text()).find();
+        return PROGRAMMING_ERROR.matcher(thrown.text()).find();
     }
 
-    /** The lenient words are so common, as in a variable named {@code deadline}, that an accident may have them. */
+    /** Whether the exception reports a timeout. */
     public boolean matches(Thrown thrown) {
-        return thrown.rpcError()
-                .map(error -> error.code() == 0)
-                .orElseGet(() -> matches(thrown.text()) && (this == STRICT || !isAccident(thrown)));
+        if (thrown.rpcError().isPresent()) {
+            return thrown.rpcError().get().code() == TIMEOUT_CODE;
+        }
+        if (!matches(thrown.text())) {
+            return false;
+        }
+        // The lenient words are common. For example, a NullPointerException may name a variable called "deadline".
+        return this == STRICT || !isAccident(thrown);
     }
 
-    /** For the text of an error reply, which may reword an exception. */
+    /** Whether a text reports a timeout. This is for the text of an error reply, which may reword an exception. */
     public boolean matches(String text) {
-        return words.matcher(text).find();
+        return timeoutWording.matcher(text).find();
     }
 }

@@ -7,168 +7,236 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Reads the lines that nodes nearly always print: one JSON object of integers and ASCII strings without escapes. It
- * gives the same tree as Jackson in a third of the time, and can check the body of a message without building its
- * tree. Any other line, valid or not, is left to Jackson.
+ * A fast parser for the simple JSON that nodes nearly always print. A line is <em>plain</em> if it is one JSON object
+ * whose numbers are all integers, whose strings are ASCII without escapes, and in which no object repeats a name. For
+ * any other line, valid or not, this parser gives up, and the caller falls back to Jackson.
  *
- * <p>It pays for nodes that are processes. With Jackson alone, {@code maelstrom challenge 3d
- * tests/benchmarks/nodes/all_levels.go --search-seed 1} takes 6 % more CPU time, and level 5c 10 % more. Scripts gain
- * little, because most of their messages are {@linkplain PlainTrees never parsed}.
+ * <p>It builds the same tree as Jackson in a third of the time. It can also validate the body of a message and keep it
+ * as text, without building a tree for it.
+ *
+ * <p>That pays off for nodes that run as separate processes. With Jackson alone, {@code maelstrom challenge 3d
+ * tests/benchmarks/nodes/all_levels.go --search-seed 1} takes 6 % more CPU time, and level 5c 10 % more. JBang scripts
+ * gain little, because most of their messages are {@linkplain PlainTrees never parsed}.
  */
 public final class PlainJsonReader {
 
-    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
-
-    /** Stands for any valid value inside a body that is kept as text. */
-    private static final JsonNode SKIPPED = NODES.missingNode();
-
-    /** Those of the largest long. */
-    private static final int MAX_DIGITS = 19;
-
-    /** Far below Jackson's limits on nesting and on the length of a name, and below what overflows the stack. */
+    /** The deepest nesting in a plain line: far below Jackson's limit, and below what would overflow the stack. */
     static final int MAX_DEPTH = 100;
 
-    static final int LONGEST_NAME = 1_000;
+    /** The length of the longest field name in a plain line: far below Jackson's limit. */
+    static final int MAX_NAME_LENGTH = 1_000;
 
-    /** The multiplier of the hash function FNV. */
-    private static final long HASH_PRIME = 0x100000001b3L;
+    /** The number of digits in {@link Long#MAX_VALUE}. */
+    private static final int MAX_DIGITS = 19;
+
+    /** The depth of the fields of the line's outermost object. */
+    private static final int TOP_LEVEL = 1;
+
+    /** The multiplier of the 64-bit FNV hash function. */
+    private static final long FNV_PRIME = 0x100000001b3L;
+
+    private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
+
+    /** The result for any valid value inside a body that is kept as text, for which no tree is built. */
+    private static final JsonNode SKIPPED = NODES.missingNode();
 
     private final String text;
 
-    /** The text with a 0 behind it, which ends every loop. Until the first byte beyond ASCII, positions are equal. */
+    /**
+     * The text in UTF-8, followed by a zero byte that ends every loop without a bounds check. The parser gives up at
+     * the first non-ASCII byte, so a position is the same in {@link #text} and in this array.
+     */
     private final byte[] bytes;
 
-    private final boolean keepsBody;
+    private final boolean keepsBodyAsText;
+
+    /** The index of the next byte to read. */
     private int position;
+
+    /** Whether a space between tokens has been skipped. */
     private boolean hasSpaces;
+
+    /** The body, once it has been kept as text. Otherwise null. */
     private String body;
 
-    /** Inside a body that is kept as text, a hash of each name with the position of its object. Otherwise null. */
-    private NameHashes skippedNames;
+    /** While a body is being kept as text, the hashes of its field names, to detect duplicates. Otherwise null. */
+    private HashedNames namesInBody;
 
     /**
-     * A message, or an event of a journal.
+     * A message or an event of a journal, with its body as text.
      *
-     * @param fields all that are not in {@code body}
-     * @param body   the field of that name as {@link Json#text} would write it; null unless it is an object
+     * @param fields the line's fields, without {@code body} if that is an object
+     * @param body the field {@code body}, as {@link Json#text} would write it. Null if it is missing or not an object
      */
     public record Envelope(ObjectNode fields, String body) {}
 
-    /** A set of numbers. Most bodies have so few names that an array is faster than a hash table. */
-    private static final class NameHashes {
-        private final long[] first = new long[8];
-        private int count;
-        private Set<Long> others;
+    /** A set of hashes. Most bodies have so few names that searching an array is faster than a hash table. */
+    private static final class HashedNames {
 
+        private static final int ARRAY_CAPACITY = 8;
+
+        private final long[] array = new long[ARRAY_CAPACITY];
+        private int arraySize;
+
+        /** The hashes that did not fit into the array. Null until there is one. */
+        private Set<Long> overflow;
+
+        /** Adds a hash. Returns false if the set already contains it. */
         boolean add(long hash) {
-            for (int i = 0; i < count; i++) {
-                if (first[i] == hash) {
+            for (int i = 0; i < arraySize; i++) {
+                if (array[i] == hash) {
                     return false;
                 }
             }
-            if (count < first.length) {
-                first[count++] = hash;
+            if (arraySize < array.length) {
+                array[arraySize++] = hash;
                 return true;
             }
-            others = others == null ? new HashSet<>() : others;
-            return others.add(hash);
+            if (overflow == null) {
+                overflow = new HashSet<>();
+            }
+            return overflow.add(hash);
         }
     }
 
-    private PlainJsonReader(String text, boolean keepsBody) {
+    private PlainJsonReader(String text, boolean keepsBodyAsText) {
         this.text = text;
         this.bytes = Arrays.copyOf(text.getBytes(StandardCharsets.UTF_8), text.length() + 1);
-        this.keepsBody = keepsBody;
+        this.keepsBodyAsText = keepsBodyAsText;
     }
 
-    /** The whole tree of a line. Empty if the line is not plain. */
+    /** Returns the whole tree of a line. Empty if the line is not plain. */
     public static Optional<ObjectNode> read(String text) {
-        return new PlainJsonReader(text, false).line();
+        boolean keepsBodyAsText = false;
+        return Optional.ofNullable(new PlainJsonReader(text, keepsBodyAsText).readLine());
     }
 
-    /** Reads a line, but keeps its body as text. Empty if the line is not plain. */
+    /** Reads a line, but keeps its field {@code body} as text. Empty if the line is not plain. */
     public static Optional<Envelope> readEnvelope(String text) {
-        PlainJsonReader reader = new PlainJsonReader(text, true);
-        ObjectNode fields = reader.line().orElse(null);
-        return fields == null || reader.body != null && fields.has("body")
-                ? Optional.empty()
-                : Optional.of(new Envelope(fields, reader.body));
+        boolean keepsBodyAsText = true;
+        PlainJsonReader reader = new PlainJsonReader(text, keepsBodyAsText);
+        ObjectNode fields = reader.readLine();
+        if (fields == null) {
+            return Optional.empty();
+        }
+        boolean hasTwoBodies = reader.body != null && fields.has("body");
+        return hasTwoBodies ? Optional.empty() : Optional.of(new Envelope(fields, reader.body));
     }
 
-    private Optional<ObjectNode> line() {
-        return value(0) instanceof ObjectNode json && position == text.length() ? Optional.of(json) : Optional.empty();
+    // Each of the following read methods advances the position, and returns null or false if the input is not plain.
+    // The parameter depth counts the arrays and objects that are open.
+
+    private ObjectNode readLine() {
+        JsonNode value = readValue(0);
+        boolean isAtEnd = position == text.length();
+        return isAtEnd && value instanceof ObjectNode object ? object : null;
     }
 
-    // Each of the following methods returns null or false if what it finds is not plain.
-
-    private JsonNode value(int depth) {
+    private JsonNode readValue(int depth) {
         return switch (peek()) {
-            case '"' -> string();
-            case '[' -> depth < MAX_DEPTH ? array(depth + 1) : null;
-            case '{' -> depth < MAX_DEPTH ? object(depth + 1) : null;
-            case 'n' -> literal("null", NODES.nullNode());
-            case 't' -> literal("true", NODES.booleanNode(true));
-            case 'f' -> literal("false", NODES.booleanNode(false));
-            default -> integer();
+            case '"' -> readString();
+            case '[' -> depth < MAX_DEPTH ? readArray(depth + 1) : null;
+            case '{' -> depth < MAX_DEPTH ? readObject(depth + 1) : null;
+            case 'n' -> readLiteral("null", NODES.nullNode());
+            case 't' -> readLiteral("true", NODES.booleanNode(true));
+            case 'f' -> readLiteral("false", NODES.booleanNode(false));
+            default -> readInteger();
         };
     }
 
-    private JsonNode object(int depth) {
-        JsonNode object = skippedNames == null ? NODES.objectNode() : SKIPPED;
-        int start = position++;
-        if (skip('}')) {
+    private JsonNode readObject(int depth) {
+        JsonNode object = buildsTree() ? NODES.objectNode() : SKIPPED;
+        int objectStart = position;
+        position++;
+        if (consume('}')) {
             return object;
         }
         do {
-            if (peek() != '"' || !field(object, start, depth)) {
+            if (!readField(object, objectStart, depth)) {
                 return null;
             }
-        } while (skip(','));
-        return skip('}') ? object : null;
+        } while (consume(','));
+        return consume('}') ? object : null;
     }
 
-    /** A name that occurs twice is not plain, because Maelstrom passes on only its last value. */
-    private boolean field(JsonNode object, int objectStart, int depth) {
-        int start = position + 1;
-        int end = skipString();
-        if (end < 0 || end - start > LONGEST_NAME || !skip(':')) {
+    /**
+     * Reads a name and its value, and adds them to the object. A repeated name is not plain, because upstream Maelstrom
+     * passes on only its last value.
+     */
+    private boolean readField(JsonNode object, int objectStart, int depth) {
+        if (peek() != '"') {
             return false;
-        } else if (object == SKIPPED) {
-            return skippedNames.add(hash(objectStart, start, end)) && value(depth) != null;
         }
-        String name = text.substring(start, end);
-        if (keepsBody && depth == 1 && peek() == '{' && name.equals("body")) {
-            return body == null && keepBody();
+        int nameStart = position + 1;
+        int nameEnd = skipString();
+        if (nameEnd < 0 || nameEnd - nameStart > MAX_NAME_LENGTH) {
+            return false;
         }
-        JsonNode value = value(depth);
-        return value != null && ((ObjectNode) object).replace(name, value) == null;
+        if (!consume(':')) {
+            return false;
+        }
+
+        if (object == SKIPPED) {
+            boolean isNewName = namesInBody.add(hashName(objectStart, nameStart, nameEnd));
+            return isNewName && readValue(depth) != null;
+        }
+
+        String name = text.substring(nameStart, nameEnd);
+        boolean isBodyToKeep = keepsBodyAsText && depth == TOP_LEVEL && peek() == '{' && name.equals("body");
+        if (isBodyToKeep) {
+            boolean isFirstBody = body == null;
+            return isFirstBody && readBodyAsText();
+        }
+
+        JsonNode value = readValue(depth);
+        if (value == null) {
+            return false;
+        }
+        JsonNode earlierValue = ((ObjectNode) object).replace(name, value);
+        return earlierValue == null;
     }
 
-    private long hash(int seed, int start, int end) {
-        long hash = seed;
-        for (int i = start; i < end; i++) {
-            hash = hash * HASH_PRIME ^ bytes[i];
+    /**
+     * Hashes a field name together with the position of its object, so that different objects can use the same name. A
+     * collision is harmless, because it only leaves the line to Jackson.
+     */
+    private long hashName(int objectStart, int nameStart, int nameEnd) {
+        long hash = objectStart;
+        for (int i = nameStart; i < nameEnd; i++) {
+            hash = (hash * FNV_PRIME) ^ bytes[i];
         }
         return hash;
     }
 
-    private boolean keepBody() {
+    /** Validates the body without building its tree, and stores its text in {@link #body}. */
+    private boolean readBodyAsText() {
         int start = position;
-        skippedNames = new NameHashes();
-        if (value(1) == null) {
+        namesInBody = new HashedNames();
+        JsonNode value = readValue(TOP_LEVEL);
+        if (value == null) {
             return false;
         }
-        skippedNames = null;
+        namesInBody = null;
         body = hasSpaces ? withoutSpaces(start) : text.substring(start, position);
         return true;
     }
 
-    /** Compacts what was read since then, in place. Python prints a space after each comma and colon. */
+    /** Whether values are turned into a tree. They are not while a body is being kept as text. */
+    private boolean buildsTree() {
+        return namesInBody == null;
+    }
+
+    /**
+     * Returns the input from {@code start} to the current position, without the spaces between its tokens. Python
+     * prints one after each comma and colon. This overwrites that part of {@link #bytes}, which is not read again.
+     */
     private String withoutSpaces(int start) {
         int end = start;
         boolean isInString = false;
         for (int i = start; i < position; i++) {
-            isInString ^= bytes[i] == '"';
+            if (bytes[i] == '"') {
+                isInString = !isInString;
+            }
             if (isInString || bytes[i] != ' ') {
                 bytes[end++] = bytes[i];
             }
@@ -176,34 +244,38 @@ public final class PlainJsonReader {
         return new String(bytes, start, end - start, StandardCharsets.ISO_8859_1);
     }
 
-    private JsonNode array(int depth) {
-        JsonNode array = skippedNames == null ? NODES.arrayNode() : SKIPPED;
+    private JsonNode readArray(int depth) {
+        JsonNode array = buildsTree() ? NODES.arrayNode() : SKIPPED;
         position++;
-        if (skip(']')) {
+        if (consume(']')) {
             return array;
         }
         do {
-            JsonNode item = value(depth);
+            JsonNode item = readValue(depth);
             if (item == null) {
                 return null;
-            } else if (array != SKIPPED) {
+            }
+            if (array != SKIPPED) {
                 ((ArrayNode) array).add(item);
             }
-        } while (skip(','));
-        return skip(']') ? array : null;
+        } while (consume(','));
+        return consume(']') ? array : null;
     }
 
-    private JsonNode string() {
+    private JsonNode readString() {
         int start = position + 1;
         int end = skipString();
-        return end < 0 ? null : skippedNames == null ? NODES.stringNode(text.substring(start, end)) : SKIPPED;
+        if (end < 0) {
+            return null;
+        }
+        return buildsTree() ? NODES.stringNode(text.substring(start, end)) : SKIPPED;
     }
 
-    /** Returns the position of the closing quote, or -1. */
+    /** Advances past a string, and returns the position of its closing quote. Returns -1 if it is not plain. */
     private int skipString() {
         int end = position + 1;
         for (byte next = bytes[end]; next != '"'; next = bytes[++end]) {
-            if (next < ' ' || next == '\\') { // bytes beyond ASCII are negative
+            if (next < ' ' || next == '\\') { // non-ASCII bytes are negative
                 return -1;
             }
         }
@@ -211,40 +283,51 @@ public final class PlainJsonReader {
         return end;
     }
 
-    /** A fraction or an exponent is left behind, and the caller finds no comma there. */
-    private JsonNode integer() {
+    /** Reads an integer. A fraction or an exponent stays unread, so the caller finds no comma there, and gives up. */
+    private JsonNode readInteger() {
         boolean isNegative = bytes[position] == '-';
         int start = isNegative ? position + 1 : position;
         int end = start;
         long magnitude = 0;
         for (byte next = bytes[end]; next >= '0' && next <= '9'; next = bytes[++end]) {
-            magnitude = 10 * magnitude + next - '0';
+            magnitude = 10 * magnitude + (next - '0');
         }
         position = end;
+
         int digits = end - start;
-        if (digits == 0 || digits > MAX_DIGITS || magnitude < 0 || bytes[start] == '0' && (digits > 1 || isNegative)) {
+        boolean overflowsLong = digits > MAX_DIGITS || magnitude < 0;
+        if (digits == 0 || overflowsLong) {
             return null;
-        } else if (skippedNames != null) {
+        }
+        boolean hasLeadingZero = bytes[start] == '0' && (digits > 1 || isNegative); // such as 007 or -0
+        if (hasLeadingZero) {
+            return null;
+        }
+
+        if (!buildsTree()) {
             return SKIPPED;
         }
         long number = isNegative ? -magnitude : magnitude;
-        return number == (int) number ? NODES.numberNode((int) number) : NODES.numberNode(number);
+        boolean fitsInInt = number == (int) number;
+        return fitsInInt ? NODES.numberNode((int) number) : NODES.numberNode(number);
     }
 
-    private JsonNode literal(String word, JsonNode value) {
-        boolean isThere = text.startsWith(word, position);
-        position += word.length();
-        return isThere ? value : null;
+    private JsonNode readLiteral(String literal, JsonNode value) {
+        boolean matches = text.startsWith(literal, position);
+        position += literal.length();
+        return matches ? value : null;
     }
 
-    /** Skips spaces, and then this character if it is next. */
-    private boolean skip(char expected) {
-        boolean isNext = bytes[position] == expected || peek() == expected;
-        position += isNext ? 1 : 0;
+    /** Skips spaces, and then the expected character if it comes next. Returns whether it did. */
+    private boolean consume(char expected) {
+        boolean isNext = bytes[position] == expected || peek() == expected; // usually there is no space to skip
+        if (isNext) {
+            position++;
+        }
         return isNext;
     }
 
-    /** Skips spaces, and returns the byte behind them. */
+    /** Skips spaces, and returns the next byte without consuming it. */
     private byte peek() {
         while (bytes[position] == ' ') {
             hasSpaces = true;

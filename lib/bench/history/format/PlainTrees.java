@@ -9,9 +9,12 @@ import tools.jackson.databind.node.LongNode;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Copies and compares the trees that {@link PlainJsonReader} can read, so that a script's messages need not be parsed.
- * Without it, {@code maelstrom challenge 3d broadcast.java --search-seed 1} takes 13 % more CPU time, and
- * leader_log.java at 5c 9 % more. With neither class, both take 20 % more.
+ * Copies and compares JSON trees, so that a message of an in-process script need not be written as text and parsed
+ * again. It handles only <em>plain</em> trees, which are those that {@link PlainJsonReader} can read: all numbers are
+ * integers, and all strings are ASCII without escapes. For other trees, the caller goes through the text.
+ *
+ * <p>Without this class, {@code maelstrom challenge 3d broadcast.java --search-seed 1} takes 13 % more CPU time, and
+ * leader_log.java at level 5c 9 % more. Without {@code PlainJsonReader} as well, both take 20 % more.
  */
 public final class PlainTrees {
 
@@ -19,16 +22,17 @@ public final class PlainTrees {
 
     private PlainTrees() {}
 
-    /** The tree that writing and parsing this one would give. Empty if it is not plain. */
+    /** Returns the tree that writing and parsing this tree would give. Empty if the tree is not plain. */
     public static Optional<ObjectNode> copy(ObjectNode json) {
-        return Optional.ofNullable(object(json, 1));
+        int depth = 1;
+        return Optional.ofNullable(copyObject(json, depth));
     }
 
-    /** Whether JSON has this text in ASCII, and without escapes. */
+    /** Whether a string has only printable ASCII characters, none of which needs an escape in JSON. */
     public static boolean isPlain(String text) {
         for (int i = 0; i < text.length(); i++) {
-            char next = text.charAt(i);
-            if (next < ' ' || next > '~' || next == '"' || next == '\\') {
+            char c = text.charAt(i);
+            if (c < ' ' || c > '~' || c == '"' || c == '\\') {
                 return false;
             }
         }
@@ -36,80 +40,88 @@ public final class PlainTrees {
     }
 
     /**
-     * Whether a tree is plain, and has the text of an earlier {@link #copy}. Unlike in {@code equals}, the order of
-     * fields matters, and a long can equal an int.
+     * Whether a tree is plain, and would be written as the same text as an earlier result of {@link #copy}. Unlike in
+     * {@link JsonNode#equals}, the order of fields matters, and a long can equal an int.
      */
     public static boolean haveSameText(JsonNode copy, JsonNode json) {
-        if (copy instanceof ArrayNode items) {
-            return json instanceof ArrayNode others && haveSameItems(items.values(), others.values());
-        } else if (copy instanceof ObjectNode fields) {
-            return json instanceof ObjectNode others
-                    && Arrays.equals(fields.propertyNames().toArray(), others.propertyNames().toArray())
-                    && haveSameItems(fields.values(), others.values());
+        if (copy instanceof ArrayNode copiedArray) {
+            return json instanceof ArrayNode array && haveSameItems(copiedArray.values(), array.values());
+        }
+        if (copy instanceof ObjectNode copiedObject) {
+            return json instanceof ObjectNode object && haveSameFields(copiedObject, object);
         }
         return copy.equals(json);
+    }
+
+    private static boolean haveSameFields(ObjectNode copy, ObjectNode json) {
+        boolean haveSameNames = Arrays.equals(copy.propertyNames().toArray(), json.propertyNames().toArray());
+        return haveSameNames && haveSameItems(copy.values(), json.values());
     }
 
     private static boolean haveSameItems(Collection<JsonNode> copies, Collection<JsonNode> originals) {
         if (copies.size() != originals.size()) {
             return false;
         }
-        Object[] items = copies.toArray(); // without C2, iterators would take most of the time
-        Object[] others = originals.toArray();
-        for (int i = 0; i < items.length; i++) {
-            boolean isSame =
-                    items[i] instanceof IntNode number && others[i] instanceof LongNode other
-                            ? number.intValue() == other.longValue()
-                            : haveSameText((JsonNode) items[i], (JsonNode) others[i]);
-            if (!isSame) {
+
+        // The bench usually runs without the optimizing JIT compiler (C2), and iterators would take most of the time.
+        Object[] copyArray = copies.toArray();
+        Object[] originalArray = originals.toArray();
+        for (int i = 0; i < copyArray.length; i++) {
+            if (copyArray[i] instanceof IntNode copy && originalArray[i] instanceof LongNode original) {
+                if (copy.intValue() != original.longValue()) {
+                    return false;
+                }
+            } else if (!haveSameText((JsonNode) copyArray[i], (JsonNode) originalArray[i])) {
                 return false;
             }
         }
         return true;
     }
 
-    // Each of the following methods returns null if what it finds is not plain.
+    // Each of the following methods returns null if its input is not plain. Nodes without children are immutable, so
+    // the copy shares them. The parameter depth counts the enclosing arrays and objects.
 
-    private static JsonNode value(JsonNode json, int depth) {
+    private static JsonNode copyValue(JsonNode json, int depth) {
         return switch (json.getNodeType()) {
             case NULL, BOOLEAN -> json;
             case STRING -> isPlain(json.stringValue()) ? json : null;
-            case NUMBER -> number(json);
-            case ARRAY -> depth < PlainJsonReader.MAX_DEPTH ? array((ArrayNode) json, depth + 1) : null;
-            case OBJECT -> depth < PlainJsonReader.MAX_DEPTH ? object((ObjectNode) json, depth + 1) : null;
+            case NUMBER -> copyNumber(json);
+            case ARRAY -> depth < PlainJsonReader.MAX_DEPTH ? copyArray((ArrayNode) json, depth + 1) : null;
+            case OBJECT -> depth < PlainJsonReader.MAX_DEPTH ? copyObject((ObjectNode) json, depth + 1) : null;
             case BINARY, MISSING, POJO -> null;
         };
     }
 
-    /** A parser gives an int for each number that fits into one. */
-    private static JsonNode number(JsonNode json) {
+    /** Copies an integer. A long that fits into an int becomes an int, as it would in a parser. */
+    private static JsonNode copyNumber(JsonNode json) {
         if (json instanceof LongNode number) {
             return number.canConvertToInt() ? NODES.numberNode(number.intValue()) : number;
         }
         return json.isInt() ? json : null;
     }
 
-    private static ArrayNode array(ArrayNode json, int depth) {
+    private static ArrayNode copyArray(ArrayNode json, int depth) {
         List<JsonNode> items = new ArrayList<>(json.values());
         Object[] originals = items.toArray();
         for (int i = 0; i < originals.length; i++) {
-            if (!(originals[i] instanceof IntNode)) { // most long lists have only these, which need no copy
-                JsonNode item = value((JsonNode) originals[i], depth);
-                if (item == null) {
-                    return null;
-                }
-                items.set(i, item);
+            if (originals[i] instanceof IntNode) {
+                continue; // most long arrays contain only ints, which need no work
             }
+            JsonNode item = copyValue((JsonNode) originals[i], depth);
+            if (item == null) {
+                return null;
+            }
+            items.set(i, item);
         }
         return new ArrayNode(NODES, items);
     }
 
-    private static ObjectNode object(ObjectNode json, int depth) {
+    private static ObjectNode copyObject(ObjectNode json, int depth) {
         ObjectNode copy = NODES.objectNode();
         for (Map.Entry<String, JsonNode> field : json.properties()) {
             String name = field.getKey();
-            JsonNode value = value(field.getValue(), depth);
-            if (value == null || name.length() > PlainJsonReader.LONGEST_NAME || !isPlain(name)) {
+            JsonNode value = copyValue(field.getValue(), depth);
+            if (value == null || name.length() > PlainJsonReader.MAX_NAME_LENGTH || !isPlain(name)) {
                 return null;
             }
             copy.set(name, value);
