@@ -3,12 +3,15 @@ package bench.node;
 import module java.base;
 
 /**
- * Hard links outside a node's disk, one for each file that a {@link LossyDisk} knows. Such a pin names its file after a
- * rename, and keeps a new file from getting the inode number, and with it the syncs, of a deleted one.
+ * Gives each file on a node's disk a stable name, so that a {@link LossyDisk} can track the file across renames.
  *
- * <p>A pin also keeps the bytes of a file that the node has deleted or replaced, so it must be released. To check all
- * pins each time would be too slow for a node with thousands of files. So a pin is checked when 1, 2, 4, 8 and so on
- * later pins have been made. Counted in new pins, a dead file then stays at most as long as it has lived.
+ * <p>That name is a <i>pin</i>: a hard link to the file, in a folder outside the disk. A pin also keeps the file's
+ * inode number in use. Otherwise a new file could get the inode number of a deleted one, and inherit its syncs.
+ *
+ * <p>A pin keeps the bytes of a file that the node has deleted or replaced, so it must be released eventually. Checking
+ * all pins each time would be too slow for a node with thousands of files. Instead, a pin is checked with exponential
+ * backoff: once 1, 2, 4, 8 and so on later pins have been created. Measured in new pins, a deleted file is then kept
+ * for at most as long as it had existed.
  */
 final class FilePins {
 
@@ -16,53 +19,59 @@ final class FilePins {
     private final Map<Object, Pin> byInode = new HashMap<>();
     private final Map<Long, Pin> byNumber = new HashMap<>();
 
-    /** The numbers of the pins that {@link #release} will check next. */
-    private final Set<Long> toCheck = new TreeSet<>();
+    /** The numbers of the pins that the next call of {@link #release} checks. */
+    private final Set<Long> dueForCheck = new TreeSet<>();
 
-    /** Names the next pin. No name is used twice, because a node's open file may still refer to a released pin. */
+    /** The file name of the next pin. No name is used twice, because an open file may still refer to a released pin. */
     private long nextNumber;
 
+    /** @param inode the {@linkplain BasicFileAttributes#fileKey key} of the pinned file */
     private record Pin(long number, Object inode, Path link) {}
 
+    /** @param folder where the pins are created. It must be on the same file system as the node's disk */
     FilePins(Path folder) throws IOException {
         this.folder = Files.createDirectories(folder);
     }
 
-    /** Returns the pin of a regular file, and makes one if it has none. */
+    /** Returns the pin of a regular file, creating it if the file has none. */
     Path pin(Path file) throws IOException {
         Object inode = inodeOf(file);
         if (!byInode.containsKey(inode)) {
-            Pin pin = new Pin(nextNumber, inode, Files.createLink(folder.resolve(Long.toString(nextNumber)), file));
-            nextNumber++;
-            byInode.put(inode, pin);
-            byNumber.put(pin.number, pin);
-            for (long age = 1; age <= pin.number; age *= 2) {
-                toCheck.add(pin.number - age);
-            }
+            createPin(file, inode);
         }
         return byInode.get(inode).link;
     }
 
+    private void createPin(Path file, Object inode) throws IOException {
+        Path link = Files.createLink(folder.resolve(Long.toString(nextNumber)), file);
+        Pin pin = new Pin(nextNumber, inode, link);
+        nextNumber++;
+        byInode.put(inode, pin);
+        byNumber.put(pin.number, pin);
+
+        for (long age = 1; age <= pin.number; age *= 2) {
+            dueForCheck.add(pin.number - age);
+        }
+    }
+
     /**
-     * Deletes the pins that are due for a check, and are the last names of their files.
+     * Checks the pins that are due, and releases those whose files the node has deleted.
      *
-     * @param owner the node's process, if it has one. The files that it has open stay pinned, because it may yet link
-     *              one from {@code O_TMPFILE} into its disk, and Linux refuses that once a file has lost its last link
-     * @return the deleted pins
+     * @param owner the node's process, or empty if the node runs in-process
+     * @return the released pins
      */
     List<Path> release(Optional<ProcessHandle> owner) throws IOException {
         List<Path> released = new ArrayList<>();
-        for (long number : toCheck) {
-            Pin pin = byNumber.get(number);
-            if (pin == null || !isLastName(pin.link) || owner.isPresent() && mayHaveOpen(owner.get(), pin.inode)) {
-                continue;
+        for (long number : dueForCheck) {
+            Pin pin = byNumber.get(number); // null if it was released earlier
+            if (pin != null && canRelease(pin, owner)) {
+                Files.delete(pin.link);
+                byInode.remove(pin.inode);
+                byNumber.remove(number);
+                released.add(pin.link);
             }
-            Files.delete(pin.link);
-            byInode.remove(pin.inode);
-            byNumber.remove(number);
-            released.add(pin.link);
         }
-        toCheck.clear();
+        dueForCheck.clear();
         return released;
     }
 
@@ -72,13 +81,22 @@ final class FilePins {
         }
         byInode.clear();
         byNumber.clear();
-        toCheck.clear();
+        dueForCheck.clear();
     }
 
-    private static boolean isLastName(Path link) throws IOException {
-        return (Integer) Files.getAttribute(link, "unix:nlink") == 1;
+    /**
+     * Whether the pin is the last link to its file, and the node's process does not have the file open. The process may
+     * yet link an open {@code O_TMPFILE} file into its disk, and Linux refuses that once a file has lost its last link.
+     */
+    private static boolean canRelease(Pin pin, Optional<ProcessHandle> owner) throws IOException {
+        int linkCount = (Integer) Files.getAttribute(pin.link, "unix:nlink");
+        if (linkCount != 1) {
+            return false;
+        }
+        return owner.isEmpty() || !mayHaveOpen(owner.get(), pin.inode);
     }
 
+    /** Whether the process has a file descriptor for this inode, or its descriptors cannot be read. */
     private static boolean mayHaveOpen(ProcessHandle process, Object inode) {
         try (Stream<Path> descriptors = Files.list(Path.of("/proc", Long.toString(process.pid()), "fd"))) {
             for (Path descriptor : descriptors.toList()) {
@@ -88,7 +106,7 @@ final class FilePins {
             }
             return false;
         } catch (IOException | UncheckedIOException _) {
-            return true; // the process is ending, or hides its files; a pin that stays costs only space
+            return true; // The process is exiting, or hides its files. Keeping a pin only costs space.
         }
     }
 

@@ -2,52 +2,86 @@ package bench.node;
 
 import module java.base;
 
-/** How a node's program is started. */
+/**
+ * Describes how to start a node's program as a process. All nodes of a test share one description; only their disks
+ * differ.
+ *
+ * @param words       the command line: the program, followed by its arguments
+ * @param folder      the working directory
+ * @param environment all environment variables of the process. It inherits no others
+ */
 public record LaunchSpec(List<String> words, Path folder, Map<String, String> environment) {
 
-    /** The variable that names a folder of the node's own, which outlives a kill. */
+    /** The environment variable that names the node's disk: a folder of its own, which survives a kill. */
     public static final String DISK = "MAELSTROM_DISK";
 
-    /** Stands for the node's disk in words and variables, which cannot contain it otherwise. */
-    private static final String ANY_DISK = "\0";
+    /** Stands for the path of the node's disk. No real argument or variable can contain a NUL character. */
+    private static final String DISK_PLACEHOLDER = "\0";
 
-    /** What concerns only the process that has it: our own variables, and a connection with its parent. */
-    private static final Pattern PRIVATE =
+    /**
+     * Matches the {@code NAME=value} entries that must not be copied from one process to another: the variables that
+     * the bench sets itself, and those that describe the IPC channel from a Node.js process to its parent.
+     */
+    private static final Pattern PER_PROCESS_VARIABLE =
             Pattern.compile(
                     "(?s)(LD_PRELOAD|VIRTUAL_TIME_\\w+|MAELSTROM_CHILD_MARK"
                             + "|GOMAXPROCS|GODEBUG|NODE_CHANNEL_\\w+)=.*");
 
-    /** Starts the same program as a process that runs. (Linux knows all of it.) */
+    /** Returns how to start another instance of a running process. Reads {@code /proc}, and so needs Linux. */
     public static LaunchSpec of(long pid) throws IOException {
-        Path process = Path.of("/proc/" + pid);
-        List<String> words = new ArrayList<>(strings(process.resolve("cmdline")));
-        Path program = process.resolve("exe").toRealPath();
-        Path named = Path.of(words.getFirst());
-        // The name is often short, and some programs go by it: a virtual environment of Python is such a name.
-        if (!named.isAbsolute() || !Files.exists(named) || !named.toRealPath().equals(program)) {
-            words.set(0, program.toString());
-        }
-        Map<String, String> environment = new HashMap<>();
-        strings(process.resolve("environ")).stream()
-                .filter(variable -> !PRIVATE.matcher(variable).matches())
-                .map(variable -> variable.split("=", 2))
-                .filter(parts -> parts.length == 2)
-                .forEach(parts -> environment.put(parts[0], parts[1]));
+        Path procFolder = Path.of("/proc/" + pid);
+        List<String> command = readCommand(procFolder);
+        Map<String, String> environment = readEnvironment(procFolder);
+
+        // A start script may have copied the disk's path into arguments and other variables.
         String disk = environment.get(DISK);
-        if (disk != null) { // whoever has started this process may have told it in other ways, too
-            words.replaceAll(word -> word.replace(disk, ANY_DISK));
-            environment.replaceAll((_, value) -> value.replace(disk, ANY_DISK));
+        if (disk != null) {
+            command.replaceAll(argument -> argument.replace(disk, DISK_PLACEHOLDER));
+            environment.replaceAll((_, value) -> value.replace(disk, DISK_PLACEHOLDER));
         }
-        return new LaunchSpec(List.copyOf(words), process.resolve("cwd").toRealPath(), environment);
+        return new LaunchSpec(List.copyOf(command), procFolder.resolve("cwd").toRealPath(), environment);
     }
 
-    /** The same, with another program. */
+    /**
+     * Returns the command line of a process, with an absolute path as its program.
+     *
+     * <p>{@code argv[0]} is often a bare name, and is then replaced by the executable's real path. An absolute link to
+     * the executable stays, because some programs depend on it: Python finds its virtual environment that way.
+     */
+    private static List<String> readCommand(Path procFolder) throws IOException {
+        List<String> command = new ArrayList<>(readNulSeparated(procFolder.resolve("cmdline")));
+        Path executable = procFolder.resolve("exe").toRealPath();
+        Path argv0 = Path.of(command.getFirst());
+        boolean leadsToExecutable = argv0.isAbsolute() && Files.exists(argv0) && argv0.toRealPath().equals(executable);
+        if (!leadsToExecutable) {
+            command.set(0, executable.toString());
+        }
+        return command;
+    }
+
+    private static Map<String, String> readEnvironment(Path procFolder) throws IOException {
+        Map<String, String> environment = new HashMap<>();
+        for (String entry : readNulSeparated(procFolder.resolve("environ"))) {
+            String[] nameAndValue = entry.split("=", 2);
+            if (nameAndValue.length == 2 && !PER_PROCESS_VARIABLE.matcher(entry).matches()) {
+                environment.put(nameAndValue[0], nameAndValue[1]);
+            }
+        }
+        return environment;
+    }
+
+    private static List<String> readNulSeparated(Path file) throws IOException {
+        return List.of(Files.readString(file).split("\0"));
+    }
+
+    /** Returns a copy that starts another program with the same arguments, folder and environment. */
     public LaunchSpec of(Path program) {
-        List<String> others = new ArrayList<>(words);
-        others.set(0, program.toString());
-        return new LaunchSpec(others, folder, environment);
+        List<String> command = new ArrayList<>(words);
+        command.set(0, program.toString());
+        return new LaunchSpec(command, folder, environment);
     }
 
+    /** Whether a program name or path is that of sh, bash, dash, ksh, zsh or fish. */
     public static boolean isShell(String command) {
         return command.matches("(.*/)?(ba|da|k|z|fi)?sh");
     }
@@ -56,24 +90,29 @@ public record LaunchSpec(List<String> words, Path folder, Map<String, String> en
         return Path.of(words.getFirst());
     }
 
-    private static List<String> strings(Path file) throws IOException {
-        return List.of(Files.readString(file).split("\0"));
-    }
-
-    /** For a simulated node. */
-    public ProcessBuilder builder(NodeContext around) {
-        ProcessBuilder builder = builder(around.disk().get());
-        around.lossyDisk()
-                .ifPresent(disk -> builder.environment().put(LossyDisk.REPORTS_VARIABLE, disk.reports().toString()));
+    /** Returns a builder for the process of a simulated node. Under {@code --power-loss}, it reports its syncs. */
+    public ProcessBuilder builder(NodeContext context) {
+        ProcessBuilder builder = builder(context.disk().get());
+        if (context.lossyDisk().isPresent()) {
+            Path reports = context.lossyDisk().get().reports();
+            builder.environment().put(LossyDisk.REPORTS_VARIABLE, reports.toString());
+        }
         return builder;
     }
 
+    /** Returns a builder for the process of a node that has this folder as its disk. */
     public ProcessBuilder builder(Path disk) {
-        UnaryOperator<String> filled = text -> text.replace(ANY_DISK, disk.toString());
-        ProcessBuilder builder = new ProcessBuilder(words.stream().map(filled).toList()).directory(folder.toFile());
-        builder.environment().clear();
-        environment.forEach((name, value) -> builder.environment().put(name, filled.apply(value)));
-        builder.environment().put(DISK, disk.toString());
+        List<String> command = words.stream().map(argument -> fillIn(argument, disk)).toList();
+        ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
+
+        Map<String, String> variables = builder.environment();
+        variables.clear();
+        environment.forEach((name, value) -> variables.put(name, fillIn(value, disk)));
+        variables.put(DISK, disk.toString());
         return builder;
+    }
+
+    private static String fillIn(String text, Path disk) {
+        return text.replace(DISK_PLACEHOLDER, disk.toString());
     }
 }

@@ -2,15 +2,23 @@ package bench.node;
 
 import module java.base;
 
-/** The files outside their disks that the nodes of a program have written, in all its runs in the bench's JVM. */
+/**
+ * Collects the files that a program's in-process nodes have written outside their disks, over all runs of the program.
+ *
+ * <p>Each run starts with empty disks, but nothing removes these files. So a later run may find them, and behave
+ * differently from the first.
+ */
 public final class LeftoverFiles {
 
-    /** A program may write a new temporary file for each request. */
+    /** Bounds the memory for a program that writes a new temporary file for each request. */
     private static final int MAX_FILES = 10_000;
 
     private final Set<File> written = ConcurrentHashMap.newKeySet();
 
-    /** Comes before the change. A folder or a device that is there already is not the program's own. */
+    /**
+     * Records a file that a node is about to change. An existing folder or device, such as {@code /dev/null}, is
+     * ignored, because the program has not created it.
+     */
     public void add(File file) {
         if (written.contains(file) || written.size() >= MAX_FILES || NodeDisks.contains(file)) {
             return;
@@ -20,7 +28,7 @@ public final class LeftoverFiles {
         }
     }
 
-    /** Those that are still there, under the program's names for them. */
+    /** Returns the recorded files that still exist, sorted. A path is relative if the program gave a relative one. */
     public List<Path> list() {
         return written.stream()
                 .filter(File::exists)
@@ -30,13 +38,22 @@ public final class LeftoverFiles {
                 .toList();
     }
 
-    /** Copies those below the current folder, so that a process in another folder finds them. False without any. */
+    /**
+     * Copies the files below the working directory into another folder, so that a process which runs there finds them.
+     *
+     * @return whether there was any file to copy
+     */
     public boolean copyTo(Path folder) throws IOException {
-        List<Path> below = list().stream().filter(file -> !file.isAbsolute() && !file.startsWith("..")).toList();
-        for (Path file : below) {
-            Files.createDirectories(folder.resolve(file).getParent());
-            Files.copy(file, folder.resolve(file));
+        List<Path> files = list().stream().filter(LeftoverFiles::isBelowWorkingDirectory).toList();
+        for (Path file : files) {
+            Path copy = folder.resolve(file);
+            Files.createDirectories(copy.getParent());
+            Files.copy(file, copy);
         }
-        return !below.isEmpty();
+        return !files.isEmpty();
+    }
+
+    private static boolean isBelowWorkingDirectory(Path file) {
+        return !file.isAbsolute() && !file.startsWith("..");
     }
 }

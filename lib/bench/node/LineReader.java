@@ -4,96 +4,124 @@ import module java.base;
 import bench.finding.NodeError.Type;
 import bench.net.StdoutLine;
 
-/** Reads lines of UTF-8, long ones in pieces. Another thread can see the start of an unfinished line. */
+/**
+ * Reads a node's stdout or stderr as lines of UTF-8.
+ *
+ * <p>Unlike a {@link BufferedReader}, it returns an overlong line in pieces, so that a node cannot exhaust the memory.
+ * It also works on non-blocking streams, and lets another thread see the start of an unfinished line.
+ */
 public final class LineReader {
 
-    /** Far longer than any message of a test, and still harmless to the memory. */
+    /** The limit for a line of stdout, 16 MiB: far more than any message of a test, but little memory. */
     public static final int LONGEST_LINE = 1 << 24;
 
+    /** The limit for a line of the log, 64 KiB. */
     public static final int LONGEST_LOG_LINE = 1 << 16;
 
-    private static final int LONGEST_QUOTE = 200;
+    /** How much of an unfinished line an error message quotes. */
+    private static final int MAX_QUOTED_BYTES = 200;
+
+    private static final int BUFFER_BYTES = 1 << 13;
 
     private final InputStream in;
     private final int maxBytes;
-    private final byte[] chunk = new byte[1 << 13];
-    private int start;
-    private int end;
 
-    /** What has come since the last line end. Another thread may look at it. */
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    /** The bytes of the last read. Those from {@link #position} up to {@link #limit} have not been consumed. */
+    private final byte[] buffer = new byte[BUFFER_BYTES];
 
-    /** Whether the last line was too long, so the next one continues it. */
-    private boolean wasCut;
+    private int position;
+    private int limit;
 
+    /** The start of the current line, as far as it came in earlier reads. Another thread may look at it. */
+    private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
+
+    /** Whether the last line was too long, so that the next one continues it. */
+    private boolean wasTooLong;
+
+    /** @param maxBytes the length at which a line is split */
     public LineReader(InputStream in, int maxBytes) {
         this.in = in;
         this.maxBytes = maxBytes;
     }
 
-    /** Reads what a node says. */
     public static LineReader ofStdout(InputStream in) {
         return new LineReader(in, LONGEST_LINE);
     }
 
-    /** Reads what a node logs. */
     public static LineReader ofStderr(InputStream in) {
         return new LineReader(in, LONGEST_LOG_LINE);
     }
 
-    /** The message that a line of stdout is; a line that was cut is none. */
+    /** Parses the line that {@link #next} has just returned as a message. A line that was too long is a node error. */
     public StdoutLine parse(String text) {
-        return wasCut ? StdoutLine.wrong(text, Type.LONG_LINE.with(maxBytes)) : StdoutLine.parse(text);
+        return wasTooLong ? StdoutLine.wrong(text, Type.LONG_LINE.with(maxBytes)) : StdoutLine.parse(text);
     }
 
     /**
-     * The next line without its end, or null after the last one. It is also null if the stream reads no byte because
-     * there is none at the moment: a later call goes on there.
+     * Returns the next line without its terminator, or null at end of stream. Also returns null if a non-blocking
+     * stream has no more bytes at the moment; a later call then continues the same line.
      */
     public String next() throws IOException {
         while (true) {
-            int begun = line.size();
-            int most = Math.min(end, start + maxBytes - begun);
-            int stop = start;
-            while (stop < most && chunk[stop] != '\n') {
-                stop++;
+            int lineEnd = findLineEnd();
+            if (lineEnd < limit) {
+                String line = completeLine(position, lineEnd);
+                wasTooLong = buffer[lineEnd] != '\n';
+                position = wasTooLong ? lineEnd : lineEnd + 1;
+                return line;
             }
-            if (stop < end) {
-                String text = begun == 0 ? text(chunk, start, stop) : finish(start, stop);
-                wasCut = chunk[stop] != '\n';
-                start = wasCut ? stop : stop + 1;
-                return text;
-            } else if (stop > start) {
-                line.write(chunk, start, stop - start);
+
+            // The line continues beyond the buffer. Save what there is of it, and read on.
+            if (position < limit) {
+                partialLine.write(buffer, position, limit - position);
             }
-            start = 0;
-            int read = in.read(chunk);
-            end = Math.max(0, read);
-            if (read == 0) {
+            position = 0;
+            int count = in.read(buffer);
+            limit = Math.max(0, count);
+            if (count == 0) {
                 return null;
-            } else if (read < 0) {
-                wasCut = false;
-                return line.size() == 0 ? null : finish(0, 0);
+            }
+            if (count < 0) {
+                wasTooLong = false;
+                return partialLine.size() == 0 ? null : completeLine(0, 0); // the last line may lack a terminator
             }
         }
     }
 
-    /** Ends the line that has begun in earlier chunks with this part of the current one. */
-    private String finish(int from, int to) {
-        line.write(chunk, from, to - from);
-        byte[] bytes = line.toByteArray();
-        line.reset();
-        return text(bytes, 0, bytes.length);
+    /**
+     * Returns the index in the buffer of the next newline, or of the first byte that exceeds the maximum length of the
+     * line. Returns {@link #limit} if the buffer has neither.
+     */
+    private int findLineEnd() {
+        int searchEnd = Math.min(limit, position + maxBytes - partialLine.size());
+        int index = position;
+        while (index < searchEnd && buffer[index] != '\n') {
+            index++;
+        }
+        return index;
     }
 
-    private static String text(byte[] bytes, int from, int to) {
+    /** Returns the line that consists of {@link #partialLine} and this range of the buffer, and begins a new one. */
+    private String completeLine(int from, int to) {
+        if (partialLine.size() == 0) {
+            return decode(buffer, from, to);
+        }
+        partialLine.write(buffer, from, to - from);
+        byte[] bytes = partialLine.toByteArray();
+        partialLine.reset();
+        return decode(bytes, 0, bytes.length);
+    }
+
+    /** Decodes a line, and drops a carriage return at its end. */
+    private static String decode(byte[] bytes, int from, int to) {
         boolean endsWithReturn = to > from && bytes[to - 1] == '\r';
-        return new String(bytes, from, to - from - (endsWithReturn ? 1 : 0), StandardCharsets.UTF_8);
+        int end = endsWithReturn ? to - 1 : to;
+        return new String(bytes, from, end - from, StandardCharsets.UTF_8);
     }
 
-    /** The start of what has come since the last line end; empty if nothing has. */
+    /** Returns the start of the line that still lacks its terminator, or an empty string if there is none. */
     public String unfinished() {
-        byte[] bytes = line.toByteArray();
-        return new String(bytes, 0, Math.min(bytes.length, LONGEST_QUOTE), StandardCharsets.UTF_8);
+        byte[] bytes = partialLine.toByteArray();
+        return new String(bytes, 0, Math.min(bytes.length, MAX_QUOTED_BYTES), StandardCharsets.UTF_8);
     }
 }

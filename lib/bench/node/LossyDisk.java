@@ -6,35 +6,51 @@ import bench.history.Event;
 import bench.net.nemesis.Fates.Dice;
 
 /**
- * A node's disk under {@code --power-loss}, where each kill is a power failure. The runtimes only report syncs.
+ * Simulates what a power failure does to a node's disk. Under {@code --power-loss}, each kill is a power failure.
  *
- * <p><b>The model.</b> A file keeps the length that it had at its last sync, and a seeded part of the rest. That part
- * is drawn once from the seed and the file's name. It is nothing for half of all names. A tenth of them are spared, and
- * keep everything, except in the test kit. Names, truncation and overwritten bytes are durable at once. A file that was
- * opened with {@code O_SYNC} or {@code O_DSYNC} loses nothing. If it is unknown which file a call syncs, it syncs all
- * files.
+ * <p>The node writes real files, and its runtime only reports each sync to this class. When the node restarts,
+ * {@link #powerOn} truncates the files. Files are tracked by inode, so they can be renamed: see {@link FilePins}.
+ *
+ * <p><b>The model.</b>
+ *
+ * <ul>
+ *   <li>A file keeps the length that it had at its last sync, and a fraction of the bytes that were appended since.
+ *   <li>That fraction depends only on the seed and the file's name. It is zero for half of all names. A tenth of all
+ *       names are <i>spared</i> and keep everything, except in the test kit.
+ *   <li>Creating, renaming, truncating and overwriting are durable at once.
+ *   <li>A file that was opened with {@code O_SYNC} or {@code O_DSYNC} loses nothing.
+ *   <li>If it is unknown which file a call syncs, it syncs all files.
+ * </ul>
  *
  * <p><b>What it misses.</b> A missing sync of a folder, overwrites without a sync, garbage in the tail of a file, and
  * a torn write to a file that syncs each write. A process is killed only while it waits, so never between a write and
- * the sync that follows it. {@link PowerLossCoverage} notes what a run has missed.
- *
- * <p><b>Bookkeeping.</b> A file is known by its inode, so it can be renamed: see {@link FilePins}.
+ * the sync that follows it. {@link PowerLossCoverage} records what a run has missed.
  */
 public final class LossyDisk {
 
     /**
-     * Names the folder to which a process reports. A report is a hard link {@code INODE-LENGTH} or {@code INODE-always}
-     * to the synced file, or a folder {@code all}.
+     * The environment variable that names the folder in which a process reports its syncs. Each entry of the folder is
+     * a report:
+     *
+     * <ul>
+     *   <li>a hard link named {@code INODE-LENGTH}: the linked file was synced when it had this length;
+     *   <li>a hard link named {@code INODE-always}: the linked file syncs each write;
+     *   <li>a folder named {@code all}: any file may have been synced.
+     * </ul>
      */
     public static final String REPORTS_VARIABLE = "VIRTUAL_TIME_SYNCS";
 
-    /** Lies beside the disks. No node has such a name. */
+    /** The folder for pins and reports. It lies beside the disks, and no node has such a name. */
     static final String BOOKKEEPING = ".syncs";
 
-    private static final long ALWAYS = Long.MAX_VALUE;
+    /** The synced length of a file that syncs each write. */
+    private static final long ALWAYS_SYNCED = Long.MAX_VALUE;
 
-    /** A share of more than 1 keeps the whole file, so that one file can be ahead of another. */
-    private static final double MAX_SHARE = 1.25;
+    /**
+     * The upper bound when drawing the fraction of unsynced bytes that a file keeps. It exceeds 1 so that some files
+     * keep everything, which lets one file be ahead of another after a power failure.
+     */
+    private static final double MAX_KEPT_FRACTION = 1.25;
 
     private final Path folder;
     private final FilePins pins;
@@ -44,39 +60,50 @@ public final class LossyDisk {
     private final LongSupplier clock;
     private final PowerLossCoverage coverage;
 
-    /** By pin. */
-    private final Map<Path, Sync> syncs = new HashMap<>();
+    /** The last sync of each file, by the file's pin. */
+    private final Map<Path, Sync> lastSyncs = new HashMap<>();
 
-    private boolean isTrusted = true;
+    /** False if the node has a way to sync that is not reported. The next power failure then loses nothing. */
+    private boolean areAllSyncsReported = true;
 
-    /** @param nanos empty if the node has found the file like this at its start */
-    private record Sync(long length, OptionalLong nanos) {}
+    /**
+     * @param length how many bytes of the file are durable
+     * @param nanos  the time of the sync, or empty if the node found these bytes on its disk when it started
+     */
+    private record Sync(long length, OptionalLong nanos) {
+        static final Sync NEVER = new Sync(0, OptionalLong.empty());
+    }
 
-    private interface Action {
+    private interface IoAction {
         void run() throws IOException;
     }
 
     /**
+     * @param folder      the node's disk
      * @param sparesNames false if a file that would keep all its unsynced bytes loses them all instead
-     * @param coverage    is shared by all disks of a run
+     * @param clock       the simulation's time in nanoseconds
+     * @param coverage    shared by all disks of a run
      */
     public LossyDisk(Path folder, long seed, boolean sparesNames, LongSupplier clock, PowerLossCoverage coverage) {
-        Path own = folder.resolveSibling(BOOKKEEPING).resolve(folder.getFileName());
+        Path bookkeeping = folder.resolveSibling(BOOKKEEPING).resolve(folder.getFileName());
         this.folder = folder;
-        this.reports = own.resolve("reports");
+        this.reports = bookkeeping.resolve("reports");
         this.seed = seed;
         this.sparesNames = sparesNames;
         this.clock = clock;
         this.coverage = coverage;
         try {
-            this.pins = new FilePins(own.resolve("pins"));
+            this.pins = new FilePins(bookkeeping.resolve("pins"));
             Files.createDirectories(reports);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** A name for a regular file that outlasts a move, also one from a temporary folder onto this disk. */
+    /**
+     * Returns the pin of a file: a name that stays valid when the file is moved, even from a temporary folder onto this
+     * disk. Returns empty if it is not a regular file, or if no move can bring it onto this disk.
+     */
     public Optional<Path> find(Path file) throws IOException {
         if (!Files.isRegularFile(file)) {
             return Optional.empty();
@@ -87,117 +114,137 @@ public final class LossyDisk {
             if (file.toRealPath().startsWith(folder.toRealPath())) {
                 throw e;
             }
-            return Optional.empty(); // it is another user's, or on another file system, so only a copy can get here
+            // The file is another user's, or on another file system, so only a copy of it can get onto this disk.
+            return Optional.empty();
         }
     }
 
     /**
      * Frees the space of files that the node has deleted or replaced. A runtime calls this after it has reported files.
      *
-     * @param owner the node's process, or empty if the node runs in this JVM
+     * @param owner the node's process, or empty if the node runs in-process
      */
     public void releaseDeletedFiles(Optional<ProcessHandle> owner) {
-        unchecked(() -> pins.release(owner).forEach(syncs::remove));
+        unchecked(() -> pins.release(owner).forEach(lastSyncs::remove));
     }
 
-    /** @param pin from {@link #find}. A node may sync a deleted file that it still has open, which has no effect */
+    /**
+     * Records that a file is durable up to its current length.
+     *
+     * @param pin from {@link #find}. It may have been released, since a node can sync an open file that it has deleted
+     */
     public void sync(Path pin) {
         if (Files.exists(pin)) {
-            unchecked(() -> note(pin, Files.size(pin)));
+            unchecked(() -> recordSync(pin, Files.size(pin)));
         }
     }
 
+    /** Records that a file was opened with {@code O_SYNC} or {@code O_DSYNC}, so that each write to it is durable. */
     public void syncEachWrite(Path pin) {
-        note(pin, ALWAYS);
+        recordSync(pin, ALWAYS_SYNCED);
     }
 
-    private void note(Path pin, long length) {
-        if (length == ALWAYS) {
+    private void recordSync(Path pin, long length) {
+        if (length == ALWAYS_SYNCED) {
             coverage.noteSyncOfEachWrite();
         }
-        syncs.merge(
-                pin,
-                new Sync(length, OptionalLong.of(clock.getAsLong())),
-                (old, next) -> old.length == ALWAYS ? old : next);
+        Sync sync = new Sync(length, OptionalLong.of(clock.getAsLong()));
+        lastSyncs.merge(pin, sync, (earlier, later) -> earlier.length == ALWAYS_SYNCED ? earlier : later);
     }
 
-    /** Before a start: no power failure takes what the node finds on its disk. */
+    /** Marks the current contents of all files as durable. A node never loses what it found when it started. */
     public void keepAll() {
         unchecked(() -> {
-            for (Path file : files()) {
-                syncs.put(pins.pin(file), new Sync(Files.size(file), OptionalLong.empty()));
+            for (Path file : regularFiles()) {
+                lastSyncs.put(pins.pin(file), new Sync(Files.size(file), OptionalLong.empty()));
             }
         });
     }
 
-    /** The node may have synced any file just now. */
+    /** Syncs all files, because the node may have synced any of them just now. */
     public void syncUnknownFile() {
-        coverage.noteGuess();
+        coverage.noteAssumedSync();
         unchecked(() -> {
-            for (Path file : files()) {
+            for (Path file : regularFiles()) {
                 sync(pins.pin(file));
             }
         });
     }
 
-    /** The node may sync any file at any time, until its next start. */
+    /** Records that the node may sync any file at any time without a report, so its next kill loses nothing. */
     public void distrust() {
-        coverage.noteGuess();
-        isTrusted = false;
+        coverage.noteAssumedSync();
+        areAllSyncsReported = false;
     }
 
+    /** Returns the folder in which the node's process reports its syncs: see {@link #REPORTS_VARIABLE}. */
     public Path reports() {
         return reports;
     }
 
-    /** Takes the reports of a process's turn. They have no order, so the greatest length of a file counts. */
+    /** Applies and deletes the reports that the node's process has made since the last call. */
     public void readReports() {
-        unchecked(() -> {
-            Map<Path, Long> lengths = new HashMap<>();
-            boolean syncsAll = false;
-            for (Path report : FileTree.children(reports).toList()) {
-                String length = report.getFileName().toString().replaceFirst(".*-", "");
-                if (length.equals("all")) {
-                    syncsAll = true;
-                } else {
-                    long synced = length.equals("always") ? ALWAYS : Long.parseLong(length);
-                    lengths.merge(pins.pin(report), synced, Math::max);
-                }
-                coverage.noteSyncOfProcess();
-                Files.delete(report);
-            }
-            lengths.forEach(this::note);
-            if (syncsAll) {
-                syncUnknownFile();
-            }
-        });
+        unchecked(this::applyReports);
     }
 
-    /** Takes from the files what the node had not synced when it was killed. What is left counts as synced. */
+    private void applyReports() throws IOException {
+        Map<Path, Long> syncedLengths = new HashMap<>();
+        boolean syncsAll = false;
+        for (Path report : FileTree.children(reports).toList()) {
+            String suffix = report.getFileName().toString().replaceFirst(".*-", "");
+            if (suffix.equals("all")) {
+                syncsAll = true;
+            } else {
+                // The reports have no order, so the greatest length of a file counts.
+                long length = suffix.equals("always") ? ALWAYS_SYNCED : Long.parseLong(suffix);
+                syncedLengths.merge(pins.pin(report), length, Math::max);
+            }
+            coverage.noteSyncOfProcess();
+            Files.delete(report);
+        }
+
+        syncedLengths.forEach(this::recordSync);
+        if (syncsAll) {
+            syncUnknownFile();
+        }
+    }
+
+    /**
+     * Prepares the disk for a start of the node: drops unsynced bytes, and marks all that is left as durable.
+     *
+     * @return an event for each file that has lost bytes
+     */
     public List<Event.PowerLoss> powerOn(String node) {
         List<Event.PowerLoss> losses = new ArrayList<>();
         readReports();
         unchecked(() -> {
-            for (Path file : isTrusted ? files() : List.<Path>of()) {
-                shorten(node, file).ifPresent(losses::add);
+            if (areAllSyncsReported) {
+                for (Path file : regularFiles()) {
+                    dropUnsyncedBytes(node, file).ifPresent(losses::add);
+                }
             }
             pins.releaseAll();
         });
-        syncs.clear();
-        isTrusted = true;
+
+        lastSyncs.clear();
+        areAllSyncsReported = true;
         keepAll();
         return losses;
     }
 
-    private Optional<Event.PowerLoss> shorten(String node, Path file) throws IOException {
+    /** Truncates a file to what survives the power failure. Returns the loss, or empty if the file keeps everything. */
+    private Optional<Event.PowerLoss> dropUnsyncedBytes(String node, Path file) throws IOException {
         Path pin = pins.pin(file);
-        Optional<Sync> last = Optional.ofNullable(syncs.get(pin));
-        long size = Files.size(file);
-        long synced = Math.min(size, last.map(Sync::length).orElse(0L));
+        Sync lastSync = lastSyncs.getOrDefault(pin, Sync.NEVER);
         String name = folder.relativize(file).toString();
-        long kept = Math.min(size, synced + (long) (keptShare(name) * (size - synced)));
-        OptionalLong syncedNanos = last.map(Sync::nanos).orElse(OptionalLong.empty());
-        syncs.put(pin, new Sync(kept, syncedNanos)); // so that it loses nothing more under another of its names
+
+        long size = Files.size(file);
+        long synced = Math.min(size, lastSync.length);
+        long kept = Math.min(size, synced + (long) (keptFraction(name) * (size - synced)));
+
+        // The file may have another hard link on this disk, and must not lose more under that name.
+        lastSyncs.put(pin, new Sync(kept, lastSync.nanos));
+
         if (synced == size) {
             return Optional.empty();
         }
@@ -206,31 +253,44 @@ public final class LossyDisk {
             return Optional.empty();
         }
         if (kept > synced) {
-            coverage.noteTornFile(syncedNanos.isPresent());
+            coverage.noteTornFile(lastSync.nanos.isPresent());
         }
+        truncate(file, kept);
+        return Optional.of(new Event.PowerLoss(node, name, size - kept, kept, lastSync.nanos));
+    }
+
+    /**
+     * Returns the fraction of its unsynced bytes that a file keeps; 1 or more means all. The fraction depends neither
+     * on the time nor on the number of the kill, so that a shrunk run loses what the original run has lost.
+     */
+    private double keptFraction(String file) {
+        Dice dice = Dice.of(seed, "disk " + file);
+        boolean losesAll = dice.nextBoolean();
+        if (losesAll) {
+            return 0;
+        }
+        double fraction = dice.nextDouble(MAX_KEPT_FRACTION);
+        boolean keepsAll = fraction >= 1;
+        return keepsAll && !sparesNames ? 0 : fraction;
+    }
+
+    /** Truncates a file even if it is read-only. */
+    private static void truncate(Path file, long length) throws IOException {
         Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(file);
         Files.setPosixFilePermissions(file, Set.of(PosixFilePermission.OWNER_WRITE));
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.truncate(kept);
+            channel.truncate(length);
         }
         Files.setPosixFilePermissions(file, permissions);
-        return Optional.of(new Event.PowerLoss(node, name, size - kept, kept, syncedNanos));
     }
 
-    /** It does not depend on the time or the number of the kill, so a shrunk run loses what the whole one has lost. */
-    private double keptShare(String file) {
-        Dice dice = Dice.of(seed, "disk " + file);
-        double share = dice.nextBoolean() ? 0 : dice.nextDouble(MAX_SHARE);
-        return share >= 1 && !sparesNames ? 0 : share;
-    }
-
-    private List<Path> files() throws IOException {
-        try (Stream<Path> all = Files.walk(folder)) {
-            return all.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS)).sorted().toList();
+    private List<Path> regularFiles() throws IOException {
+        try (Stream<Path> paths = Files.walk(folder)) {
+            return paths.filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)).sorted().toList();
         }
     }
 
-    private static void unchecked(Action action) {
+    private static void unchecked(IoAction action) {
         try {
             action.run();
         } catch (IOException e) {

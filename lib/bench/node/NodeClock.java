@@ -3,54 +3,69 @@ package bench.node;
 import module java.base;
 import bench.net.EventLoop;
 
-/** One node's clock, exact to the nanosecond. It may leap ahead, and run fast or slow, but never goes back. */
+/**
+ * The monotonic clock of one simulated node, in nanoseconds.
+ *
+ * <p>It follows the virtual time of the event loop until it is {@linkplain #skew skewed}. It can then leap ahead, and
+ * run fast or slow, but it never goes back.
+ */
 public final class NodeClock {
 
-    /** What a wall clock shows when a simulation begins, counted from 1970. */
+    /** What a wall clock shows when a simulation begins, in nanoseconds since 1970. */
     public static final long WALL_EPOCH_NANOS = 2_000_000_000L * 1_000_000_000;
 
+    /** The rate of a clock that runs exactly as fast as the event loop's. */
     private static final int EXACT_PERCENT = 100;
 
-    /** A wait of some years. A longer one would overflow, so it ends early; no simulation lasts so long. */
-    private static final long LONGEST_WAIT_NANOS = Long.MAX_VALUE / (2 * EXACT_PERCENT);
+    /** Longer waits end early, because converting them would overflow. No simulation lasts this long: over a year. */
+    private static final long MAX_WAIT_NANOS = Long.MAX_VALUE / (2 * EXACT_PERCENT);
 
-    /** A prime, so that up to a thousand nodes differ within a microsecond. */
-    private static final int APART_NANOS = 397;
+    /** The offsets of {@link #setApart} are below one microsecond. */
+    private static final int OFFSET_RANGE_NANOS = 1_000;
 
-    private static final int MICROSECOND_NANOS = 1_000;
+    /** The step from one node's offset to the next. A prime, so that a thousand steps give a thousand offsets. */
+    private static final int OFFSET_STEP_NANOS = 397;
 
     private final EventLoop loop;
-    private int percent = EXACT_PERCENT;
-    private long changedAtLoop;
-    private long changedAtNode;
 
-    /** A clock that agrees with the loop's, until {@link #skew}. */
+    /** How fast this clock runs, in percent of the event loop's speed. */
+    private int ratePercent = EXACT_PERCENT;
+
+    // What the event loop's clock and this clock showed just after the last skew.
+    private long loopNanosAtSkew;
+    private long nodeNanosAtSkew;
+
     public NodeClock(EventLoop loop) {
         this.loop = loop;
     }
 
     public long now() {
-        return changedAtNode + (loop.now() - changedAtLoop) * percent / EXACT_PERCENT;
+        long loopNanosSinceSkew = loop.now() - loopNanosAtSkew;
+        return nodeNanosAtSkew + loopNanosSinceSkew * ratePercent / EXACT_PERCENT;
     }
 
-    /** What the loop's clock will show when this one reaches a moment that has not passed. */
-    public long loopNanos(long nanos) {
-        long wait = Math.min(nanos - changedAtNode, LONGEST_WAIT_NANOS);
-        return changedAtLoop + Math.ceilDiv(wait * EXACT_PERCENT, percent);
+    /** Returns the time of the event loop at which this clock will reach {@code nodeNanos}, which has not passed. */
+    public long loopNanos(long nodeNanos) {
+        long nodeNanosSinceSkew = Math.min(nodeNanos - nodeNanosAtSkew, MAX_WAIT_NANOS);
+        return loopNanosAtSkew + Math.ceilDiv(nodeNanosSinceSkew * EXACT_PERCENT, ratePercent);
     }
 
     /**
-     * Nodes may start at the same moment, which no two processes do. Many programs take the nanoseconds of their start
-     * for random numbers, and would all draw the same ones. So this sets each clock ahead by a part of a microsecond.
+     * Sets this clock ahead by a fraction of a microsecond that depends on the node's name.
+     *
+     * <p>Simulated nodes can start in the same nanosecond, which real processes never do. Many programs seed their
+     * random numbers with the time of their start, and would otherwise all draw the same numbers.
      */
     public void setApart(String node) {
-        skew(Math.floorMod((node.hashCode() - "n0".hashCode()) * APART_NANOS, MICROSECOND_NANOS), EXACT_PERCENT);
+        int nodeNumber = node.hashCode() - "n0".hashCode(); // 0 for n0, 1 for n1, and so on up to n9
+        int offsetNanos = Math.floorMod(nodeNumber * OFFSET_STEP_NANOS, OFFSET_RANGE_NANOS);
+        skew(offsetNanos, EXACT_PERCENT);
     }
 
-    /** Makes the clock leap ahead, and run at this rate from then on. */
+    /** Makes the clock leap ahead, and from then on run at this percentage of the event loop's speed. */
     public void skew(long leapNanos, int percent) {
-        changedAtNode = now() + leapNanos;
-        changedAtLoop = loop.now();
-        this.percent = percent;
+        nodeNanosAtSkew = now() + leapNanos;
+        loopNanosAtSkew = loop.now();
+        ratePercent = percent;
     }
 }

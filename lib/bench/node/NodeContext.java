@@ -7,15 +7,18 @@ import bench.net.nemesis.Fates.Dice;
 import bench.node.stack.StackListener;
 
 /**
- * What the simulation gives one node: the event loop, its name, its output, its random numbers and its disk.
+ * Everything that the simulation gives one node when it starts: its name, time, output, random numbers and disk.
  *
- * @param log      takes what the node logs or prints, one line at a time
- * @param disk     makes the node's folder, unless it is there since an earlier start of the node
- * @param wallLag  how far the node's wall clock is behind at the moment, in nanoseconds
- * @param stalls   whether goroutines may stall, as under {@code --stress}
- * @param patience how long the node may compute without a break
- * @param stacks   where the node reports its stacks; empty, except in the replay of a failure
- * @param lossyDisk where it reports its syncs; empty unless its kills are power failures
+ * @param id        the node's name, such as {@code n1}
+ * @param output    receives the lines that the node prints on stdout
+ * @param log       receives the node's log, one line at a time
+ * @param random    the source of all random numbers that the node draws
+ * @param disk      returns the node's folder, and creates it unless an earlier start of the node has
+ * @param wallLag   returns how far the node's wall clock is currently behind, in nanoseconds
+ * @param stalls    whether the node's threads or goroutines may stall, as under {@code --stress}
+ * @param patience  the timeout, in real time, for a node that computes without ever waiting
+ * @param stacks    where the node reports its stack traces; empty except in the replay of a failure
+ * @param lossyDisk where the node reports its syncs; empty unless its kills are power failures
  */
 public record NodeContext(
         EventLoop loop,
@@ -30,6 +33,7 @@ public record NodeContext(
         Optional<StackListener> stacks,
         Optional<LossyDisk> lossyDisk) {
 
+    /** Creates the context of a node that reports neither stack traces nor syncs. */
     public NodeContext(
             EventLoop loop,
             String id,
@@ -43,12 +47,12 @@ public record NodeContext(
         this(loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.empty(), Optional.empty());
     }
 
-    public NodeContext with(Node.Output other) {
-        return new NodeContext(loop, id, other, log, random, disk, wallLag, stalls, patience, stacks, lossyDisk);
+    public NodeContext with(Node.Output newOutput) {
+        return new NodeContext(loop, id, newOutput, log, random, disk, wallLag, stalls, patience, stacks, lossyDisk);
     }
 
-    public NodeContext with(Dice other) {
-        return new NodeContext(loop, id, output, log, other, disk, wallLag, stalls, patience, stacks, lossyDisk);
+    public NodeContext with(Dice newRandom) {
+        return new NodeContext(loop, id, output, log, newRandom, disk, wallLag, stalls, patience, stacks, lossyDisk);
     }
 
     public NodeContext withoutStalls() {
@@ -60,8 +64,8 @@ public record NodeContext(
                 loop, id, output, log, random, disk, wallLag, stalls, patience, Optional.of(listener), lossyDisk);
     }
 
-    public NodeContext with(LossyDisk lossy) {
+    public NodeContext with(LossyDisk newLossyDisk) {
         return new NodeContext(
-                loop, id, output, log, random, disk, wallLag, stalls, patience, stacks, Optional.of(lossy));
+                loop, id, output, log, random, disk, wallLag, stalls, patience, stacks, Optional.of(newLossyDisk));
     }
 }

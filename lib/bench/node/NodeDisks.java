@@ -7,92 +7,109 @@ import bench.base.os.Platform;
 import bench.base.os.ShutdownHook;
 
 /**
- * The disks of a run's nodes. Each node has a folder of its own. It is empty at first, and outlives a kill.
+ * Creates and removes the disks of a run's nodes. A node's disk is a folder of its own, which is empty at first and
+ * survives a kill.
  *
- * <p>Nodes see their folders under a temporary name, which has the same length in every run: it is in the memory of
- * programs, and addresses follow it.
+ * <p>A run and its replay must behave alike, which restricts where the disks can be:
  *
- * <p>During any run, the disks lie in the system's temporary folder. A node can tell file systems apart, by the order
- * of a listing or by a rename that fails, so a run and its replay must have the same one.
+ * <ul>
+ *   <li>Their paths have the same length in every run. A program keeps the path in its memory, so another length would
+ *       shift its addresses.
+ *   <li>They always lie in the system's temporary folder during the run, even if they are kept afterwards. A node can
+ *       tell file systems apart, by the order of a listing or by a rename that fails.
+ * </ul>
  */
 public final class NodeDisks implements AutoCloseable {
 
-    private static final String PREFIX = "maelstrom-";
-    private static final Pattern ROOT = Pattern.compile(PREFIX + "[0-9a-f-]{36}");
+    private static final String ROOT_PREFIX = "maelstrom-";
 
-    private final Path root = Path.of(System.getProperty("java.io.tmpdir"), PREFIX + UUID.randomUUID());
+    /** Matches the name of any run's {@link #root}: the prefix and a UUID. */
+    private static final Pattern ROOT_NAME = Pattern.compile(ROOT_PREFIX + "[0-9a-f-]{36}");
 
-    /** Gets the folder of all disks before it is deleted. */
-    private final Consumer<Path> keeper;
+    /** The folder that contains all disks of this run. It is created together with the first disk. */
+    private final Path root = Path.of(System.getProperty("java.io.tmpdir"), ROOT_PREFIX + UUID.randomUUID());
 
-    private final Lock starts = new ReentrantLock();
-    private ShutdownHook cleaner;
+    /** Is called with {@link #root} just before that is deleted. */
+    private final Consumer<Path> beforeDeletion;
 
-    private NodeDisks(Consumer<Path> keeper) {
-        this.keeper = keeper;
+    /** Keeps the shutdown hook from running while a disk is being created, moved or deleted. */
+    private final Lock lock = new ReentrantLock();
+
+    /** Removes the disks if a signal ends the JVM. Null until the first disk is created. */
+    private ShutdownHook shutdownHook;
+
+    private NodeDisks(Consumer<Path> beforeDeletion) {
+        this.beforeDeletion = beforeDeletion;
     }
 
-    /** Disks that end with the run. */
+    /** Returns disks that are deleted when the run ends. */
     public static NodeDisks temporary() {
         return new NodeDisks(_ -> {});
     }
 
-    /** Disks that move into a run's folder at its end, also after a signal. Empty ones are not kept. */
+    /** Returns disks that move into the run's folder when the run ends, even by a signal. Empty ones are deleted. */
     public static NodeDisks keptIn(Path run, Consumer<IOException> onFailure) {
-        return new NodeDisks(root ->
-                FileTree.children(root)
-                        .filter(disk -> !disk.endsWith(LossyDisk.BOOKKEEPING))
-                        .filter(disk -> FileTree.children(disk).findAny().isPresent())
-                        .forEach(disk ->
-                                FileTree.move(disk, run.resolve("disks").resolve(disk.getFileName()), onFailure)));
+        return new NodeDisks(root -> moveDisks(root, run.resolve("disks"), onFailure));
+    }
+
+    private static void moveDisks(Path root, Path target, Consumer<IOException> onFailure) {
+        FileTree.children(root)
+                .filter(NodeDisks::isNonEmptyDisk)
+                .forEach(disk -> FileTree.move(disk, target.resolve(disk.getFileName()), onFailure));
+    }
+
+    private static boolean isNonEmptyDisk(Path folder) {
+        return !folder.endsWith(LossyDisk.BOOKKEEPING) && FileTree.children(folder).findAny().isPresent();
     }
 
     /** Whether a file lies on the disk of a node, in any run. */
     static boolean contains(File file) {
-        return ROOT.matcher(file.getPath()).find();
+        return ROOT_NAME.matcher(file.getPath()).find();
     }
 
-    /** The folder of a node, which exists from now on. */
+    /** Returns the disk of a node, creating it if necessary. */
     public Path of(String node) {
-        starts.lock();
+        lock.lock();
         try {
-            if (cleaner == null) {
-                cleaner = Children.afterKillingAll(this::end);
+            if (shutdownHook == null) {
+                shutdownHook = Children.afterKillingAll(this::removeAtShutdown);
                 Platform.createPrivateFolder(root);
             }
             return Files.createDirectories(root.resolve(node));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            starts.unlock();
+            lock.unlock();
         }
     }
 
-    /** The folder of a node, if it has asked for one. */
+    /** Returns the disk of a node, or empty if the node has never asked for one. */
     public Optional<Path> ifUsed(String node) {
-        return Optional.of(root.resolve(node)).filter(_ -> cleaner != null).filter(Files::isDirectory);
+        Path disk = root.resolve(node);
+        boolean exists = shutdownHook != null && Files.isDirectory(disk);
+        return exists ? Optional.of(disk) : Optional.empty();
     }
 
-    private void end() {
-        starts.lock(); // and never unlocks it: the JVM is ending, and no node starts any more
+    private void removeAtShutdown() {
+        lock.lock(); // Never unlocked: the JVM is exiting, and no node may start any more.
         remove();
     }
 
     private void remove() {
-        keeper.accept(root);
+        beforeDeletion.accept(root);
         FileTree.delete(root);
     }
 
     @Override
     public void close() {
-        starts.lock(); // so that a signal does not end the JVM in the middle of the move
+        lock.lock(); // so that a signal does not end the JVM in the middle of moving the disks
         try {
-            if (cleaner != null) {
+            if (shutdownHook != null) {
                 remove();
-                cleaner.close();
+                shutdownHook.close();
             }
         } finally {
-            starts.unlock();
+            lock.unlock();
         }
     }
 }

@@ -7,12 +7,16 @@ import bench.finding.NodeError;
 import bench.net.Exit;
 
 /**
- * A node's misbehaviour that ends a test at once.
+ * A failure of a node that ends a test at once, such as a crash or an endless loop.
  *
- * @param isUnproven   whether the simulator gave up, so that the node may do better in real time
- * @param reader       how to start the program that was the node in place of the one that we had started
- * @param exit         how the node ended by itself, if it did
- * @param loopingTurn  identifies the turn in which the node loops, if it does
+ * @param node        the node's name
+ * @param mistake     the node error that describes the failure in detail
+ * @param isUnproven  whether the simulator gave up, so that the node might still pass in real time
+ * @param reader      how to start the process that really reads the node's messages. Present if that is not the
+ *                    process that the bench started, but for example the child of a start script
+ * @param exit        how the node ended, if it ended by itself
+ * @param loopingTurn the node and the place of its endless loop, if it has one. A replay compares this text to confirm
+ *                    that it has reached the same loop
  */
 public record NodeFailure(
         Kind kind,
@@ -27,11 +31,11 @@ public record NodeFailure(
     public enum Kind {
         /** The node ended by itself. */
         CRASH,
-        /** It did not start, did not answer {@code init} or the setup correctly, or exceeded a memory limit. */
+        /** The node did not start, did not answer {@code init} or the setup correctly, or exceeded a memory limit. */
         PROTOCOL,
-        /** It computes without end. */
+        /** The node computes without end. */
         LOOP,
-        /** It waits for something that the simulation never brings. */
+        /** The node waits for something that never happens in the simulation. */
         STUCK,
         /** Messages cause further messages without end. */
         STORM,
@@ -44,7 +48,7 @@ public record NodeFailure(
         /** The program does something that cannot be simulated. */
         NOT_SIMULATABLE;
 
-        /** Whether the work of the nodes never ends, or grows without end. That fails a level. */
+        /** Whether the work of the nodes never ends, or grows without bound. That fails a level. */
         public boolean isRunaway() {
             return this == STORM || this == TIMER_LEAK || this == MESSAGE_GROWTH;
         }
@@ -54,33 +58,31 @@ public record NodeFailure(
         }
     }
 
-    public NodeFailure(Kind kind, String node, NodeError mistake) {
-        this(kind, node, mistake, kind.mayBeCausedBySimulator(), Optional.empty(), Optional.empty(), Optional.empty());
+    /** Creates a failure that is unproven if the simulator itself can cause failures of this kind. */
+    public NodeFailure(Kind kind, String node, NodeError error) {
+        this(kind, node, error, kind.mayBeCausedBySimulator(), Optional.empty(), Optional.empty(), Optional.empty());
     }
 
-    /** A crash if the node has exited, and otherwise a violation of the protocol. */
-    public NodeFailure(String node, NodeError mistake, Optional<Exit> exit) {
-        this(
-                exit.isPresent() ? Kind.CRASH : Kind.PROTOCOL,
-                node,
-                mistake,
-                false,
-                Optional.empty(),
-                exit,
-                Optional.empty());
+    /** Creates a proven failure: a crash if the node has exited, and otherwise a violation of the protocol. */
+    public NodeFailure(String node, NodeError error, Optional<Exit> exit) {
+        this(crashOrProtocol(exit), node, error, false, Optional.empty(), exit, Optional.empty());
     }
 
-    /** For people. It continues a sentence that begins with the node's name. */
+    private static Kind crashOrProtocol(Optional<Exit> exit) {
+        return exit.isPresent() ? Kind.CRASH : Kind.PROTOCOL;
+    }
+
+    /** Returns the explanation for the user. It continues a sentence that begins with the node's name. */
     public String reason() {
         return mistake.toString();
     }
 
-    /** The reason, shortened to its first clause for a note of one line. Decisions go by the {@link #kind}. */
+    /** Returns the first clause of the reason, for a one-line note. Code should decide by the {@link #kind}. */
     public String firstClause() {
         return reason().split("[:;.] ")[0];
     }
 
-    /** Whether the node was stopped for the messages that it sent. */
+    /** Whether the node was stopped because it caused too much traffic. */
     public boolean isAboutTraffic() {
         return kind.isRunaway()
                 || mistake.type() == NodeError.Type.MESSAGE_RATE
@@ -88,20 +90,21 @@ public record NodeFailure(
     }
 
     public Finding toFinding() {
+        OptionalLong exitNanos = exit.isPresent() ? OptionalLong.of(exit.get().nanos()) : OptionalLong.empty();
         return Finding.of(Finding.nameOf(kind), Finding.Kind.BREAKDOWN, Finding.Severity.ERROR)
                 .with(this)
-                .at(List.of(node), exit.stream().mapToLong(Exit::nanos).findFirst());
+                .at(List.of(node), exitNanos);
     }
 
-    public NodeFailure withReader(Optional<LaunchSpec> other) {
-        return new NodeFailure(kind, node, mistake, isUnproven, other, exit, loopingTurn);
+    public NodeFailure withReader(Optional<LaunchSpec> newReader) {
+        return new NodeFailure(kind, node, mistake, isUnproven, newReader, exit, loopingTurn);
     }
 
     public NodeFailure withLoopingTurn(String turn) {
         return new NodeFailure(kind, node, mistake, isUnproven, reader, exit, Optional.of(turn));
     }
 
-    /** This failure, once it is known that real time would not help. */
+    /** Returns this failure as a proven one, for when it is known that the node would fail in real time, too. */
     public NodeFailure confirmed() {
         return new NodeFailure(kind, node, mistake, false, reader, exit, loopingTurn);
     }

@@ -6,38 +6,44 @@ import bench.base.text.Printable;
 import bench.finding.Code;
 import bench.finding.Finding;
 
-/** Records what the power failures of one run did to the nodes' disks, so that a pass can say what they left out. */
+/**
+ * Records what the simulated power failures of one run did to the nodes' disks, so that a passing run can tell the user
+ * what it has not tested.
+ *
+ * <p>For example, a run says nothing about recovery from torn writes unless some file was <i>torn</i>: it kept only a
+ * part of its unsynced bytes.
+ */
 public final class PowerLossCoverage {
 
     private final SortedSet<String> sparedFiles = new TreeSet<>();
-    private boolean hasGuessed;
+    private boolean hasAssumedSync;
     private boolean hasSyncOfEachWrite;
     private boolean hasSyncOfProcess;
     private boolean hasTornFile;
     private boolean hasTornSyncedFile;
 
-    /** Files have counted as synced that may not have been. */
-    void noteGuess() {
-        hasGuessed = true;
+    /** Records that files were assumed to be synced, although the node may not have synced them. */
+    void noteAssumedSync() {
+        hasAssumedSync = true;
     }
 
-    /** A file was opened with {@code O_SYNC} or {@code O_DSYNC}. */
+    /** Records that a file was opened with {@code O_SYNC} or {@code O_DSYNC}. */
     void noteSyncOfEachWrite() {
         hasSyncOfEachWrite = true;
     }
 
-    /** A node that runs as a process has synced a file. */
+    /** Records that a node which runs as a separate process has synced a file. */
     void noteSyncOfProcess() {
         hasSyncOfProcess = true;
     }
 
-    /** A file had unsynced bytes at a power failure, and has kept all of them. */
+    /** Records that a file had unsynced bytes at a power failure, and has kept all of them. */
     void noteSparedFile(String name) {
         sparedFiles.add(name);
     }
 
     /**
-     * A file has kept some of its unsynced bytes, and lost the others.
+     * Records that a file has kept some of its unsynced bytes, and lost the others.
      *
      * @param wasEverSynced whether the node has synced this file since its start
      */
@@ -46,23 +52,26 @@ public final class PowerLossCoverage {
         hasTornSyncedFile |= wasEverSynced;
     }
 
-    /** The notes on what the run has not tested. */
+    /** Returns a finding for each thing that the run has not tested. */
     public List<Finding> findings() {
-        List<Finding> found = new ArrayList<>();
+        List<Finding> findings = new ArrayList<>();
         if (!sparedFiles.isEmpty()) {
             List<String> names = sparedFiles.stream().map(Printable::brief).toList();
-            found.add(Finding.of(Code.NOTHING_LOST).with("files", Nouns.list(names)));
+            findings.add(Finding.of(Code.NOTHING_LOST).with("files", Nouns.list(names)));
         }
-        if (hasGuessed) {
-            found.add(Finding.of(Code.SYNCS_GUESSED));
+        if (hasAssumedSync) {
+            findings.add(Finding.of(Code.SYNCS_GUESSED));
         }
-        whyNoTornWrites().ifPresent(why -> found.add(Finding.of(Code.TORN_WRITES).with("why", why)));
-        return found;
+        Optional<String> why = whyNoTornWrites();
+        if (why.isPresent()) {
+            findings.add(Finding.of(Code.TORN_WRITES).with("why", why.get()));
+        }
+        return findings;
     }
 
     /**
-     * Returns why the run has not tested torn writes, or empty if it has. A node syncs the files that matter. If those
-     * could not be torn, it proves nothing that another file was, such as a debug log.
+     * Returns why the run has not tested torn writes, or empty if it has. The files that matter are those that the
+     * node syncs. If they could not be torn, then tearing another file, such as a debug log, proves nothing.
      */
     private Optional<String> whyNoTornWrites() {
         if (hasSyncOfEachWrite) {

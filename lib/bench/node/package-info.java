@@ -1,5 +1,8 @@
 /**
- * A running node, in each way that the bench can run one. A {@link NodeFactory} creates {@link SimulatedNode}s, which
- * take turns with the simulator. Uses {@code base}, {@code net} and {@code program}.
+ * What all nodes have in common, however they are hosted: turn-taking with the simulator, clocks, disks, and the
+ * failures that end a test. Each subpackage hosts nodes in one way.
+ *
+ * <p>Begin with {@link SimulatedNode}. A {@link NodeFactory} creates each node from a {@link NodeContext}. Uses
+ * {@code base}, {@code net} and {@code program}.
  */
 package bench.node;
