@@ -2,7 +2,12 @@ package bench.node.jvm;
 
 import module java.base;
 
-/** Remembers the threads of nodes that were stopped in their turn. One that loops inside the JDK cannot be ended. */
+/**
+ * Remembers the threads of in-process nodes that were cancelled or killed in the middle of a turn.
+ *
+ * <p>Such a thread usually stops at the next check in its rewritten code. But a thread that loops inside the JDK cannot
+ * be stopped, and keeps using a CPU. A long-lived JVM asks this class to learn whether it has such a thread.
+ */
 public final class AbandonedThreads {
 
     private static final Set<Thread> THREADS = Collections.newSetFromMap(new WeakHashMap<>());
@@ -13,10 +18,10 @@ public final class AbandonedThreads {
         THREADS.addAll(threads);
     }
 
-    /** Whether a thread that was abandoned since the last call still runs. */
+    /** Returns whether any thread that was added since the last call is still running, and forgets them all. */
     public static synchronized boolean pollRunning() {
-        boolean isRunning = THREADS.stream().anyMatch(thread -> thread.getState() == Thread.State.RUNNABLE);
+        boolean isAnyRunning = THREADS.stream().anyMatch(thread -> thread.getState() == Thread.State.RUNNABLE);
         THREADS.clear();
-        return isRunning;
+        return isAnyRunning;
     }
 }

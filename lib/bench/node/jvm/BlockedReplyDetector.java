@@ -6,50 +6,67 @@ import bench.net.Message;
 import bench.net.StdoutLine;
 
 /**
- * Notices a {@code Thread.sleep} that keeps a node from reading a reply that it needs. That is so if the reply is
- * unread while the handler repeats its request, or while it sleeps for as long as an rpc waits.
+ * Detects a {@code Thread.sleep} that keeps a script from reading a reply that it is waiting for.
+ *
+ * <p>The typical bug is a retry loop, {@code while (!acked) { send(request); Thread.sleep(100); }}. The sleep blocks
+ * the whole node, so the handler that would set {@code acked} never runs. Sleeping is often harmless, though, so this
+ * class only warns if an unread message looks like an awaited reply.
  */
 final class BlockedReplyDetector {
 
-    /** The helper's default timeout of an rpc. */
-    private static final Duration MAX_SLEEP = Duration.ofSeconds(2);
+    /** The helper's default timeout for an RPC. A node that sleeps this long has missed the reply. */
+    private static final Duration RPC_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Bounds the work for a handler that sends and sleeps for ever. */
-    private static final int MAX_LINES = 100;
+    /** How many sent and unread messages are examined. Bounds the work for a handler that sends and sleeps forever. */
+    private static final int MAX_MESSAGES = 100;
 
+    private static final String WARNING =
+            "Thread.sleep stops all handlers of the node, so the messages that arrive are not "
+                    + "handled. Use node.sleep or node.rpc.";
+
+    // What the node has sent, and how long it has slept, since it last asked for input.
     private final List<StdoutLine> sent = new ArrayList<>();
     private Duration slept = Duration.ZERO;
-    private boolean hasReported;
 
-    /** The node reads its input again. */
+    private boolean hasWarned;
+
+    /** Starts over, because the node reads its input again. */
     void reset() {
         sent.clear();
         slept = Duration.ZERO;
     }
 
     void noteSent(StdoutLine line) {
-        if (sent.size() < MAX_LINES) {
+        if (sent.size() < MAX_MESSAGES) {
             sent.add(line);
         }
     }
 
-    /** Notes a sleep that has ended, and describes the mistake, at most once. */
+    /** Records a sleep that has just ended. Returns a warning if it is the node's first sleep to block a reply. */
     Optional<String> noteSleep(long nanos, Stream<Message> unread) {
         slept = slept.plusNanos(nanos);
-        if (hasReported || unread.limit(MAX_LINES).noneMatch(this::isAwaited)) {
+        if (hasWarned || unread.limit(MAX_MESSAGES).noneMatch(this::isAwaitedReply)) {
             return Optional.empty();
         }
-        hasReported = true;
-        return Optional.of(
-                "Thread.sleep stops all handlers of the node, so the messages that arrive are not "
-                        + "handled. Use node.sleep or node.rpc.");
+        hasWarned = true;
+        return Optional.of(WARNING);
     }
 
-    private boolean isAwaited(Message message) {
-        List<String> requests =
+    /**
+     * Whether the node seems to be waiting for this unread message. Before the RPC timeout, the evidence is that the
+     * node has sent the same request to the message's sender twice. After it, any request to the sender is enough, and
+     * so is the message being a reply.
+     */
+    private boolean isAwaitedReply(Message message) {
+        List<String> requestsToSender =
                 sent.stream().filter(line -> message.src().equals(line.dest())).map(StdoutLine::text).toList();
-        return slept.compareTo(MAX_SLEEP) < 0
-                ? Set.copyOf(requests).size() < requests.size()
-                : !requests.isEmpty() || Header.isReply(message.text());
+        if (slept.compareTo(RPC_TIMEOUT) < 0) {
+            return hasDuplicates(requestsToSender);
+        }
+        return !requestsToSender.isEmpty() || Header.isReply(message.text());
+    }
+
+    private static boolean hasDuplicates(List<String> lines) {
+        return Set.copyOf(lines).size() < lines.size();
     }
 }

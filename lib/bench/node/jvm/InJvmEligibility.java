@@ -3,56 +3,86 @@ package bench.node.jvm;
 import module java.base;
 
 /**
- * Finds out why a script cannot run as a {@link ScriptNode}, where nodes share the JDK's static state and the JVM's
- * options, and threads and waits would be real. With {@code --sim-version 1} it then needs processes; later it gets
- * simulated threads. A new rule, here or in {@link Purity}, would change the histories of released seeds.
+ * Decides whether a script can run in-process as a {@link ScriptNode}, and explains why not.
+ *
+ * <p>Such nodes share the JDK's static state and the JVM's options, and any thread or timed wait of theirs would be
+ * real. A script that is not eligible gets simulated threads instead, or separate processes under
+ * {@code --sim-version 1}. So a new check, here or in {@link Purity}, would change the histories of released seeds.
  */
 public final class InJvmEligibility {
 
-    /** The answers by jar. Its name is another one after each change. */
-    private static final Map<Path, List<String>> KNOWN = new ConcurrentHashMap<>();
+    /** Caches the reasons by the script's jar. An entry cannot get stale, as a changed script has another jar. */
+    private static final Map<Path, List<String>> REASONS_BY_JAR = new ConcurrentHashMap<>();
 
-    private static final Pattern LOGGING = Pattern.compile("org/slf4j/|ch/qos/logback/");
+    /** Matches the start of the internal class names of SLF4J and Logback. */
+    private static final Pattern LOGGING_PACKAGE = Pattern.compile("org/slf4j/|ch/qos/logback/");
 
-    /** The parts of logback that start threads. */
+    /**
+     * Finds the features of Logback that start threads, in a configuration file or a class file. Examples are
+     * {@code logback.classic.AsyncAppender} and {@code scan="true"}.
+     */
     private static final Pattern BACKGROUND_LOGGING =
             Pattern.compile("logback.\\w+.(Async|net|rolling)|scan\\s*=\\s*.true");
 
     private InJvmEligibility() {}
 
-    /** The reasons, one a line; none if the nodes can share this JVM. */
+    /**
+     * Returns why the script is not eligible, as one line per reason. The list is empty if the script is eligible.
+     *
+     * @param classpath the script's own jar, followed by its libraries
+     */
     public static List<String> reasons(List<Path> classpath, JavaOptions options) {
-        return KNOWN.computeIfAbsent(
-                classpath.getFirst(),
-                jar -> {
-                    List<String> reasons = new ArrayList<>(Purity.impureCalls(jar));
-                    ClassFiles.namedHelperExtras(jar).stream()
-                            .filter(name -> Script.class.getClassLoader().getResource(name + ".class") == null)
-                            .forEach(name ->
-                                    reasons.add(name + " is also a class of an earlier helper, which nodes share"));
-                    List<String> own = options.ofProcess();
-                    if (!own.isEmpty()) {
-                        reasons.add("Only a separate process can take the options " + String.join(" ", own));
-                    }
-                    classpath.stream()
-                            .skip(1)
-                            .filter(library -> !ClassFiles.belongToBench(library))
-                            .filter(library -> !isLogging(library) || logsInBackground(jar))
-                            .filter(Purity::isImpure)
-                            .findFirst()
-                            .ifPresent(library ->
-                                    reasons.add(
-                                            library.getFileName() + " has threads, waits or native code of its own"));
-                    return List.copyOf(reasons);
-                });
+        return REASONS_BY_JAR.computeIfAbsent(classpath.getFirst(), _ -> findReasons(classpath, options));
     }
 
-    /** These libraries have code for threads and sockets, but run it only if their configuration asks for it. */
-    private static boolean isLogging(Path library) {
-        return !ClassFiles.any(library, type -> !LOGGING.matcher(type.thisClass().asInternalName()).lookingAt());
+    private static List<String> findReasons(List<Path> classpath, JavaOptions options) {
+        Path jar = classpath.getFirst();
+        List<Path> libraries = classpath.subList(1, classpath.size());
+        List<String> reasons = new ArrayList<>(Purity.impureCalls(jar));
+
+        for (String helperClass : ClassFiles.namedHelperExtras(jar)) {
+            boolean isInCurrentHelper = Script.class.getClassLoader().getResource(helperClass + ".class") != null;
+            if (!isInCurrentHelper) {
+                reasons.add(helperClass + " is also a class of an earlier helper, which nodes share");
+            }
+        }
+
+        List<String> processOptions = options.requiringProcess();
+        if (!processOptions.isEmpty()) {
+            reasons.add("Only a separate process can take the options " + String.join(" ", processOptions));
+        }
+
+        for (Path library : libraries) {
+            if (isObstacle(library, jar)) {
+                reasons.add(library.getFileName() + " has threads, waits or native code of its own");
+                break; // One library is reason enough, and scanning the others takes time.
+            }
+        }
+        return List.copyOf(reasons);
     }
 
-    private static boolean logsInBackground(Path jar) {
+    /** Whether a library of the script in this jar may do something that the simulator does not control. */
+    private static boolean isObstacle(Path library, Path jar) {
+        if (ClassFiles.belongToBench(library)) {
+            return false;
+        }
+        // The logging libraries have code for threads and sockets, but run it only if their configuration asks for it.
+        if (isLoggingLibrary(library) && !configuresBackgroundLogging(jar)) {
+            return false;
+        }
+        return Purity.isImpure(library);
+    }
+
+    /** Whether all classes of a library belong to SLF4J or Logback. */
+    private static boolean isLoggingLibrary(Path library) {
+        return !ClassFiles.any(library, type -> !isLoggingClass(type));
+    }
+
+    private static boolean isLoggingClass(ClassModel type) {
+        return LOGGING_PACKAGE.matcher(type.thisClass().asInternalName()).lookingAt();
+    }
+
+    private static boolean configuresBackgroundLogging(Path jar) {
         return ClassFiles.anyText(jar, ".xml", BACKGROUND_LOGGING.asPredicate())
                 || ClassFiles.anyText(jar, ".class", BACKGROUND_LOGGING.asPredicate());
     }

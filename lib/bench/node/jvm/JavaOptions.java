@@ -3,62 +3,93 @@ package bench.node.jvm;
 import module java.base;
 import bench.program.java.JavaCommand;
 
-/** What a command or {@code //JAVA_OPTIONS} asks of a JVM. The bench's JVM runs already, and can obey only some. */
+/**
+ * The JVM options of a node's program, sorted into those that an in-process node gets and those that it does not.
+ *
+ * <p>An in-process node shares the bench's JVM, which is already running. It gets {@code -ea} and its own system
+ * properties. All other options are {@linkplain #ignored ignored}.
+ *
+ * @param words the options, from a {@code java} command or a script's {@code //JAVA_OPTIONS}
+ */
 public record JavaOptions(List<String> words) {
 
-    private static final Set<String> ASSERTIONS = Set.of("-ea", "-enableassertions");
+    private static final Set<String> ENABLE_ASSERTIONS = Set.of("-ea", "-enableassertions");
 
-    /** A property. Java reads some of its own only when it starts. */
-    private static final Pattern PROPERTY =
-            Pattern.compile("(?s)-D(?!(?:java|jdk|sun|user|file|native|os|std\\w+|bench)\\.)([^=]+)=?(.*)");
+    /**
+     * The prefixes of the properties that belong to the JDK or the bench, as in {@code file.encoding}. They cannot be
+     * set for one node, since the JDK reads some of them only at startup.
+     */
+    private static final String RESERVED_PREFIX = "(?:java|jdk|sun|user|file|native|os|std\\w+|bench)\\.";
+
+    /** Matches a system property that can be set for one node, such as {@code -Dgossip.interval=100}. */
+    private static final Pattern NODE_PROPERTY =
+            Pattern.compile("(?s)-D(?!" + RESERVED_PREFIX + ")(?<name>[^=]+)=?(?<value>.*)");
 
     private static final Pattern AGENT = Pattern.compile("-(javaagent|agentlib|agentpath):|-Xrun");
 
-    /** These only say how the JVM does its work, or ask for what it does anyway. */
-    private static final Pattern TUNING =
+    /**
+     * Matches the options that only tune the JVM, such as {@code -Xmx1g}, or that ask for its default, such as
+     * {@code -Dfile.encoding=UTF-8}. An agent, a boot class path and a stack size can change what a program does.
+     */
+    private static final Pattern HARMLESS =
             Pattern.compile("-X(?!run|bootclasspath|ss).*|-server|-client|-da|-D(file|std\\w+)\\.encoding=(?i:UTF-?8)");
 
+    /** Whether a string of options, such as the value of {@code JAVA_TOOL_OPTIONS}, loads a Java or native agent. */
     public static boolean hasAgent(String options) {
         return AGENT.matcher(options).find();
     }
 
-    /** The ignored options without which a program may do something else. */
-    public List<String> changingBehavior() {
-        return ignoredWithThreads().stream().filter(word -> !TUNING.matcher(word).matches()).toList();
-    }
-
-    /** The options that a program with simulated threads does not get. */
-    public List<String> ignoredWithThreads() {
-        return ignored().stream().filter(word -> !word.equals(JavaCommand.SCRIPT_ASSERTIONS)).toList();
-    }
-
-    /** The options that only a process of the program's own obeys. */
+    /** Returns the options that only a separate process would obey. */
     public List<String> ignored() {
-        return words.stream().filter(word -> !ASSERTIONS.contains(word) && !PROPERTY.matcher(word).matches()).toList();
+        return words.stream().filter(option -> !worksInProcess(option)).toList();
     }
 
-    /** Those of them that matter to a script. The others, such as -Xmx1g, only say how the JVM does its work. */
-    List<String> ofProcess() {
-        return ignored().stream().anyMatch(word -> !word.startsWith("-X")) ? ignored() : List.of();
+    private static boolean worksInProcess(String option) {
+        return ENABLE_ASSERTIONS.contains(option) || NODE_PROPERTY.matcher(option).matches();
     }
 
-    /** Whether assertions count in libraries. In the script itself they always do. */
+    /** Returns the options that a program with simulated threads does not get. Such a program obeys {@code -ea:...}. */
+    public List<String> ignoredWithThreads() {
+        return ignored().stream().filter(option -> !option.equals(JavaCommand.SCRIPT_ASSERTIONS)).toList();
+    }
+
+    /** Returns the options that are {@linkplain #ignoredWithThreads ignored}, although they may change behaviour. */
+    public List<String> changingBehavior() {
+        return ignoredWithThreads().stream().filter(option -> !HARMLESS.matcher(option).matches()).toList();
+    }
+
+    /**
+     * Returns the ignored options if they keep a script from running as a {@link ScriptNode}, and otherwise an empty
+     * list. Options that begin with {@code -X}, such as {@code -Xmx1g}, are not enough by themselves.
+     */
+    List<String> requiringProcess() {
+        List<String> ignored = ignored();
+        boolean areOnlyTuning = ignored.stream().allMatch(option -> option.startsWith("-X"));
+        return areOnlyTuning ? List.of() : ignored;
+    }
+
+    /** Whether the options enable assertions everywhere, including libraries. */
     public boolean checkLibraries() {
-        return words.stream().anyMatch(ASSERTIONS::contains);
+        return words.stream().anyMatch(ENABLE_ASSERTIONS::contains);
     }
 
-    /** Whether assertions count in classes without a package. */
+    /**
+     * Whether the options enable assertions in the unnamed package, where a script's classes are. A {@link ScriptNode}
+     * does not ask, because it always enables them.
+     */
     public boolean checkScript() {
         return checkLibraries() || words.contains(JavaCommand.SCRIPT_ASSERTIONS);
     }
 
-    /** The system properties that a node starts with. */
+    /** Returns the system properties that a node starts with: a copy of this JVM's, plus those of these options. */
     Properties newProperties() {
         Properties properties = (Properties) System.getProperties().clone();
-        words.stream()
-                .map(PROPERTY::matcher)
-                .filter(Matcher::matches)
-                .forEach(property -> properties.setProperty(property.group(1), property.group(2)));
+        for (String option : words) {
+            Matcher property = NODE_PROPERTY.matcher(option);
+            if (property.matches()) {
+                properties.setProperty(property.group("name"), property.group("value"));
+            }
+        }
         return properties;
     }
 }

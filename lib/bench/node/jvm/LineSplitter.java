@@ -2,15 +2,15 @@ package bench.node.jvm;
 
 import module java.base;
 
-/** Hands on what is written, line by line. */
+/** An output stream that decodes its bytes as UTF-8, and passes each line to a consumer without the newline. */
 public class LineSplitter extends OutputStream {
-    private final Consumer<String> taker;
+    private final Consumer<String> consumer;
     private final int maxBytes;
-    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream partialLine = new ByteArrayOutputStream();
 
-    /** @param maxBytes a longer line is handed on in pieces: a node may print for ever without ending its line */
-    public LineSplitter(Consumer<String> taker, int maxBytes) {
-        this.taker = taker;
+    /** @param maxBytes a longer line is passed on in pieces, because a node may print forever without a newline */
+    public LineSplitter(Consumer<String> consumer, int maxBytes) {
+        this.consumer = consumer;
         this.maxBytes = maxBytes;
     }
 
@@ -21,27 +21,31 @@ public class LineSplitter extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) {
-        int start = offset;
-        int room = maxBytes - line.size();
-        for (int at = offset; at < offset + length; at++) {
-            if (bytes[at] == '\n' || at - start == room) {
-                line.write(bytes, start, at - start);
-                taker.accept(take());
-                start = bytes[at] == '\n' ? at + 1 : at;
-                room = maxBytes;
+        int end = offset + length;
+        int lineStart = offset;
+        int capacity = maxBytes - partialLine.size(); // how many bytes from lineStart on still fit into the line
+        for (int index = offset; index < end; index++) {
+            boolean isNewline = bytes[index] == '\n';
+            boolean isLineFull = index - lineStart == capacity;
+            if (isNewline || isLineFull) {
+                partialLine.write(bytes, lineStart, index - lineStart);
+                consumer.accept(take());
+                lineStart = isNewline ? index + 1 : index;
+                capacity = maxBytes;
             }
         }
-        line.write(bytes, start, offset + length - start);
+        partialLine.write(bytes, lineStart, end - lineStart);
     }
 
-    /** What has come since the last line end. */
+    /** Returns the text that has been written, but not yet passed on because its newline is missing. */
     public String unfinished() {
-        return line.toString(StandardCharsets.UTF_8);
+        return partialLine.toString(StandardCharsets.UTF_8);
     }
 
+    /** Removes and returns the {@linkplain #unfinished unfinished} line. */
     String take() {
         String text = unfinished();
-        line.reset();
+        partialLine.reset();
         return text;
     }
 }

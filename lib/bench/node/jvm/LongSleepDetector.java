@@ -2,31 +2,49 @@ package bench.node.jvm;
 
 import module java.base;
 
-/** Notices that calls of {@code Thread.sleep} keep a message unread for long. Only the run tells if that does harm. */
+/**
+ * Detects calls of {@code Thread.sleep} that keep a script from reading a message for a long time.
+ *
+ * <p>That is not an error in itself. The node only logs a note, which a report can name as the cause if a client's
+ * request times out at about the same time.
+ */
 public final class LongSleepDetector {
 
-    /** While a node stays blocked, that is reported again after this time, so some report falls into a timeout. */
+    /** How often a node that stays blocked is reported again, so that a later timeout has a recent note, too. */
     public static final long REPORT_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    /** The shortest timeout of a client. */
+    /** The shortest delay that is reported. No client has a shorter timeout. */
     private static final long MIN_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** The sleeps since one began with nothing unread. A message that is older has also waited for a pause. */
+    /** Limits a sleep such as {@code Thread.sleep(Long.MAX_VALUE)}, so that adding it up does not overflow. */
+    private static final long MAX_SLEEP_NANOS = Long.MAX_VALUE / 2;
+
+    /** The total length of all sleeps since the last one that began with an empty inbox, including that one. */
     private long sleptNanos;
 
     private long nextReportNanos;
 
+    /**
+     * Records a sleep that is about to begin.
+     *
+     * @param hasUnread whether a message is already waiting in the node's inbox
+     */
     void noteSleep(long nanos, boolean hasUnread) {
-        sleptNanos = Math.min(nanos, Long.MAX_VALUE / 2) + (hasUnread ? sleptNanos : 0);
+        if (!hasUnread) {
+            sleptNanos = 0;
+        }
+        sleptNanos += Math.min(nanos, MAX_SLEEP_NANOS);
     }
 
     /**
-     * Whether to report the current sleep now.
+     * Returns whether to report the current sleep now. If so, the next report is not due for another interval.
      *
-     * @param ageNanos how old the first unread message will be when the sleep ends
+     * @param ageNanos how old the oldest unread message will be when the sleep ends
      */
     boolean isDue(long nowNanos, long ageNanos) {
-        if (Math.min(ageNanos, sleptNanos) < MIN_DELAY_NANOS || nowNanos < nextReportNanos) {
+        // A message that is older than the sleeps has also waited for a pause fault, which the script did not cause.
+        long delayNanos = Math.min(ageNanos, sleptNanos);
+        if (delayNanos < MIN_DELAY_NANOS || nowNanos < nextReportNanos) {
             return false;
         }
         nextReportNanos = nowNanos + REPORT_INTERVAL_NANOS;

@@ -11,11 +11,16 @@ import bench.node.stack.Wait;
 import bench.program.java.HelperClasses;
 import bench.program.java.HelperInternals;
 
-/** Reports the stacks of a script that runs in this JVM, and the lines that its probes name. */
+/**
+ * Tells a {@link StackListener} where in its source an in-process script is, during the replay of a failure.
+ *
+ * <p>There are two sources for that. Probes in the script's rewritten code report each executed line to this class,
+ * which forwards it. And when the script sends a message or is killed, this class takes stack traces.
+ */
 final class ScriptStacks implements LineListener {
     private final StackListener listener;
 
-    /** The last line that was executed for the current message or timer. */
+    /** The last line that the script has executed for the current message or timer. */
     private Optional<Frame> lastLine = Optional.empty();
 
     ScriptStacks(StackListener listener) {
@@ -35,7 +40,7 @@ final class ScriptStacks implements LineListener {
 
     @Override
     public void acted(Frame line) {
-        executes(line);
+        executes(line); // After a call has returned, the caller's line is the current line again.
         listener.lines().acted(line);
     }
 
@@ -54,62 +59,74 @@ final class ScriptStacks implements LineListener {
         listener.lines().waits(wait);
     }
 
+    /** Reports that the last executed line cancels a timer. */
     void cancels(Task timer) {
         lastLine.ifPresent(line -> listener.lines().cancels(timer, line));
     }
 
-    /** The script turns to another message or timer. */
-    void forgetLine() {
-        lastLine = Optional.empty();
-    }
-
+    /** Reports that the last executed line logs this text. */
     void logs(String text) {
         lastLine.ifPresent(line -> listener.lines().logged(text, line));
     }
 
-    /** Reports that the current thread sends this line. A reply comes from the line at which its handler has ended. */
-    void sent(String line) {
-        listener.wrote((line + "\n").getBytes(StandardCharsets.UTF_8), ofCurrentTask(), lastLine.stream().toList());
+    /** Forgets the last executed line, because the script switches to another message or timer. */
+    void forgetLine() {
+        lastLine = Optional.empty();
     }
 
-    /** The frames of the script that the helper's loop has called on this thread. */
-    static List<Frame> ofCurrentTask() {
-        return frames(
-                HelperInternals.framesOfTask(new Throwable().getStackTrace()).stream()
-                        .filter(frame -> !HelperClasses.contains(frame.getClassName()))
-                        .toList());
+    /**
+     * Reports that the current thread sends a message. The helper sends a reply after its handler has returned, when
+     * the stack has no frame of the script. So the last executed line is reported too, as the message's origin.
+     */
+    void sent(String message) {
+        byte[] bytes = (message + "\n").getBytes(StandardCharsets.UTF_8);
+        listener.wrote(bytes, ofCurrentTask(), lastLine.stream().toList());
     }
 
-    /** The frames of the script, whose classes have no package. */
-    static List<Frame> of(Throwable exception) {
-        return frames(
-                Stream.of(exception.getStackTrace())
-                        .filter(frame ->
-                                !frame.getClassName().contains(".") && !HelperClasses.contains(frame.getClassName()))
-                        .toList());
-    }
-
-    /** Reports the handlers and timers that wait, without the loop that called them. The other threads are idle. */
+    /** Reports the stacks of the handlers and timers that wait when the node is killed. Idle threads are left out. */
     void waiting(Collection<Thread> threads) {
-        listener.threadsAtEnd(
+        List<ThreadState> states =
                 threads.stream()
                         .sorted(Comparator.comparingLong(Thread::threadId))
                         .map(thread -> HelperInternals.framesOfTask(thread.getStackTrace()))
                         .filter(HelperInternals::isWaiting)
-                        .map(task ->
-                                new ThreadState(
-                                        HelperInternals.isSleeping(task) ? Kind.SLEEP : Kind.WAIT, frames(task)))
-                        .toList());
+                        .map(ScriptStacks::stateOfWaitingTask)
+                        .toList();
+        listener.threadsAtEnd(states);
     }
 
-    /** Leaves out the frames of the JDK and of the bench. */
-    private static List<Frame> frames(List<StackTraceElement> trace) {
-        return trace.stream()
-                .filter(frame ->
-                        frame.getModuleName() == null
-                                && frame.getFileName() != null
-                                && !frame.getClassName().startsWith("bench."))
-                .map(Frame::of)
-                .toList();
+    private static ThreadState stateOfWaitingTask(List<StackTraceElement> trace) {
+        Kind kind = HelperInternals.isSleeping(trace) ? Kind.SLEEP : Kind.WAIT;
+        return new ThreadState(kind, withoutJdkAndBench(trace));
+    }
+
+    /** Returns the stack of the handler or timer that the current thread runs, without the frames of the helper. */
+    static List<Frame> ofCurrentTask() {
+        List<StackTraceElement> trace = HelperInternals.framesOfTask(new Throwable().getStackTrace());
+        return withoutJdkAndBench(trace.stream().filter(frame -> !isInHelper(frame)).toList());
+    }
+
+    /** Returns the script's own frames in the stack trace of an exception. */
+    static List<Frame> of(Throwable exception) {
+        return withoutJdkAndBench(Stream.of(exception.getStackTrace()).filter(ScriptStacks::isInScript).toList());
+    }
+
+    /** Whether a frame is in the unnamed package, which the script shares only with the helper. */
+    private static boolean isInScript(StackTraceElement frame) {
+        return !frame.getClassName().contains(".") && !isInHelper(frame);
+    }
+
+    private static boolean isInHelper(StackTraceElement frame) {
+        return HelperClasses.contains(frame.getClassName());
+    }
+
+    private static List<Frame> withoutJdkAndBench(List<StackTraceElement> trace) {
+        return trace.stream().filter(ScriptStacks::hasUserSource).map(Frame::of).toList();
+    }
+
+    private static boolean hasUserSource(StackTraceElement frame) {
+        boolean isInJdk = frame.getModuleName() != null;
+        boolean isInBench = frame.getClassName().startsWith("bench.");
+        return !isInJdk && !isInBench && frame.getFileName() != null;
     }
 }

@@ -10,22 +10,32 @@ import bench.node.stack.Wait;
 import tools.jackson.databind.node.ValueNode;
 
 /**
- * Follows which handler or timer of a script runs, and what has woken it, from what the helper tells its host. The
- * helpers of earlier releases tell nothing of tasks. Then only the causes are known.
+ * Tracks which task of an in-process script is running and why, so that a trace can attribute the node's actions.
+ *
+ * <p>A {@link Task} is one run of a handler or a timer. A {@link Cause} is what has last woken the node: a message or a
+ * timeout. For example, a handler that waits in {@code node.rpc} stays the same task, but continues with the reply as
+ * its cause.
+ *
+ * <p>The information comes from the helper ({@code lib/Maelstrom.java}), through {@link ScriptNode}. The helpers of
+ * earlier releases do not report tasks. With those, only the causes are known.
  */
 final class ScriptTasks {
+    private final boolean helperReportsTasks;
     private final BiConsumer<Cause, Task> onSwitch;
+
+    /** Present only in the replay of a failure. */
     private final Optional<ScriptStacks> stacks;
-    private final boolean areReported;
+
     private Cause cause = Cause.START;
     private Task current = Task.UNKNOWN;
-    private long lastNumber;
+    private long lastTaskNumber;
 
     /** A task that has yet to begin, and the cause that it will have then. */
-    private record Planned(Task task, Cause cause) {}
+    private record PlannedTask(Task task, Cause cause) {}
 
-    ScriptTasks(boolean areReported, BiConsumer<Cause, Task> onSwitch, Optional<ScriptStacks> stacks) {
-        this.areReported = areReported;
+    /** @param onSwitch is called whenever a task begins or continues */
+    ScriptTasks(boolean helperReportsTasks, BiConsumer<Cause, Task> onSwitch, Optional<ScriptStacks> stacks) {
+        this.helperReportsTasks = helperReportsTasks;
         this.onSwitch = onSwitch;
         this.stacks = stacks;
     }
@@ -34,85 +44,99 @@ final class ScriptTasks {
         return current;
     }
 
-    /** The helper has read a message. */
+    /** Begins the task that handles a message which the helper has just read. */
     void handle(Message message) {
         Cause arrival = new Cause.Arrival(message.id());
-        run(arrival, areReported ? new Task(++lastNumber, Task.UNKNOWN.number(), arrival, List.of()) : Task.UNKNOWN);
+        Task handler = helperReportsTasks ? newTask(Task.UNKNOWN, arrival, List.of()) : Task.UNKNOWN;
+        switchTo(arrival, handler);
     }
 
-    /** The helper has waited for input until its deadline. If it reports tasks, it will say which one is due. */
+    /** Records that the helper's wait for input has timed out. A helper that reports tasks then says which is due. */
     void reachDeadline() {
         cause = Cause.TIMER;
-        if (!areReported) {
-            run(cause, current);
+        if (!helperReportsTasks) {
+            switchTo(cause, current);
         }
     }
 
-    /** Returns what the helper will pass to {@link #run(Object)}. A periodic timer keeps the line that first set it. */
+    /**
+     * Creates a task that the current task schedules.
+     *
+     * @param isDue true if the task is to run at once, as in {@code node.together}, and false for a timer
+     * @return a token that the helper later passes to {@link #run} or {@link #cancel}
+     */
     Object plan(boolean isDue) {
-        List<Frame> stack = stacks.isPresent() && !isDue ? ScriptStacks.ofCurrentTask() : List.of();
-        if (!stack.isEmpty()) {
+        if (isDue) {
+            return new PlannedTask(newTask(current, current.origin(), List.of()), cause);
+        }
+
+        List<Frame> setAt = stacks.isPresent() ? ScriptStacks.ofCurrentTask() : List.of();
+        if (setAt.isEmpty()) {
+            // The helper itself schedules the next run of a periodic timer, which keeps the line that first set it.
+            setAt = current.setAt();
+        } else {
             stacks.get().setsTimer();
         }
-        Task task =
-                new Task(
-                        ++lastNumber,
-                        current.number(),
-                        isDue ? current.origin() : Cause.TIMER,
-                        !isDue && stack.isEmpty() ? current.setAt() : stack);
-        return new Planned(task, isDue ? cause : Cause.TIMER);
+        return new PlannedTask(newTask(current, Cause.TIMER, setAt), Cause.TIMER);
     }
 
-    /** Begins a planned task, or continues one that has waited. Whatever ran last has ended that wait. */
-    void run(Object task) {
-        if (task instanceof Planned planned) {
-            run(planned.cause, planned.task);
+    private Task newTask(Task parent, Cause origin, List<Frame> setAt) {
+        lastTaskNumber++;
+        return new Task(lastTaskNumber, parent.number(), origin, setAt);
+    }
+
+    /**
+     * Begins or continues a task. A task that continues keeps the current cause, since that has ended its wait.
+     *
+     * @param token from {@link #plan} for a task that begins, or from {@link #current} for one that has waited
+     */
+    void run(Object token) {
+        if (token instanceof PlannedTask planned) {
+            switchTo(planned.cause, planned.task);
         } else {
-            run(cause, (Task) task);
+            switchTo(cause, (Task) token);
         }
     }
 
-    private void run(Cause newCause, Task task) {
+    private void switchTo(Cause newCause, Task task) {
         cause = newCause;
         current = task;
         stacks.ifPresent(ScriptStacks::forgetLine);
         onSwitch.accept(cause, current);
     }
 
-    void cancel(Object planned) {
-        stacks.ifPresent(recorded -> recorded.cancels(((Planned) planned).task));
-    }
-
-    /** The current task waits in this method of the helper. */
-    void await(String method, Object... details) {
+    /** Records that the script cancels the timer with this token from {@link #plan}. */
+    void cancel(Object token) {
         if (stacks.isPresent()) {
-            stacks.get()
-                    .waits(
-                            new Wait(
-                                    "node." + method,
-                                    switch (method) {
-                                        case "rpc" -> new Wait.Reply((String) details[0]);
-                                        case "withLock" ->
-                                                new Wait.Lock(
-                                                        nameOfLock(details[0]),
-                                                        ((Task) details[1]).number(),
-                                                        List.of());
-                                        case "together" -> new Wait.Children();
-                                        default -> new Wait.Other();
-                                    },
-                                    ScriptStacks.ofCurrentTask()));
+            stacks.get().cancels(((PlannedTask) token).task);
         }
     }
 
-    /** Runs a {@code Thread.sleep} of the current task. */
-    void block(long nanos, Runnable sleep) {
-        stacks.ifPresent(recorded ->
-                recorded.waits(new Wait("Thread.sleep", new Wait.BlockingSleep(nanos), ScriptStacks.ofCurrentTask())));
-        sleep.run();
-        run(Cause.TIMER, current);
+    /**
+     * Records that the current task waits in a method of the helper.
+     *
+     * @param details for {@code rpc}, the destination; for {@code withLock}, the lock's key and the task that holds it
+     */
+    void await(String method, Object... details) {
+        if (stacks.isPresent()) {
+            Wait.Target target = targetOfWait(method, details);
+            stacks.get().waits(new Wait("node." + method, target, ScriptStacks.ofCurrentTask()));
+        }
     }
 
-    /** It calls no method of the script, which could change the run. */
+    private static Wait.Target targetOfWait(String method, Object[] details) {
+        return switch (method) {
+            case "rpc" -> new Wait.Reply((String) details[0]);
+            case "withLock" -> {
+                Task holder = (Task) details[1];
+                yield new Wait.Lock(nameOfLock(details[0]), holder.number(), List.of());
+            }
+            case "together" -> new Wait.Children();
+            default -> new Wait.Other();
+        };
+    }
+
+    /** Describes the key of a lock. It avoids any {@code toString} of the script, which could change the run. */
     private static String nameOfLock(Object key) {
         return switch (key) {
             case null -> "null";
@@ -121,5 +145,14 @@ final class ScriptTasks {
             case Integer _, Long _, ValueNode _ -> key.toString();
             default -> "(" + key.getClass().getSimpleName() + ")";
         };
+    }
+
+    /** Records a {@code Thread.sleep} of the current task, runs it, and continues the task with a timer as cause. */
+    void block(long nanos, Runnable sleep) {
+        if (stacks.isPresent()) {
+            stacks.get().waits(new Wait("Thread.sleep", new Wait.BlockingSleep(nanos), ScriptStacks.ofCurrentTask()));
+        }
+        sleep.run();
+        switchTo(Cause.TIMER, current);
     }
 }

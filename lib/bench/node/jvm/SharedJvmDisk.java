@@ -5,58 +5,75 @@ import bench.base.os.Capability;
 import bench.node.LossyDisk;
 import bench.node.NodeContext;
 
-/** Opens the disk of a node that runs in the bench's JVM. */
+/**
+ * Prepares the disk of an in-process node, so that the node is not disturbed by its killed predecessor.
+ *
+ * <p>When a process is killed, the operating system closes its files and releases their locks. A killed in-process node
+ * keeps both, because the JVM lives on. So each file is replaced by a copy, which nobody has opened or locked.
+ */
 public final class SharedJvmDisk {
 
     private SharedJvmDisk() {}
 
-    /**
-     * Replaces each file by a copy. A killed node has the old ones open in this JVM, and may have locked them. Links,
-     * times and permissions stay as they are.
-     */
-    public static Path open(NodeContext around) {
-        Path disk = around.disk().get();
+    /** Replaces each file on the node's disk by a copy, and returns the disk. Links, times and permissions are kept. */
+    public static Path open(NodeContext context) {
+        Path disk = context.disk().get();
         try {
-            for (List<Path> names : files(disk)) {
-                Path first = names.getFirst();
-                replace(first, Files.copy(first, beside(first), StandardCopyOption.COPY_ATTRIBUTES), around);
-                for (Path other : names.subList(1, names.size())) {
-                    replace(other, Files.createLink(beside(other), first), around);
-                }
+            for (List<Path> hardLinks : groupHardLinks(disk)) {
+                replaceByCopy(hardLinks, context);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        around.lossyDisk().ifPresent(LossyDisk::keepAll); // the copies are new files
+        context.lossyDisk().ifPresent(LossyDisk::keepAll); // The copies are new files, which would count as unsynced.
         return disk;
     }
 
-    /** The names of each regular file. With hard links, it has several. */
-    private static Collection<List<Path>> files(Path disk) throws IOException {
-        Map<Object, List<Path>> names = new LinkedHashMap<>();
-        try (Stream<Path> all = Files.walk(disk)) {
-            for (Path name : all.filter(each -> Files.isRegularFile(each, LinkOption.NOFOLLOW_LINKS)).toList()) {
-                Object key = Files.readAttributes(name, BasicFileAttributes.class).fileKey(); // Windows has none
-                names.computeIfAbsent(Objects.requireNonNullElse(key, name), _ -> new ArrayList<>()).add(name);
-            }
+    /** Returns a list of paths for each regular file. A file has several paths if it has hard links. */
+    private static Collection<List<Path>> groupHardLinks(Path disk) throws IOException {
+        Map<Object, List<Path>> pathsByFile = new LinkedHashMap<>();
+        for (Path path : regularFiles(disk)) {
+            Object inode = Files.readAttributes(path, BasicFileAttributes.class).fileKey(); // null on Windows
+            Object identity = Objects.requireNonNullElse(inode, path);
+            pathsByFile.computeIfAbsent(identity, _ -> new ArrayList<>()).add(path);
         }
-        return names.values();
+        return pathsByFile.values();
     }
 
-    private static Path beside(Path file) {
+    private static List<Path> regularFiles(Path disk) throws IOException {
+        try (Stream<Path> paths = Files.walk(disk)) {
+            return paths.filter(path -> Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS)).toList();
+        }
+    }
+
+    /** Copies one file, and points all its hard links to the copy. */
+    private static void replaceByCopy(List<Path> hardLinks, NodeContext context) throws IOException {
+        Path first = hardLinks.getFirst();
+        Path copy = Files.copy(first, temporarySibling(first), StandardCopyOption.COPY_ATTRIBUTES);
+        replace(first, copy, context);
+
+        for (Path oldLink : hardLinks.subList(1, hardLinks.size())) {
+            Path newLink = Files.createLink(temporarySibling(oldLink), first);
+            replace(oldLink, newLink, context);
+        }
+    }
+
+    private static Path temporarySibling(Path file) {
         return file.resolveSibling(UUID.randomUUID().toString());
     }
 
-    private static void replace(Path file, Path copy, NodeContext around) throws IOException {
+    /** Renames the replacement over the file. A system that cannot replace open files only gets a line in the log. */
+    private static void replace(Path file, Path replacement, NodeContext context) throws IOException {
         try {
-            Files.move(copy, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(replacement, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (FileSystemException e) {
-            Files.delete(copy);
-            around.log()
-                    .accept(
-                            Capability.REPLACING_OPEN_FILES
-                                    .refusal("Closing " + file.getFileName() + " for a killed node")
-                                    .orElseThrow(() -> e));
+            Files.delete(replacement);
+            String action = "Closing " + file.getFileName() + " for a killed node";
+            Optional<String> unsupported = Capability.REPLACING_OPEN_FILES.refusal(action);
+            if (unsupported.isEmpty()) {
+                throw e;
+            }
+            context.log().accept(unsupported.get());
         }
     }
 }

@@ -7,33 +7,49 @@ import bench.node.NodeContext;
 import bench.node.jvm.rewrite.Machine;
 import bench.node.jvm.rewrite.SyncReports;
 
-/** The wall clock, the random numbers and the properties of a node that runs in the bench's JVM. */
+/**
+ * Gives an in-process node its own wall clock, random numbers, identity hash codes, thread ids and system properties.
+ *
+ * <p>The node's rewritten code calls these methods in place of the JDK's, whose results would differ from run to run or
+ * be shared by all nodes. A subclass adds what depends on how the node is scheduled, such as sleeping.
+ */
 public abstract class SimulatedMachine extends Machine {
-    /** Turns the time that a node may compute into loop iterations. An empty loop is about ten times as fast. */
+    /**
+     * Converts the timeout for computing into a number of loop iterations, which does not depend on the machine's
+     * speed. An empty loop runs about ten times as fast as this.
+     */
     private static final long ITERATIONS_PER_MILLI = 110_000;
 
+    /** How many loop iterations the node may execute without waiting, before it is stopped. */
     protected final long maxIterations;
 
-    private final NodeContext around;
+    private final NodeContext context;
 
-    /** Separate from the node's random numbers, so that printing an object does not change those. */
-    private final RandomGenerator hashes;
+    /** Separate from the node's random numbers, so that printing an object's hash code does not shift those. */
+    private final RandomGenerator hashGenerator;
 
+    /** Decides the iteration order of the node's immutable sets and maps. */
     private final int salt;
+
     private final Map<Object, Integer> hashCodes = new IdentityHashMap<>();
+
+    /** Maps a thread's real id to the id that the node sees. Those count from 1, in the order of their first use. */
     private final Map<Long, Long> threadIds = new HashMap<>();
+
     private final Properties properties;
     private final LeftoverFiles leftovers;
+
+    /** Present under {@code --power-loss}. */
     private final Optional<SyncReports> syncs;
 
-    protected SimulatedMachine(NodeContext around, JavaOptions options, LeftoverFiles leftovers) {
-        this.around = around;
-        this.maxIterations = around.patience().toMillis() * ITERATIONS_PER_MILLI;
-        this.hashes = new SplittableRandom(~around.random().seed());
-        this.salt = hashes.nextInt();
+    protected SimulatedMachine(NodeContext context, JavaOptions options, LeftoverFiles leftovers) {
+        this.context = context;
+        this.maxIterations = context.patience().toMillis() * ITERATIONS_PER_MILLI;
+        this.hashGenerator = new SplittableRandom(~context.random().seed());
+        this.salt = hashGenerator.nextInt();
         this.properties = options.newProperties();
         this.leftovers = leftovers;
-        this.syncs = around.lossyDisk().map(SyncReports::new);
+        this.syncs = context.lossyDisk().map(SyncReports::new);
     }
 
     @Override
@@ -48,12 +64,13 @@ public abstract class SimulatedMachine extends Machine {
 
     @Override
     protected Instant wallTime() {
-        return Instant.EPOCH.plusNanos(NodeClock.WALL_EPOCH_NANOS + nanoTime() - around.wallLag().getAsLong());
+        long nanosSince1970 = NodeClock.WALL_EPOCH_NANOS + nanoTime() - context.wallLag().getAsLong();
+        return Instant.EPOCH.plusNanos(nanosSince1970);
     }
 
     @Override
     protected RandomGenerator random() {
-        return around.random();
+        return context.random();
     }
 
     @Override
@@ -63,7 +80,7 @@ public abstract class SimulatedMachine extends Machine {
 
     @Override
     protected int identityHashCode(Object object) {
-        return hashCodes.computeIfAbsent(object, _ -> hashes.nextInt(Integer.MAX_VALUE));
+        return hashCodes.computeIfAbsent(object, _ -> hashGenerator.nextInt(Integer.MAX_VALUE));
     }
 
     @Override

@@ -3,40 +3,53 @@ package bench.node.jvm;
 import module java.base;
 import bench.node.jvm.rewrite.InitializerProbe;
 
-/** A loader of a script's classes that knows their static state, if they have an {@link InitializerProbe}. */
+/**
+ * A class loader for a node's program that keeps track of the program's mutable static fields, so that a replay can
+ * show them as part of the node's state.
+ *
+ * <p>It learns of a class through an {@link InitializerProbe}. Only the program's own classes have one, and only in a
+ * replay.
+ */
 public abstract class StaticStateLoader extends URLClassLoader implements InitializerProbe.Listener {
-    private final List<Field> variables = new CopyOnWriteArrayList<>();
+    private final List<Field> mutableStaticFields = new CopyOnWriteArrayList<>();
 
     protected StaticStateLoader(URL[] classpath, ClassLoader parent) {
         super(classpath, parent);
     }
 
-    /** Defines the package, too: libraries read their version from it. */
-    protected final Class<?> define(String name, RewrittenClasses.Definition type) {
+    /** Defines a class. Also defines its package from the jar's manifest, since libraries read their version there. */
+    protected final Class<?> define(String name, RewrittenClasses.Definition definition) {
         String packageName = ClassDesc.of(name).packageName();
-        if (!packageName.isEmpty() && getDefinedPackage(packageName) == null) {
-            type.manifest().ifPresent(found -> definePackage(packageName, found, type.source().getLocation()));
+        boolean isNewPackage = !packageName.isEmpty() && getDefinedPackage(packageName) == null;
+        if (isNewPackage && definition.manifest().isPresent()) {
+            definePackage(packageName, definition.manifest().get(), definition.source().getLocation());
         }
-        return defineClass(name, type.bytes(), 0, type.bytes().length, type.source());
+        return defineClass(name, definition.bytes(), 0, definition.bytes().length, definition.source());
     }
 
-    /** Whether this class is the program's own, and not that of a library. */
+    /** Whether a class is the program's own, and not a library's. By default, all classes of this loader count. */
     public boolean isOwn(Class<?> type) {
         return type.getClassLoader() == this;
     }
 
     @Override
     public void initialized(Class<?> type) {
-        Stream.of(type.getDeclaredFields()).filter(ClassFiles::isStaticState).forEach(variables::add);
+        Stream.of(type.getDeclaredFields()).filter(ClassFiles::isStaticState).forEach(mutableStaticFields::add);
     }
 
-    /** The static fields whose values can change, of the classes that have been initialized. They are accessible. */
+    /**
+     * Returns the static fields that can be reassigned or hold a mutable object, of all classes that have been
+     * initialized. The fields have been made accessible.
+     */
     public List<Field> staticFields() {
-        return Collections.unmodifiableList(variables);
+        return Collections.unmodifiableList(mutableStaticFields);
     }
 
-    /** A library has no probes, so its static fields are unknown. A script's own classes have no package. */
+    /**
+     * Whether this loader has loaded a class of a library, whose fields are missing from {@link #staticFields}. Any
+     * class in a named package counts, because a script's own classes are in the unnamed package.
+     */
     public boolean hasLoadedLibrary() {
-        return Stream.of(getDefinedPackages()).anyMatch(each -> !each.getName().isEmpty());
+        return Stream.of(getDefinedPackages()).anyMatch(defined -> !defined.getName().isEmpty());
     }
 }
