@@ -3,8 +3,11 @@ package bench.node.jvm.rewrite;
 import module java.base;
 
 /**
- * The JDK's immutable sets and maps, with an iteration order that the current {@link Machine} decides. The JDK picks an
- * order when a JVM starts, so here it differs between nodes, but not between two runs of a seed.
+ * Substitutes for {@code Set.of}, {@code Map.of} and related methods, whose iteration order depends on the seed.
+ *
+ * <p>The JDK picks the order of its immutable collections at random when a JVM starts, so a run could not be repeated.
+ * Here, the elements are in the order in which they were given, rotated by a number from the node's {@link Machine}. So
+ * the order differs between nodes, as between real processes, but is the same in each run of a seed.
  */
 public final class CollectionSubstitutes {
 
@@ -12,8 +15,11 @@ public final class CollectionSubstitutes {
 
     @Replaces(Set.class)
     public static Set<Object> of(Object... elements) {
-        Set<Object> set = Set.of(elements);
-        return set.size() < 2 ? set : Collections.unmodifiableSet(new OrderedSet<>(set, rotated(List.of(elements))));
+        Set<Object> set = Set.of(elements); // rejects nulls and duplicates
+        if (set.size() <= 1) {
+            return set;
+        }
+        return Collections.unmodifiableSet(new OrderedSet<>(set, rotated(List.of(elements))));
     }
 
     @Replaces(Set.class)
@@ -28,8 +34,11 @@ public final class CollectionSubstitutes {
 
     @Replaces(Map.class)
     public static Map<Object, Object> ofEntries(Map.Entry<?, ?>[] entries) {
-        Map<Object, Object> map = Map.ofEntries(entries);
-        return map.size() < 2 ? map : Collections.unmodifiableMap(new OrderedMap(map, entries));
+        Map<Object, Object> map = Map.ofEntries(entries); // rejects nulls and duplicate keys
+        if (map.size() <= 1) {
+            return map;
+        }
+        return Collections.unmodifiableMap(new OrderedMap(map, entries));
     }
 
     @Replaces(Collectors.class)
@@ -48,13 +57,14 @@ public final class CollectionSubstitutes {
         return Collectors.collectingAndThen(Collectors.toMap(key, value, merge), CollectionSubstitutes::copyOf);
     }
 
+    /** Returns the elements in the order in which the current node iterates over them. */
     private static <E> List<E> rotated(List<E> elements) {
         List<E> order = new ArrayList<>(elements);
         Collections.rotate(order, Machine.current().salt());
         return order;
     }
 
-    /** Holds {@code Map.of}, which has the same name and parameters as {@code Set.of}. */
+    /** Holds the substitute for {@code Map.of}, whose signature would clash with that for {@code Set.of}. */
     public interface Maps {
 
         @Replaces(Map.class)
@@ -65,7 +75,7 @@ public final class CollectionSubstitutes {
         }
     }
 
-    /** Leaves lookups to the JDK's set, which rejects null. */
+    /** A set that iterates in a given order. Lookups go to the JDK's set, so they reject null as usual. */
     private static final class OrderedSet<E> extends AbstractSet<E> implements Serializable {
 
         private final Set<E> set;
@@ -92,6 +102,7 @@ public final class CollectionSubstitutes {
         }
     }
 
+    /** A map that iterates in the current node's order. Lookups go to the JDK's map. */
     private static final class OrderedMap extends AbstractMap<Object, Object> implements Serializable {
 
         private final Map<Object, Object> map;
@@ -104,7 +115,8 @@ public final class CollectionSubstitutes {
 
         @Override
         public Set<Entry<Object, Object>> entrySet() {
-            return new OrderedSet<>(map.entrySet(), keys.stream().map(key -> Map.entry(key, map.get(key))).toList());
+            List<Entry<Object, Object>> entries = keys.stream().map(key -> Map.entry(key, map.get(key))).toList();
+            return new OrderedSet<>(map.entrySet(), entries);
         }
 
         @Override

@@ -4,48 +4,83 @@ import module java.base;
 import bench.history.KillPoint;
 
 /**
- * What rewritten code calls so that a kill can land between its operations on files. A write to any other stream is no
- * {@link KillPoint}, so a further line in a node's log does not change its run. Native code and memory-mapped files
- * have no such points either. As after {@code kill -9}, no {@code finally} block runs, buffered data is lost, and file
- * locks are released.
+ * The hooks that let the simulator kill an in-process node before, inside or after an operation on a file. Rewritten
+ * code calls the public methods: see {@link FileCalls}.
+ *
+ * <p>Each hook asks the node's {@link Machine} whether the node dies at this {@link KillPoint}, and if so never
+ * returns. As after {@code kill -9}, no {@code finally} block runs, buffered data is lost, and file locks are released.
+ * The JDK's own code has no hooks, so for a kill inside a call, the hook itself does the first half of the call's work.
+ *
+ * <p>A write to a stream that does not lead to a file is not a kill point, so adding a line to a node's log does not
+ * change its run. Native code and memory-mapped files have no kill points either.
  */
 public final class KillHooks {
 
     private KillHooks() {}
 
-    /** @param file a path, a name, a stream or a channel */
+    /**
+     * Called before a call that may change a file.
+     *
+     * @param file a {@code Path}, a {@code File}, a file name, a stream or a channel
+     * @param call the name of the call, such as {@code Files.move}
+     */
     public static void before(Object file, String call) {
         changes(file);
         Machine machine = Machine.current();
-        if (machine.hasKillPoints() && isFile(file, machine) && machine.diesAt(KillPoint.BEFORE + call)) {
-            machine.halt();
+        if (machine.hasKillPoints() && leadsToFile(file, machine)) {
+            haltIfKilledAt(KillPoint.BEFORE + call, machine);
         }
     }
 
-    /** Reports a file that a call may change. By itself, as for the target of a move, this is no kill point. */
+    /** Reports a file that a call may change, such as the target of a move. This is not a kill point. */
     public static void changes(Object file) {
-        named(file).ifPresent(changed -> Machine.current().changes(changed));
+        asFile(file).ifPresent(changed -> Machine.current().changes(changed));
     }
 
+    /** Called after a call that may have changed a file. This is a kill point only if the file is empty or missing. */
     public static void after(Object file, String call) {
         Machine machine = Machine.current();
-        if (machine.hasKillPoints()
-                && named(file).filter(KillHooks::isEmptyOrMissing).isPresent()
-                && machine.diesAt(KillPoint.AFTER + call)) {
+        if (!machine.hasKillPoints()) {
+            return;
+        }
+        Optional<File> changed = asFile(file);
+        if (changed.isPresent() && isEmptyOrMissing(changed.get())) {
+            haltIfKilledAt(KillPoint.AFTER + call, machine);
+        }
+    }
+
+    /** Reports a kill point to the machine, and never returns if the node is killed there. */
+    static void haltIfKilledAt(String place, Machine machine) {
+        if (machine.diesAt(place)) {
             machine.halt();
         }
     }
 
-    /** For a kill inside the call, this opens the file as the call would have done. */
+    /** Whether a file is empty or missing. A folder never counts, because its length depends on the file system. */
+    private static boolean isEmptyOrMissing(File file) {
+        return file.length() == 0 && !file.isDirectory();
+    }
+
+    // ---- kills inside a call ----
+
+    /**
+     * Called before a call that writes a whole file, such as {@code Files.write}. A kill inside the call leaves the
+     * file empty: it has been created or truncated, but not written.
+     */
     public static void beforeRewrite(Object file, String call, OpenOption[] options) {
         before(file, call);
         Machine machine = Machine.current();
-        if (machine.hasKillPoints()
-                && named(file).orElse(null) instanceof File target
-                && (truncates(options) || !target.exists())
-                && machine.diesAt(KillPoint.INSIDE + call)) {
+        if (!machine.hasKillPoints()) {
+            return;
+        }
+        Optional<File> target = asFile(file);
+        if (target.isEmpty() || !isEmptyOnceOpened(target.get(), options)) {
+            return;
+        }
+
+        if (machine.diesAt(KillPoint.INSIDE + call)) {
             try {
-                Files.newOutputStream(target.toPath(), options).close();
+                Files.newOutputStream(target.get().toPath(), options).close();
             } catch (IOException | RuntimeException _) {
                 // The call would have failed as well, and the node dies before it learns that.
             }
@@ -53,13 +88,26 @@ public final class KillHooks {
         }
     }
 
-    /** A copy begins as an empty file, unless its source is a folder or missing. */
+    /** Whether opening a file with these options truncates it, or would have to create it. */
+    private static boolean isEmptyOnceOpened(File file, OpenOption[] options) {
+        boolean truncatesByDefault = options.length == 0;
+        boolean truncates = truncatesByDefault || Arrays.asList(options).contains(StandardOpenOption.TRUNCATE_EXISTING);
+        return truncates || !file.exists();
+    }
+
+    /**
+     * Called before {@code Files.copy}. A kill inside the call leaves the copy empty.
+     *
+     * @param source a {@code Path} or an {@code InputStream}
+     */
     public static void beforeCopy(Object source, Path target, CopyOption[] options) {
         before(target, "Files.copy");
         Machine machine = Machine.current();
-        if (machine.hasKillPoints()
-                && mayCreateFile(source, target, options)
-                && machine.diesAt(KillPoint.INSIDE + "Files.copy")) {
+        if (!machine.hasKillPoints() || !copyMayCreateFile(source, target, options)) {
+            return;
+        }
+
+        if (machine.diesAt(KillPoint.INSIDE + "Files.copy")) {
             try {
                 copyWithoutContent(source, target, options);
             } catch (IOException | RuntimeException _) {
@@ -69,18 +117,25 @@ public final class KillHooks {
         }
     }
 
-    private static boolean mayCreateFile(Object source, Path target, CopyOption[] options) {
-        boolean hasContent =
-                source instanceof InputStream
-                        || named(source).filter(File::isFile).isPresent() && !source.equals(target);
-        return hasContent
-                && named(target).isPresent()
-                && (Arrays.asList(options).contains(StandardCopyOption.REPLACE_EXISTING) || !Files.exists(target));
+    /** Whether a copy begins as an empty file. It does not if its source is a folder or missing, or if it must fail. */
+    private static boolean copyMayCreateFile(Object source, Path target, CopyOption[] options) {
+        boolean hasContent = source instanceof InputStream || (isRegularFile(source) && !source.equals(target));
+        if (!hasContent || asFile(target).isEmpty()) {
+            return false;
+        }
+        return Arrays.asList(options).contains(StandardCopyOption.REPLACE_EXISTING) || !Files.exists(target);
+    }
+
+    private static boolean isRegularFile(Object file) {
+        return asFile(file).filter(File::isFile).isPresent();
     }
 
     /**
-     * The JDK makes the copy, and so decides what becomes of links. Only a file that it has created is emptied. A hard
-     * link to the old target stays intact, and so does the file to which a replaced symbolic link pointed.
+     * Creates the target of a copy as an empty file.
+     *
+     * <p>The JDK first makes the real copy, and so decides what becomes of links. Only a file that it has created is
+     * then emptied. A hard link to the old target stays intact, and so does the file to which a replaced symbolic link
+     * pointed.
      */
     private static void copyWithoutContent(Object source, Path target, CopyOption[] options) throws IOException {
         if (!(source instanceof Path path)) {
@@ -88,81 +143,102 @@ public final class KillHooks {
             return;
         }
         Files.copy(path, target, options);
-        if (Files.isSymbolicLink(target) || Files.isSameFile(path, target)) {
-            return;
-        }
-        File copy = target.toFile();
-        boolean wasReadOnly = !copy.canWrite() && copy.setWritable(true);
-        Files.write(target, new byte[0]);
-        if (wasReadOnly) {
-            copy.setWritable(false);
+        boolean hasCreatedFile = !Files.isSymbolicLink(target) && !Files.isSameFile(path, target);
+        if (hasCreatedFile) {
+            truncate(target);
         }
     }
 
-    /** Without {@code ATOMIC_MOVE}, the JDK deletes the file that it replaces, and only then renames the source. */
+    /** Empties a file even if it is read-only. */
+    private static void truncate(Path path) throws IOException {
+        File file = path.toFile();
+        boolean wasMadeWritable = false;
+        if (!file.canWrite()) {
+            wasMadeWritable = file.setWritable(true);
+        }
+        Files.write(path, new byte[0]);
+        if (wasMadeWritable) {
+            file.setWritable(false);
+        }
+    }
+
+    /**
+     * Called before {@code Files.move}. Without {@code ATOMIC_MOVE}, the JDK first deletes the file that it replaces,
+     * and then renames the source. A kill inside the call comes between those steps.
+     */
     public static void insideMove(Path source, Path target, CopyOption[] options) {
         Machine machine = Machine.current();
-        if (machine.hasKillPoints()
-                && deletesTarget(source, target, Arrays.asList(options))
-                && machine.diesAt(KillPoint.INSIDE_MOVE)) {
-            target.toFile().delete(); // if this fails, so would the move
+        if (!machine.hasKillPoints() || !moveDeletesTarget(source, target, Arrays.asList(options))) {
+            return;
+        }
+
+        if (machine.diesAt(KillPoint.INSIDE_MOVE)) {
+            target.toFile().delete(); // If this fails, so would the move.
             machine.halt();
         }
     }
 
-    private static boolean deletesTarget(Path source, Path target, List<CopyOption> options) {
+    private static boolean moveDeletesTarget(Path source, Path target, List<CopyOption> options) {
+        boolean replaces = options.contains(StandardCopyOption.REPLACE_EXISTING);
+        boolean isAtomic = options.contains(StandardCopyOption.ATOMIC_MOVE);
+        if (!replaces || isAtomic || asFile(target).isEmpty()) {
+            return false;
+        }
         try {
-            return options.contains(StandardCopyOption.REPLACE_EXISTING)
-                    && !options.contains(StandardCopyOption.ATOMIC_MOVE)
-                    && named(target).isPresent()
-                    && Files.exists(source)
-                    && Files.exists(target)
-                    && !Files.isSameFile(source, target);
+            return Files.exists(source) && Files.exists(target) && !Files.isSameFile(source, target);
         } catch (IOException _) {
-            return false; // the move fails, too
+            return false; // The move fails, too.
         }
     }
 
-    /** A call has made this object from that file or stream. */
+    // ---- what the kill points need to know ----
+
+    /**
+     * Called after a call has opened a file or wrapped a stream. Remembers the result if it is a stream that leads to a
+     * file, so that writes to it become kill points.
+     *
+     * @param file the file that the call has opened, or the stream that it has wrapped
+     */
     public static void made(Object result, Object file) {
         Machine machine = Machine.current();
-        if (machine.hasKillPoints() && isStream(result) && isFile(file, machine)) {
+        if (machine.hasKillPoints() && isStream(result) && leadsToFile(file, machine)) {
             machine.fileStreams.add(result);
         }
     }
 
-    /** Comes before a {@code synchronized} block. Strings, boxed numbers and {@code System.err} belong to no node. */
+    /**
+     * Called before a {@code synchronized} block. Reports a monitor that other nodes in this JVM may use too, such as
+     * a string, a boxed number, a class or {@code System.err}. A node that halted inside the block would block them.
+     */
     public static void locks(Object monitor) {
-        if ((monitor instanceof Constable || monitor instanceof PrintStream) && Machine.current().hasKillPoints()) {
+        boolean mayBeShared = monitor instanceof Constable || monitor instanceof PrintStream;
+        if (mayBeShared && Machine.current().hasKillPoints()) {
             Machine.current().locksShared(monitor);
         }
     }
 
-    private static boolean isFile(Object file, Machine machine) {
-        return isStream(file)
-                ? machine.fileStreams.contains(file)
-                : file instanceof FileChannel || file instanceof RandomAccessFile || named(file).isPresent();
+    /** Whether an object names a file, or is a stream or a channel that writes to one. */
+    private static boolean leadsToFile(Object object, Machine machine) {
+        if (isStream(object)) {
+            return machine.fileStreams.contains(object);
+        }
+        return object instanceof FileChannel || object instanceof RandomAccessFile || asFile(object).isPresent();
     }
 
     private static boolean isStream(Object object) {
         return object instanceof OutputStream || object instanceof Writer;
     }
 
-    static Optional<File> named(Object file) {
-        return switch (file) {
+    /**
+     * Returns the file that a {@code Path}, a {@code File} or a string names. Returns empty for other objects, and for
+     * a path in another file system, such as a ZIP file.
+     */
+    static Optional<File> asFile(Object object) {
+        return switch (object) {
             case Path path when path.getFileSystem() == FileSystems.getDefault() -> Optional.of(path.toFile());
-            case File named -> Optional.of(named);
+            case File file -> Optional.of(file);
             case String name -> Optional.of(new File(name));
             case null, default -> Optional.empty();
         };
-    }
-
-    /** The length of a folder depends on the file system. */
-    private static boolean isEmptyOrMissing(File file) {
-        return file.length() == 0 && !file.isDirectory();
-    }
-
-    private static boolean truncates(OpenOption[] options) {
-        return options.length == 0 || Arrays.asList(options).contains(StandardOpenOption.TRUNCATE_EXISTING);
     }
 }

@@ -1,175 +1,151 @@
 package bench.node.jvm.rewrite;
 
 import module java.base;
-import java.lang.classfile.Attributes;
-import java.lang.classfile.Instruction;
 import bench.finding.Frame;
 import bench.node.stack.LineListener;
+import java.lang.classfile.Instruction;
 
 /**
- * Makes a method report its lines to the {@link LineListener} of its {@link Machine}. A probe leaves the operand stack
- * as it was, and does not jump, so the stack maps stay valid.
+ * Instruments a method so that it reports the source lines that it executes, for the trace of a failure.
+ *
+ * <p>A <i>probe</i> is an inserted call of one of the public static methods of this class, which forward it to the
+ * {@link LineListener} of the current {@link Machine}. A probe leaves the operand stack as it was and does not jump, so
+ * the stack maps stay valid.
  */
 public final class LineProbes implements CodeTransform {
     private static final ClassDesc SELF = Redirects.describe(LineProbes.class);
-    private static final MethodTypeDesc AT_LINE = MethodTypeDesc.ofDescriptor("(Ljava/lang/String;I)V");
-    private static final MethodTypeDesc OF_EXCEPTION = MethodTypeDesc.ofDescriptor("(Ljava/lang/Throwable;)V");
-
-    /** What javac and scalac call the body of a lambda. Scala's {@code $adapted} only boxes the arguments of one. */
-    private static final Pattern LAMBDA_BODY = Pattern.compile("(lambda|\\$anonfun)\\$.*(?<!\\$adapted)");
+    private static final MethodTypeDesc TAKES_FILE_AND_LINE = MethodTypeDesc.ofDescriptor("(Ljava/lang/String;I)V");
+    private static final MethodTypeDesc TAKES_EXCEPTION = MethodTypeDesc.ofDescriptor("(Ljava/lang/Throwable;)V");
 
     private final String file;
-    private final Set<Label> handlers;
+
+    /** The labels at which {@code catch} blocks begin. Those of {@code finally} blocks are left out. */
+    private final Set<Label> catchBlocks;
+
+    /** The source lines at which loops begin. */
     private final Set<Integer> loopHeads;
 
-    /** A constructor begins with the line of its head, or of its class if the compiler has added it. */
-    private boolean isAtHead;
+    /**
+     * Whether the next line number is the first of a constructor. That line is not reported, because it is only the
+     * declaration of the constructor, or of the class if the constructor is implicit.
+     */
+    private boolean isAtConstructorHead;
 
     private int line;
-    private boolean beginsLine;
-    private boolean beginsHandler;
 
+    // Whether the next instruction is the first of a line, or of a catch block.
+    private boolean beginsLine;
+    private boolean beginsCatchBlock;
+
+    /** @param file the source file that the probes name */
     LineProbes(String file, CodeAttribute original) {
         this.file = file;
-        this.handlers =
+        this.catchBlocks =
                 original.exceptionHandlers().stream()
                         .filter(handler -> handler.catchType().isPresent())
                         .map(ExceptionCatch::handler)
                         .collect(Collectors.toSet());
-        this.loopHeads = loopHeads(original);
-        this.isAtHead = original.parent().orElseThrow().methodName().equalsString(ConstantDescs.INIT_NAME);
+        this.loopHeads = BackwardJumps.loopHeads(original);
+        this.isAtConstructorHead = original.parent().orElseThrow().methodName().equalsString(ConstantDescs.INIT_NAME);
     }
 
+    // ---- called by rewritten code ----
+
+    /** Called at the start of each line. */
     public static void executes(String file, int line) {
         Machine.current().lines().executes(new Frame(file, line));
     }
 
+    /** Called before a conditional jump or a switch, except in the head of a loop. */
     public static void branches(String file, int line) {
         Machine.current().lines().branches(new Frame(file, line));
     }
 
+    /** Called after an instruction that may have changed the node's state. */
     public static void acted(String file, int line) {
         Machine.current().lines().acted(new Frame(file, line));
     }
 
+    /** Called at the start of a {@code catch} block. */
     public static void caught(Throwable exception) {
         Machine.current().lines().caught(exception);
     }
 
-    /** False for what the compiler adds, such as the accessors of a record, which have the line of its declaration. */
-    static boolean isHandwritten(ClassModel type, MethodModel method) {
-        String name = method.methodName().stringValue();
-        if (name.equals(ConstantDescs.CLASS_INIT_NAME) || method.flags().has(AccessFlag.SYNTHETIC)) {
-            return LAMBDA_BODY.matcher(name).matches();
-        } else if (isScalaAccessor(type, method)) {
-            return false;
-        }
-        boolean mayBeImplicit =
-                type.findAttribute(Attributes.record())
-                        .filter(record ->
-                                Set.of(ConstantDescs.INIT_NAME, "equals", "hashCode", "toString").contains(name)
-                                        || record.components().stream()
-                                                .anyMatch(part -> part.name().equalsString(name)))
-                        .isPresent();
-        return !mayBeImplicit
-                || method.code().stream().flatMap(CodeModel::elementStream).filter(LineNumber.class::isInstance).count()
-                        > 1;
-    }
-
-    /** Scala reads a field {@code x} through a method {@code x}, and assigns it through {@code x_$eq}. */
-    private static boolean isScalaAccessor(ClassModel type, MethodModel method) {
-        Optional<SourceFileAttribute> source = type.findAttribute(Attributes.sourceFile());
-        if (source.isEmpty() || !source.get().sourceFile().stringValue().endsWith(".scala")) {
-            return false;
-        }
-        String name = method.methodName().stringValue();
-        boolean mayBeGetter = method.methodTypeSymbol().parameterCount() == 0;
-        return type.fields().stream()
-                .map(field -> field.fieldName().stringValue())
-                .anyMatch(field -> name.equals(mayBeGetter ? field : field + "_$eq"));
-    }
-
-    /** The lines that backward jumps lead to. */
-    static Set<Integer> loopHeads(CodeAttribute code) {
-        Map<Label, Integer> lines = new HashMap<>();
-        List<Label> labels = new ArrayList<>();
-        Set<Integer> heads = new HashSet<>();
-        int line = 0;
-        for (CodeElement element : code) {
-            if (element instanceof LabelTarget target) {
-                labels.add(target.label());
-            } else if (element instanceof LineNumber number) {
-                line = number.line();
-            } else if (element instanceof Instruction) {
-                while (!labels.isEmpty()) {
-                    lines.put(labels.removeLast(), line);
-                }
-            }
-            if (element instanceof BranchInstruction jump && lines.containsKey(jump.target())) {
-                heads.add(lines.get(jump.target()));
-            }
-        }
-        return heads;
-    }
+    // ---- inserting the probes ----
 
     @Override
     public void accept(CodeBuilder code, CodeElement element) {
         switch (element) {
-            case NewObjectInstruction _ -> { // stack maps know the new object by the label of this instruction
-                code.with(element);
-                probeBefore(code, element);
+            case NewObjectInstruction creation -> {
+                // Stack maps identify an uninitialized object by the label of its "new", so no probe may come between.
+                code.with(creation);
+                emitPendingProbes(code, creation);
             }
-            case Instruction _ -> {
-                probeBefore(code, element);
-                code.with(element);
-                if (mayChangeState(element)) {
-                    probe(code, "acted");
+            case Instruction instruction -> {
+                emitPendingProbes(code, instruction);
+                code.with(instruction);
+                if (mayChangeState(instruction)) {
+                    emitProbe(code, "acted");
                 }
             }
             default -> {
-                beginsHandler |= element instanceof LabelTarget target && handlers.contains(target.label());
-                if (element instanceof LineNumber number) {
-                    line = number.line();
-                    beginsLine = !isAtHead;
-                    isAtHead = false;
-                }
+                trackPosition(element);
                 code.with(element);
             }
         }
     }
 
-    private void probeBefore(CodeBuilder code, CodeElement instruction) {
-        if (beginsHandler && instruction instanceof StoreInstruction) {
-            code.dup().invokestatic(SELF, "caught", OF_EXCEPTION);
+    /** Notes the labels and line numbers that precede an instruction. */
+    private void trackPosition(CodeElement element) {
+        if (element instanceof LabelTarget target && catchBlocks.contains(target.label())) {
+            beginsCatchBlock = true;
+        }
+        if (element instanceof LineNumber number) {
+            line = number.line();
+            beginsLine = !isAtConstructorHead;
+            isAtConstructorHead = false;
+        }
+    }
+
+    /** Emits the probes that report the start of a catch block, the start of a line, and a branch. */
+    private void emitPendingProbes(CodeBuilder code, Instruction instruction) {
+        if (beginsCatchBlock && instruction instanceof StoreInstruction) { // The exception is on top of the stack.
+            code.dup().invokestatic(SELF, "caught", TAKES_EXCEPTION);
         }
         if (beginsLine) {
-            probe(code, "executes");
+            emitProbe(code, "executes");
         }
-        if (isChoice(instruction) && !loopHeads.contains(line)) {
-            probe(code, "branches");
+        if (isConditionalJump(instruction) && !loopHeads.contains(line)) {
+            emitProbe(code, "branches");
         }
-        beginsHandler = false;
+        beginsCatchBlock = false;
         beginsLine = false;
     }
 
-    private static boolean isChoice(CodeElement instruction) {
-        return instruction instanceof BranchInstruction jump
-                        && jump.opcode() != Opcode.GOTO
-                        && jump.opcode() != Opcode.GOTO_W
-                || instruction instanceof TableSwitchInstruction
-                || instruction instanceof LookupSwitchInstruction;
+    private void emitProbe(CodeBuilder code, String method) {
+        code.loadConstant(file).loadConstant(line).invokestatic(SELF, method, TAKES_FILE_AND_LINE);
     }
 
-    private static boolean mayChangeState(CodeElement instruction) {
-        return instruction instanceof InvokeInstruction call
-                        && !call.owner().matches(ConstantDescs.CD_Object)
-                        && !call.owner().asInternalName().startsWith("bench/node/") // an earlier pass has added that
-                || instruction instanceof ArrayStoreInstruction
-                || instruction instanceof FieldInstruction field
-                        && (field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC);
+    private static boolean isConditionalJump(Instruction instruction) {
+        return switch (instruction) {
+            case BranchInstruction jump -> jump.opcode() != Opcode.GOTO && jump.opcode() != Opcode.GOTO_W;
+            case TableSwitchInstruction _, LookupSwitchInstruction _ -> true;
+            default -> false;
+        };
     }
 
-    private void probe(CodeBuilder code, String name) {
-        code.loadConstant(file).loadConstant(line).invokestatic(SELF, name, AT_LINE);
+    /** Whether an instruction assigns a field or an array element, or calls a method that might. */
+    private static boolean mayChangeState(Instruction instruction) {
+        return switch (instruction) {
+            case InvokeInstruction call -> !call.owner().matches(ConstantDescs.CD_Object) && !isHook(call);
+            case FieldInstruction field -> field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC;
+            case ArrayStoreInstruction _ -> true;
+            default -> false;
+        };
+    }
+
+    /** Whether a call goes to the bench, and so was inserted by an earlier pass of rewriting. */
+    private static boolean isHook(InvokeInstruction call) {
+        return call.owner().asInternalName().startsWith("bench/node/");
     }
 }

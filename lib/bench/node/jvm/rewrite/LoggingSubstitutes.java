@@ -6,14 +6,24 @@ import java.util.logging.LogManager;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** The ways to a logger of {@code java.util.logging}, on the current {@link Machine}. */
+/**
+ * Substitutes for the methods of {@code java.util.logging} that find loggers, which give each node loggers of its own.
+ *
+ * <p>The JDK has one set of loggers per JVM. Without these substitutes, a handler that one in-process node adds would
+ * also get the log records of all other nodes.
+ */
 public final class LoggingSubstitutes {
 
-    /** Created and extended in place of the JDK's, which does not know the monitor of the node's own stderr. */
+    /**
+     * Rewritten code instantiates and extends this class in place of {@link ConsoleHandler}. It waits while another of
+     * the node's threads is {@code synchronized} on {@code System.err}, as a real process would. The JDK's handler does
+     * not, because it writes to the bench's stderr, which has another monitor than the node's.
+     */
     public static class NodeConsoleHandler extends ConsoleHandler {
         @Override
         public void publish(LogRecord entry) {
-            if (entry != null && entry.getLevel().intValue() >= getLevel().intValue()) {
+            boolean isLevelEnabled = entry != null && entry.getLevel().intValue() >= getLevel().intValue();
+            if (isLevelEnabled) {
                 Machine.current().awaitStderr();
             }
             super.publish(entry);
@@ -28,13 +38,14 @@ public final class LoggingSubstitutes {
 
     @Replaces(Logger.class)
     public static Logger getLogger(String name) {
-        return loggers().named(name);
+        return loggers().getOrCreate(name);
     }
 
     @Replaces(Logger.class)
     public static Logger getLogger(String name, String bundle) {
         Logger logger = getLogger(name);
         if (bundle != null) {
+            // Like the JDK, look for the resource bundle with the class loader of the caller.
             Class<?> caller = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).getCallerClass();
             logger.setResourceBundle(ResourceBundle.getBundle(bundle, Locale.getDefault(), caller.getClassLoader()));
         }
@@ -53,7 +64,7 @@ public final class LoggingSubstitutes {
 
     @Replaces(Logger.class)
     public static Logger getAnonymousLogger() {
-        return loggers().anonymous();
+        return loggers().createAnonymous();
     }
 
     @Replaces(LogManager.class)
@@ -71,6 +82,7 @@ public final class LoggingSubstitutes {
         loggers().reset();
     }
 
+    /** Applies the configuration to the whole JVM, since only the JDK can do that, and makes the node follow it. */
     @Replaces(LogManager.class)
     public static void readConfiguration(LogManager manager, InputStream properties) throws IOException {
         manager.readConfiguration(properties);

@@ -5,73 +5,81 @@ import java.lang.classfile.attribute.StackMapFrameInfo.SimpleVerificationTypeInf
 import java.lang.classfile.attribute.StackMapFrameInfo.VerificationTypeInfo;
 
 /**
- * Makes a method count its backward jumps. The count is a new local variable, so an iteration touches no shared memory.
- * The {@link Machine} is told in batches.
+ * Instruments a method so that it counts its loop iterations, which lets the simulator stop an endless loop.
+ *
+ * <p>The method gets a new local variable, and {@code counter = LoopCounter.count(counter, line)} is inserted before
+ * each backward jump. So an iteration touches no shared memory. The {@link Machine} is told only once per batch.
  */
 public final class LoopCounter implements CodeTransform {
 
-    /** A power of two. Large enough to hide the cost of a report, and small enough to stop a slow loop soon. */
-    private static final int BATCH = 256;
+    /**
+     * The number of iterations per report. It must be a power of two. It is large enough to hide the cost of a report,
+     * and small enough to stop a slow loop soon.
+     */
+    private static final int BATCH_SIZE = 256;
+
+    private static final MethodTypeDesc COUNT_TYPE = MethodTypeDesc.ofDescriptor("(II)I");
 
     private final CodeAttribute original;
-    private int slot;
+    private final BackwardJumps jumps = new BackwardJumps();
 
-    /** The line of each label that has been passed. */
-    private final Map<Label, Integer> lines = new HashMap<>();
-
-    private final List<Label> labelsOfNextInstruction = new ArrayList<>();
-    private int line;
+    /** The slot of the new local variable. */
+    private int counterSlot;
 
     LoopCounter(CodeAttribute original) {
         this.original = original;
     }
 
-    /** Called by rewritten code before a backward jump. Returns the new count. */
+    /**
+     * Called by rewritten code before a backward jump. Returns the new count.
+     *
+     * @param line the source line at which the loop begins
+     */
     public static int count(int count, int line) {
-        if ((count & (BATCH - 1)) == BATCH - 1) {
-            Machine.current().countIterations(BATCH, line);
+        boolean completesBatch = (count & (BATCH_SIZE - 1)) == BATCH_SIZE - 1;
+        if (completesBatch) {
+            Machine.current().countIterations(BATCH_SIZE, line);
         }
         return count + 1;
     }
 
     @Override
     public void atStart(CodeBuilder code) {
-        slot = code.allocateLocal(TypeKind.INT);
-        if (original.parent().orElseThrow().flags().has(AccessFlag.SYNCHRONIZED)) { // a thread may wait right here
-            original.elementStream().filter(LineNumber.class::isInstance).findFirst().ifPresent(code);
+        counterSlot = code.allocateLocal(TypeKind.INT);
+
+        // A thread that waits to enter a synchronized method is at its first instruction, so that needs a line number.
+        if (original.parent().orElseThrow().flags().has(AccessFlag.SYNCHRONIZED)) {
+            Optional<CodeElement> firstLine = original.elementStream().filter(LineNumber.class::isInstance).findFirst();
+            firstLine.ifPresent(code);
         }
-        code.iconst_0().istore(slot);
+        code.iconst_0().istore(counterSlot);
     }
 
     @Override
     public void accept(CodeBuilder code, CodeElement element) {
-        if (element instanceof LabelTarget target) {
-            labelsOfNextInstruction.add(target.label());
-        } else if (element instanceof LineNumber number) {
-            line = number.line();
-        } else if (element instanceof Instruction) {
-            labelsOfNextInstruction.forEach(label -> lines.put(label, line));
-            labelsOfNextInstruction.clear();
+        jumps.visit(element);
+        if (element instanceof BranchInstruction jump && jumps.isBackward(jump)) {
+            code.iload(counterSlot);
+            code.loadConstant(jumps.targetLine(jump));
+            code.invokestatic(Redirects.describe(LoopCounter.class), "count", COUNT_TYPE);
+            code.istore(counterSlot);
         }
-        if (element instanceof BranchInstruction jump && lines.containsKey(jump.target())) {
-            code.iload(slot)
-                    .loadConstant(lines.get(jump.target()))
-                    .invokestatic(Redirects.describe(LoopCounter.class), "count", MethodTypeDesc.ofDescriptor("(II)I"))
-                    .istore(slot);
+
+        if (element instanceof StackMapTableAttribute table) {
+            code.with(StackMapTableAttribute.of(table.entries().stream().map(this::withCounter).toList()));
+        } else {
+            code.with(element);
         }
-        code.with(
-                element instanceof StackMapTableAttribute table
-                        ? StackMapTableAttribute.of(table.entries().stream().map(this::withCount).toList())
-                        : element);
     }
 
-    private StackMapFrameInfo withCount(StackMapFrameInfo frame) {
+    /** Returns a stack map frame that also lists the counter. Unused slots before the counter are padded with TOP. */
+    private StackMapFrameInfo withCounter(StackMapFrameInfo frame) {
         List<VerificationTypeInfo> locals = new ArrayList<>(frame.locals());
-        int usedSlots =
-                locals.size()
-                        + Collections.frequency(locals, SimpleVerificationTypeInfo.LONG)
-                        + Collections.frequency(locals, SimpleVerificationTypeInfo.DOUBLE);
-        locals.addAll(Collections.nCopies(slot - usedSlots, SimpleVerificationTypeInfo.TOP));
+        int longs = Collections.frequency(locals, SimpleVerificationTypeInfo.LONG);
+        int doubles = Collections.frequency(locals, SimpleVerificationTypeInfo.DOUBLE);
+        int usedSlots = locals.size() + longs + doubles; // A long or a double is one entry, but takes two slots.
+
+        locals.addAll(Collections.nCopies(counterSlot - usedSlots, SimpleVerificationTypeInfo.TOP));
         locals.add(SimpleVerificationTypeInfo.INTEGER);
         return StackMapFrameInfo.of(frame.target(), locals, frame.stack());
     }

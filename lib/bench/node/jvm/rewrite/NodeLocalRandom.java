@@ -2,7 +2,13 @@ package bench.node.jvm.rewrite;
 
 import module java.base;
 
-/** Stands in for {@link ThreadLocalRandom}, which can be neither seeded nor extended. */
+/**
+ * Replaces {@link ThreadLocalRandom} in rewritten code, and draws its numbers from the current node's seeded generator.
+ *
+ * <p>{@code ThreadLocalRandom} can be neither seeded nor extended, so the rewriter renames all uses of that type to
+ * this one. All nodes share the only instance, which has no state that matters: each call asks the current
+ * {@link Machine}.
+ */
 public final class NodeLocalRandom extends Random {
 
     private static final NodeLocalRandom INSTANCE = new NodeLocalRandom();
@@ -18,16 +24,17 @@ public final class NodeLocalRandom extends Random {
         return Machine.current().random().nextInt() >>> (Integer.SIZE - bits);
     }
 
-    /** Overridden because {@link Random} keeps a second result, which another node would get. */
+    /** Overridden because {@link Random} computes two values at once, and another node would get the second. */
     @Override
     public double nextGaussian() {
         return Machine.current().random().nextGaussian();
     }
 
-    /** The constructor of {@link Random} calls this once, before there is an instance. */
+    /** Throws, as in {@code ThreadLocalRandom}, except for the one call by the constructor of {@link Random}. */
     @Override
     public void setSeed(long seed) {
-        if (INSTANCE != null) {
+        boolean isConstructed = INSTANCE != null;
+        if (isConstructed) {
             throw new UnsupportedOperationException();
         }
     }

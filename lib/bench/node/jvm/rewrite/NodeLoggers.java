@@ -5,44 +5,55 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 
-/** The loggers of {@code java.util.logging} for one node. They begin as in the JDK's default configuration. */
+/**
+ * The {@code java.util.logging} loggers of one in-process node, in place of the JVM-wide set in the JDK's
+ * {@code LogManager}. They start as in the JDK's default configuration: the root logger prints INFO and above.
+ */
 final class NodeLoggers {
     private static final String ROOT = "";
 
     private final Map<String, Logger> loggers = new ConcurrentHashMap<>();
+
+    /** Whether the node has read a logging configuration: see {@link #forwardToJvm}. */
     private boolean forwardsToJvm;
 
-    /** The JDK's LogManager does not know it. */
+    /** A logger that is not registered with the JDK's {@code LogManager}. */
     private static final class NodeLogger extends Logger {
         private NodeLogger(String name) {
-            super(name, null);
+            super(name, /* resourceBundleName= */ null);
         }
     }
 
     NodeLoggers() {
-        named(ROOT).setLevel(Level.INFO);
-        named(ROOT).addHandler(new LoggingSubstitutes.NodeConsoleHandler());
-        named(Logger.GLOBAL_LOGGER_NAME);
+        Logger root = getOrCreate(ROOT);
+        root.setLevel(Level.INFO);
+        root.addHandler(new LoggingSubstitutes.NodeConsoleHandler());
+        getOrCreate(Logger.GLOBAL_LOGGER_NAME);
     }
 
-    /** Null if the node has not asked for it yet. */
+    /** Returns the logger with this name, or null if the node has not created it. */
     Logger find(String name) {
         return loggers.get(name);
     }
 
-    Logger named(String name) {
+    Logger getOrCreate(String name) {
         if (!loggers.containsKey(name)) {
             add(new NodeLogger(name));
         }
         return loggers.get(name);
     }
 
-    /** Returns false if its name is taken. */
+    /** Registers a logger. Returns false if the node already has a logger with that name. */
     boolean add(Logger logger) {
         if (loggers.putIfAbsent(logger.getName(), logger) != null) {
             return false;
         }
-        loggers.values().stream().filter(each -> each.getName().startsWith(logger.getName())).forEach(this::link);
+        // The new logger needs a parent, and may become the parent of loggers whose names begin with its name.
+        for (Logger affected : loggers.values()) {
+            if (affected.getName().startsWith(logger.getName())) {
+                updateParent(affected);
+            }
+        }
         return true;
     }
 
@@ -50,39 +61,54 @@ final class NodeLoggers {
         return loggers.keySet();
     }
 
-    Logger anonymous() {
-        Logger logger = new NodeLogger(null);
-        logger.setParent(named(ROOT));
+    Logger createAnonymous() {
+        Logger logger = new NodeLogger(/* name= */ null);
+        logger.setParent(getOrCreate(ROOT));
         return logger;
     }
 
-    /** The parent of a logger is the nearest one that exists, as {@code a} is for {@code a.b.c}. */
-    private void link(Logger logger) {
+    private void updateParent(Logger logger) {
         String name = logger.getName();
         if (forwardsToJvm) {
             logger.setParent(Logger.getLogger(name));
         } else if (!name.equals(ROOT)) {
-            do {
-                name = name.substring(0, Math.max(0, name.lastIndexOf('.')));
-            } while (!loggers.containsKey(name));
-            logger.setParent(loggers.get(name));
+            logger.setParent(nearestAncestor(name));
         }
     }
 
+    /** Returns the nearest ancestor that exists. For {@code a.b.c}, that is {@code a.b}, {@code a} or the root. */
+    private Logger nearestAncestor(String name) {
+        String ancestor = parentName(name);
+        while (!loggers.containsKey(ancestor)) {
+            ancestor = parentName(ancestor);
+        }
+        return loggers.get(ancestor);
+    }
+
+    private static String parentName(String name) {
+        int lastDot = name.lastIndexOf('.');
+        return lastDot < 0 ? ROOT : name.substring(0, lastDot);
+    }
+
+    /** Closes and removes all handlers, and resets all levels, as {@code LogManager.reset} does. */
     void reset() {
         for (Logger logger : loggers.values()) {
             for (Handler handler : logger.getHandlers()) {
                 logger.removeHandler(handler);
                 handler.close();
             }
-            logger.setLevel(logger.getParent() == null ? Level.INFO : null);
+            boolean isRoot = logger.getParent() == null;
+            logger.setLevel(isRoot ? Level.INFO : null); // Without a level, a logger inherits its parent's.
         }
     }
 
-    /** Only the JVM's LogManager can apply a configuration. From now on, each logger inherits from its namesake. */
+    /**
+     * Makes each logger inherit its level and handlers from the JVM-wide logger with the same name, from now on. This
+     * is how a logging configuration reaches the node, since only the JDK's {@code LogManager} can apply one.
+     */
     void forwardToJvm() {
         forwardsToJvm = true;
-        loggers.values().forEach(this::link);
+        loggers.values().forEach(this::updateParent);
         reset();
     }
 }

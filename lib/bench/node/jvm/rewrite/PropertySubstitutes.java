@@ -2,7 +2,10 @@ package bench.node.jvm.rewrite;
 
 import module java.base;
 
-/** The JDK's system properties, on the current {@link Machine}. */
+/**
+ * Substitutes for the JDK's methods that read and write system properties. They use the properties of the current
+ * {@link Machine}, so each in-process node has its own, as a separate process would.
+ */
 public final class PropertySubstitutes {
 
     private PropertySubstitutes() {}
@@ -18,8 +21,8 @@ public final class PropertySubstitutes {
     }
 
     @Replaces(System.class)
-    public static String getProperty(String key, String otherwise) {
-        return getProperties().getProperty(checked(key), otherwise);
+    public static String getProperty(String key, String defaultValue) {
+        return getProperties().getProperty(checked(key), defaultValue);
     }
 
     @Replaces(System.class)
@@ -43,13 +46,13 @@ public final class PropertySubstitutes {
     }
 
     @Replaces(Integer.class)
-    public static Integer getInteger(String key, int otherwise) {
-        return decode(key, Integer::decode, otherwise);
+    public static Integer getInteger(String key, int defaultValue) {
+        return decode(key, Integer::decode, defaultValue);
     }
 
     @Replaces(Integer.class)
-    public static Integer getInteger(String key, Integer otherwise) {
-        return decode(key, Integer::decode, otherwise);
+    public static Integer getInteger(String key, Integer defaultValue) {
+        return decode(key, Integer::decode, defaultValue);
     }
 
     @Replaces(Long.class)
@@ -58,24 +61,29 @@ public final class PropertySubstitutes {
     }
 
     @Replaces(Long.class)
-    public static Long getLong(String key, long otherwise) {
-        return decode(key, Long::decode, otherwise);
+    public static Long getLong(String key, long defaultValue) {
+        return decode(key, Long::decode, defaultValue);
     }
 
     @Replaces(Long.class)
-    public static Long getLong(String key, Long otherwise) {
-        return decode(key, Long::decode, otherwise);
+    public static Long getLong(String key, Long defaultValue) {
+        return decode(key, Long::decode, defaultValue);
     }
 
-    private static <T> T decode(String key, Function<String, T> decoder, T otherwise) {
+    /** Returns the decoded value of a property, or the default if the property is missing or malformed. */
+    private static <T> T decode(String key, Function<String, T> decoder, T defaultValue) {
         String value = key == null ? null : getProperties().getProperty(key);
+        if (value == null) {
+            return defaultValue;
+        }
         try {
-            return value == null ? otherwise : decoder.apply(value);
+            return decoder.apply(value);
         } catch (NumberFormatException e) {
-            return otherwise; // as the JDK specifies
+            return defaultValue; // as the JDK specifies
         }
     }
 
+    /** Returns the key, but rejects a null or empty one as {@code System.getProperty} does. */
     private static String checked(String key) {
         if (key.isEmpty()) {
             throw new IllegalArgumentException("the key is empty");

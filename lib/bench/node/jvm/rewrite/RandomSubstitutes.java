@@ -2,8 +2,22 @@ package bench.node.jvm.rewrite;
 
 import module java.base;
 
-/** The JDK's sources of randomness, on the current {@link Machine}. */
+/**
+ * Substitutes for the JDK's sources of randomness, and for other values that differ from run to run, such as identity
+ * hash codes and thread ids. They ask the current {@link Machine}, so the seed of a run decides their results.
+ */
 public final class RandomSubstitutes {
+
+    // Fields in the upper 64 bits of a UUID; see RFC 9562.
+    private static final long UUID_VERSION_MASK = 0xF000L;
+    private static final long UUID_VERSION_4 = 0x4000L;
+    private static final long UUID_VERSION_7 = 0x7000L;
+    private static final long UUID_V7_RANDOM_MASK = 0xFFFL;
+    private static final int UUID_V7_TIMESTAMP_BITS = 48;
+
+    // The lower 64 bits of a UUID begin with the variant, binary 10.
+    private static final long UUID_VARIANT_IETF = Long.MIN_VALUE;
+    private static final int UUID_VARIANT_BITS = 2;
 
     private RandomSubstitutes() {}
 
@@ -14,16 +28,23 @@ public final class RandomSubstitutes {
 
     @Replaces(UUID.class)
     public static UUID randomUUID() {
-        return new UUID(seed() & ~0xF000L | 0x4000L, seed() >>> 2 | Long.MIN_VALUE); // version 4, IETF variant
+        long upperBits = (seed() & ~UUID_VERSION_MASK) | UUID_VERSION_4;
+        return new UUID(upperBits, randomLowerBitsOfUuid());
     }
 
-    /** JDK 26 has it. */
+    /** Returns a version 7 UUID. The method that this replaces was added in JDK 26. */
     @Replaces(UUID.class)
     public static UUID ofEpochMillis(long millis) {
-        if (millis >>> 48 != 0) {
+        if (millis >>> UUID_V7_TIMESTAMP_BITS != 0) {
             throw new IllegalArgumentException("the timestamp " + millis + " does not fit into 48 bits");
         }
-        return new UUID(millis << 16 | 0x7000L | seed() & 0xFFFL, seed() >>> 2 | Long.MIN_VALUE); // version 7
+        long timestamp = millis << (Long.SIZE - UUID_V7_TIMESTAMP_BITS);
+        long upperBits = timestamp | UUID_VERSION_7 | (seed() & UUID_V7_RANDOM_MASK);
+        return new UUID(upperBits, randomLowerBitsOfUuid());
+    }
+
+    private static long randomLowerBitsOfUuid() {
+        return UUID_VARIANT_IETF | (seed() >>> UUID_VARIANT_BITS);
     }
 
     @Replaces(Collections.class)
@@ -41,6 +62,7 @@ public final class RandomSubstitutes {
         return create(RandomGeneratorFactory.of(name));
     }
 
+    /** Returns a seeded generator. A stochastic algorithm, which would use real entropy, is replaced altogether. */
     @Replaces(RandomGeneratorFactory.class)
     public static RandomGenerator create(RandomGeneratorFactory<?> factory) {
         return factory.isStochastic() ? new NodeSecureRandom() : factory.create(seed());
@@ -48,23 +70,28 @@ public final class RandomSubstitutes {
 
     @Replaces(SecureRandom.class)
     public static SecureRandom getInstanceStrong() throws NoSuchAlgorithmException {
-        return onNode(SecureRandom.getInstanceStrong());
+        return makeRepeatable(SecureRandom.getInstanceStrong());
     }
 
     @Replaces(SecureRandom.class)
     public static SecureRandom getInstance(String algorithm) throws NoSuchAlgorithmException {
-        return onNode(SecureRandom.getInstance(algorithm));
+        return makeRepeatable(SecureRandom.getInstance(algorithm));
     }
 
     @Replaces(SecureRandom.class)
     public static SecureRandom getInstance(String algorithm, String provider) throws GeneralSecurityException {
-        return onNode(SecureRandom.getInstance(algorithm, provider));
+        return makeRepeatable(SecureRandom.getInstance(algorithm, provider));
     }
 
-    /** Of the JDK's algorithms, only SHA1PRNG repeats its numbers for a seed. The others mix in entropy. */
-    private static SecureRandom onNode(SecureRandom original) {
+    /**
+     * Returns a repeatable stand-in for a generator that the program has asked for by name. SHA1PRNG keeps its
+     * algorithm, because a program may seed it and expect certain numbers. The JDK's other algorithms mix in entropy
+     * even if they are seeded, so any numbers will do for them.
+     */
+    private static SecureRandom makeRepeatable(SecureRandom original) {
+        boolean repeatsForSeed = original.getAlgorithm().equalsIgnoreCase("SHA1PRNG");
         NodeSecureRandom random =
-                original.getAlgorithm().equalsIgnoreCase("SHA1PRNG")
+                repeatsForSeed
                         ? new NodeSecureRandom(new Seedable(original), original.getProvider())
                         : new NodeSecureRandom();
         random.original = original;
@@ -96,12 +123,12 @@ public final class RandomSubstitutes {
         return threadId(thread);
     }
 
-    /** The seed for a generator that was created without one. */
+    /** Returns the node's next random number. Rewritten code passes it to generators that have no seed. */
     public static long seed() {
         return Machine.current().random().nextLong();
     }
 
-    /** A generator that gets a seed from the node, unless the script gives it one before the first use. */
+    /** Wraps a SHA1PRNG, and seeds it from the node unless the program has seeded it before its first use. */
     private static final class Seedable extends SecureRandomSpi {
 
         private final SecureRandom original;
@@ -131,12 +158,16 @@ public final class RandomSubstitutes {
         }
     }
 
-    /** Created and extended in place of its superclass, so it has the same constructors. */
+    /**
+     * A {@link SecureRandom} that draws from the node's seeded generator. Rewritten code instantiates and extends this
+     * class in place of its superclass, so it has the same constructors.
+     */
     public static class NodeSecureRandom extends SecureRandom {
 
+        /** Whether a {@link SecureRandomSpi} was passed to the constructor, and supplies the numbers instead. */
         private boolean hasOwnAlgorithm;
 
-        /** The generator that the script has asked for by name, or null. It answers all but requests for numbers. */
+        /** The JDK's generator that this one stands in for, or null. It supplies the name, and handles reseeding. */
         private SecureRandom original;
 
         public NodeSecureRandom() {}

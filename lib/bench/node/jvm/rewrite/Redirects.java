@@ -3,61 +3,82 @@ package bench.node.jvm.rewrite;
 import module java.base;
 import java.util.logging.ConsoleHandler;
 
-/** Decides which calls of the JDK are redirected, and emits the instructions that replace them. */
+/**
+ * The table of the JDK calls that rewritten code must not make, and of the instructions that replace them.
+ *
+ * <p>A call is redirected in one of four ways:
+ *
+ * <ul>
+ *   <li>to a static method that is marked with {@link Replaces}, as for {@code System.nanoTime()};
+ *   <li>to an overload that takes a clock: {@code Instant.now()} becomes {@code Instant.now(clock)};
+ *   <li>to a constructor with an argument: {@code new Random()} becomes {@code new Random(seed)};
+ *   <li>to the constructor of a subclass: {@code new SecureRandom()} becomes {@code new NodeSecureRandom()}.
+ * </ul>
+ */
 final class Redirects {
 
-    private static final ClassDesc TIME = describe(TimeSubstitutes.class);
-    private static final ClassDesc RANDOM = describe(RandomSubstitutes.class);
+    private static final ClassDesc TIME_SUBSTITUTES = describe(TimeSubstitutes.class);
+    private static final ClassDesc RANDOM_SUBSTITUTES = describe(RandomSubstitutes.class);
     private static final ClassDesc CLOCK = describe(Clock.class);
-    private static final List<ClassDesc> ZONE = List.of(describe(ZoneId.class));
+    private static final List<ClassDesc> ONLY_ZONE = List.of(describe(ZoneId.class));
+
+    /** The classes whose methods are searched for {@link Replaces}. */
+    private static final List<Class<?>> SUBSTITUTE_CLASSES =
+            List.of(
+                    TimeSubstitutes.class,
+                    RandomSubstitutes.class,
+                    CollectionSubstitutes.class,
+                    CollectionSubstitutes.Maps.class,
+                    PropertySubstitutes.class,
+                    LoggingSubstitutes.class,
+                    SyncSubstitutes.class);
+
+    /** Maps a class of the JDK to the subclass that rewritten code instantiates and extends in its place. */
     private static final Map<ClassDesc, ClassDesc> SUBCLASSES =
             Map.of(
                     describe(SecureRandom.class), describe(RandomSubstitutes.NodeSecureRandom.class),
                     describe(ConsoleHandler.class), describe(LoggingSubstitutes.NodeConsoleHandler.class),
                     describe(GregorianCalendar.class), describe(TimeSubstitutes.NodeCalendar.class));
 
-    /** The longest overload of {@code Map.of} takes ten keys and ten values. */
-    private static final int MAX_ARGUMENTS = 20;
+    /** A set or a map from fewer arguments has only one possible order, and needs no substitute. */
+    private static final int MIN_VARARGS = 2;
 
+    /** The longest overload of {@code Map.of} takes ten keys and ten values. */
+    private static final int MAX_VARARGS = 20;
+
+    /** For each redirected call, a function that emits the instructions that replace it. */
     private static final Map<Call, Consumer<CodeBuilder>> REPLACEMENTS = new HashMap<>();
 
     private record Call(ClassDesc owner, String name, List<ClassDesc> parameters) {}
 
     static {
-        Stream.of(
-                        TimeSubstitutes.class,
-                        RandomSubstitutes.class,
-                        CollectionSubstitutes.class,
-                        CollectionSubstitutes.Maps.class,
-                        PropertySubstitutes.class,
-                        LoggingSubstitutes.class,
-                        SyncSubstitutes.class)
-                .flatMap(type -> Stream.of(type.getDeclaredMethods()))
-                .filter(method -> method.isAnnotationPresent(Replaces.class))
-                .forEach(Redirects::addSubstitute);
-        addConstructorArgument(Random.class, RANDOM, "seed");
-        addConstructorArgument(SplittableRandom.class, RANDOM, "seed");
-        addConstructorArgument(Date.class, TIME, "currentTimeMillis");
+        for (Class<?> substitutes : SUBSTITUTE_CLASSES) {
+            for (Method method : substitutes.getDeclaredMethods()) {
+                if (method.isAnnotationPresent(Replaces.class)) {
+                    addSubstitute(method);
+                }
+            }
+        }
+        addConstructorArgument(Random.class, RANDOM_SUBSTITUTES, "seed");
+        addConstructorArgument(SplittableRandom.class, RANDOM_SUBSTITUTES, "seed");
+        addConstructorArgument(Date.class, TIME_SUBSTITUTES, "currentTimeMillis");
     }
 
     private Redirects() {}
 
+    /** Returns a function that emits the replacement for a call, or empty if the call is not redirected. */
     static Optional<Consumer<CodeBuilder>> find(ClassDesc owner, String name, MethodTypeDesc type) {
         List<ClassDesc> parameters = type.parameterList();
         if (name.equals(ConstantDescs.INIT_NAME) && SUBCLASSES.containsKey(owner)) {
             return Optional.of(code -> code.invokespecial(instantiated(owner), name, type));
         }
-        if (name.equals("now")
-                && owner.packageName().startsWith("java.time")
-                && (parameters.isEmpty() || parameters.equals(ZONE))) { // each has an overload that takes a clock
-            String clock = parameters.isEmpty() ? "systemDefaultZone" : "system";
-            return Optional.of(code ->
-                    code.invokestatic(TIME, clock, type.changeReturnType(CLOCK))
-                            .invokestatic(owner, name, MethodTypeDesc.of(type.returnType(), CLOCK)));
+        if (isNowWithoutClock(owner, name, parameters)) {
+            return Optional.of(code -> emitNowWithClock(code, owner, type));
         }
         return Optional.ofNullable(REPLACEMENTS.get(new Call(owner, name, parameters)));
     }
 
+    /** Returns the class that rewritten code instantiates or extends in place of this one; usually the same class. */
     static ClassDesc instantiated(ClassDesc type) {
         return SUBCLASSES.getOrDefault(type, type);
     }
@@ -66,47 +87,75 @@ final class Redirects {
         return type.describeConstable().orElseThrow();
     }
 
-    private static void addSubstitute(Method method) {
-        List<ClassDesc> parameters = Stream.of(method.getParameterTypes()).map(Redirects::describe).toList();
-        Class<?> holder = method.getDeclaringClass();
-        String name = method.getName();
-        Consumer<CodeBuilder> call =
-                code ->
-                        code.invokestatic(
-                                describe(holder),
-                                name,
-                                MethodTypeDesc.of(describe(method.getReturnType()), parameters),
-                                holder.isInterface());
-        for (Class<?> original : method.getAnnotation(Replaces.class).value()) {
-            ClassDesc owner = describe(original);
+    /** Whether a call is {@code now()} or {@code now(zone)} of a class in {@code java.time}. */
+    private static boolean isNowWithoutClock(ClassDesc owner, String name, List<ClassDesc> parameters) {
+        boolean isNow = name.equals("now") && owner.packageName().startsWith("java.time");
+        return isNow && (parameters.isEmpty() || parameters.equals(ONLY_ZONE));
+    }
+
+    /** Emits a call of the overload {@code now(clock)}, which each such class has, with the node's clock. */
+    private static void emitNowWithClock(CodeBuilder code, ClassDesc owner, MethodTypeDesc type) {
+        String clockFactory = type.parameterCount() == 0 ? "systemDefaultZone" : "system";
+        code.invokestatic(TIME_SUBSTITUTES, clockFactory, type.changeReturnType(CLOCK));
+        code.invokestatic(owner, "now", MethodTypeDesc.of(type.returnType(), CLOCK));
+    }
+
+    /** Redirects all calls that a method with {@link Replaces} stands for. */
+    private static void addSubstitute(Method substitute) {
+        Class<?> holder = substitute.getDeclaringClass();
+        String name = substitute.getName();
+        List<ClassDesc> parameters = Stream.of(substitute.getParameterTypes()).map(Redirects::describe).toList();
+        MethodTypeDesc type = MethodTypeDesc.of(describe(substitute.getReturnType()), parameters);
+        Consumer<CodeBuilder> call = code -> code.invokestatic(describe(holder), name, type, holder.isInterface());
+
+        for (Class<?> replaced : substitute.getAnnotation(Replaces.class).value()) {
+            ClassDesc owner = describe(replaced);
             REPLACEMENTS.put(new Call(owner, name, parameters), call);
-            if (parameters.indexOf(owner) == 0) { // it may be the receiver
+
+            boolean mayTakeReceiver = !parameters.isEmpty() && parameters.getFirst().equals(owner);
+            if (mayTakeReceiver) {
                 REPLACEMENTS.put(new Call(owner, name, parameters.subList(1, parameters.size())), call);
             }
-            for (int count = 2; method.isVarArgs() && count <= MAX_ARGUMENTS; count++) {
-                REPLACEMENTS.put(
-                        new Call(owner, name, Collections.nCopies(count, ConstantDescs.CD_Object)),
-                        packIntoArray(count).andThen(call));
+            if (substitute.isVarArgs()) {
+                addFixedArityOverloads(owner, name, call);
             }
         }
     }
 
+    /** Redirects overloads such as {@code Set.of(a, b, c)} to a substitute that takes {@code Object...}. */
+    private static void addFixedArityOverloads(ClassDesc owner, String name, Consumer<CodeBuilder> call) {
+        for (int count = MIN_VARARGS; count <= MAX_VARARGS; count++) {
+            List<ClassDesc> parameters = Collections.nCopies(count, ConstantDescs.CD_Object);
+            REPLACEMENTS.put(new Call(owner, name, parameters), packIntoArray(count).andThen(call));
+        }
+    }
+
+    /** Returns a function that emits the instructions which move this many values from the stack into a new array. */
     private static Consumer<CodeBuilder> packIntoArray(int count) {
         return code -> {
             code.loadConstant(count).anewarray(ConstantDescs.CD_Object);
             for (int index = count - 1; index >= 0; index--) {
-                code.dup_x1().swap().loadConstant(index).swap().aastore(); // value, array -> array
+                // The top of the stack is: value, array. Each comment shows it after the instruction.
+                code.dup_x1(); // array, value, array
+                code.swap(); // array, array, value
+                code.loadConstant(index); // array, array, value, index
+                code.swap(); // array, array, index, value
+                code.aastore(); // array
             }
         };
     }
 
-    /** Turns {@code new Random()} into {@code new Random(seed())}, and likewise {@code super()} in a subclass. */
+    /**
+     * Gives a constructor without arguments a {@code long} from a static method. For example, this turns
+     * {@code new Random()} into {@code new Random(seed())}, and likewise {@code super()} in a subclass.
+     */
     private static void addConstructorArgument(Class<?> type, ClassDesc holder, String supplier) {
-        REPLACEMENTS.put(
-                new Call(describe(type), ConstantDescs.INIT_NAME, List.of()),
-                code ->
-                        code.invokestatic(holder, supplier, MethodTypeDesc.of(ConstantDescs.CD_long))
-                                .invokespecial(
-                                        describe(type), ConstantDescs.INIT_NAME, MethodTypeDesc.ofDescriptor("(J)V")));
+        ClassDesc owner = describe(type);
+        Consumer<CodeBuilder> replacement =
+                code -> {
+                    code.invokestatic(holder, supplier, MethodTypeDesc.of(ConstantDescs.CD_long));
+                    code.invokespecial(owner, ConstantDescs.INIT_NAME, MethodTypeDesc.ofDescriptor("(J)V"));
+                };
+        REPLACEMENTS.put(new Call(owner, ConstantDescs.INIT_NAME, List.of()), replacement);
     }
 }

@@ -4,78 +4,123 @@ import module java.base;
 import bench.history.KillPoint;
 import bench.node.LossyDisk;
 
-/** Tells a {@link LossyDisk} of the syncs of one node's rewritten code. Without such a disk, the hooks do nothing. */
+/**
+ * Tells a node's {@link LossyDisk} which files the node's rewritten code syncs, so that they survive a power failure.
+ *
+ * <p>Java syncs a file through a <i>handle</i>, such as a channel or a file descriptor, which does not know the file's
+ * path. So this class remembers which file each handle was opened for. In case of doubt it assumes that a file was
+ * synced, so that a correct node does not lose data.
+ *
+ * <p>The static methods act on the instance of the current {@link Machine}. Without {@code --power-loss} there is no
+ * instance, and they do nothing.
+ */
 public final class SyncReports {
 
-    /** The options of these calls do not pass through {@link SyncSubstitutes}, and nor do their syncs. */
-    private static final Pattern UNFOLLOWED =
+    /**
+     * Matches the calls after which a node can sync without a report. They open a file in a way that bypasses
+     * {@link SyncSubstitutes}, or give access to native functions such as {@code fsync}.
+     */
+    private static final Pattern UNTRACKED_CALL =
             Pattern.compile(
                     "java\\.nio\\.(channels\\.AsynchronousFileChannel#open"
                             + "|file\\.(spi\\.FileSystemProvider|SecureDirectoryStream)#new\\w*(Channel|OutputStream))"
                             + "|java\\.lang\\.foreign\\.Linker#downcallHandle");
 
-    private static final Pattern REFLECTS =
+    /** Matches {@code Method.invoke} and the {@code invoke} methods of a {@code MethodHandle}. */
+    private static final Pattern REFLECTIVE_CALL =
             Pattern.compile("java\\.lang\\.(reflect\\.Method#invoke|invoke\\.MethodHandle#invoke\\w*)");
-    private static final List<Class<?>> SYNCABLE =
+
+    /** Classes that have a method {@code force} or {@code sync}. */
+    private static final List<Class<?>> SYNCABLE_TYPES =
             List.of(FileChannel.class, FileDescriptor.class, MappedByteBuffer.class);
+
     private static final ClassDesc SELF = Redirects.describe(SyncReports.class);
 
     private final LossyDisk disk;
 
-    /** By channel or descriptor. Empty for a folder, or for a file that cannot get onto the disk. */
+    /**
+     * Maps each handle to the name by which the disk {@linkplain LossyDisk#find tracks} its file. The value is empty
+     * for a folder, and for a file that cannot get onto the disk.
+     */
     private final Map<Object, Optional<Path>> openFiles = new WeakHashMap<>();
 
-    /** The file that the current call opens with SYNC or DSYNC, as the program has named it. */
-    private Optional<Object> syncsEachWrite = Optional.empty();
+    /** The file that the current call opens with SYNC or DSYNC, as the program has passed it to the call. */
+    private Optional<Object> fileOpeningWithSync = Optional.empty();
 
     public SyncReports(LossyDisk disk) {
         this.disk = disk;
     }
 
-    /** The instructions that come before a call which may sync unseen. They leave the operands alone. */
+    // ---- while a class is rewritten ----
+
+    /**
+     * Returns the instructions to insert before a call that may lead to an unreported sync, or empty for any other
+     * call. The instructions leave the operands as they are.
+     */
     static Optional<Consumer<CodeBuilder>> guard(ClassDesc owner, String name, MethodTypeDesc type) {
         if (!owner.descriptorString().startsWith("Ljava/")) {
             return Optional.empty();
         }
         String member = owner.packageName() + "." + owner.displayName() + "#" + name;
-        if (UNFOLLOWED.matcher(member).matches()) {
+        if (UNTRACKED_CALL.matcher(member).matches()) {
             return Optional.of(code -> code.invokestatic(SELF, "distrust", ConstantDescs.MTD_void));
         }
-        return !REFLECTS.matcher(member).matches()
-                ? Optional.empty()
-                : Optional.of(code -> {
-                    Operands arguments = Operands.take(code, type.parameterList());
-                    code.dup()
-                            .invokestatic(
-                                    SELF,
-                                    "reflects",
-                                    MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object));
-                    arguments.loadAll();
-                });
+        if (REFLECTIVE_CALL.matcher(member).matches()) {
+            return Optional.of(code -> emitReportOfReflection(code, type));
+        }
+        return Optional.empty();
     }
 
+    /** Emits a call of {@link #reflects} with the receiver of a call, which lies below the arguments on the stack. */
+    private static void emitReportOfReflection(CodeBuilder code, MethodTypeDesc type) {
+        Operands arguments = Operands.take(code, type.parameterList());
+        code.dup();
+        code.invokestatic(SELF, "reflects", MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object));
+        arguments.loadAll();
+    }
+
+    // ---- while the node runs ----
+
+    /** Called by rewritten code before a call after which the node can sync without a report. */
     public static void distrust() {
         Machine.current().syncs().ifPresent(reports -> reports.disk.distrust());
     }
 
-    /** @param callee a method, or a method handle, which has no name */
+    /**
+     * Called by rewritten code before a reflective call. If that may be a sync, all files count as synced.
+     *
+     * @param callee a {@code Method} or a {@code MethodHandle}
+     */
     public static void reflects(Object callee) {
-        Machine.current().syncs().filter(_ -> maySync(callee)).ifPresent(SyncReports::syncUnknownFile);
+        Optional<SyncReports> reports = Machine.current().syncs();
+        if (reports.isPresent() && maySync(callee)) {
+            reports.get().syncUnknownFile();
+        }
     }
 
+    /** Judges a method by its name. A method handle has no name, and is judged by the types of its parameters. */
     private static boolean maySync(Object callee) {
         return switch (callee) {
             case Method method -> method.getName().equals("sync") || method.getName().equals("force");
-            case MethodHandle handle -> handle.type().parameterList().stream().anyMatch(SYNCABLE::contains);
+            case MethodHandle handle -> handle.type().parameterList().stream().anyMatch(SYNCABLE_TYPES::contains);
             case null, default -> false;
         };
     }
 
+    /** Records that the node is about to open a file with SYNC or DSYNC. That takes effect in {@link #opened}. */
     static void opensWithSync(Object file) {
-        Machine.current().syncs().ifPresent(reports -> reports.syncsEachWrite = Optional.ofNullable(file));
+        Optional<SyncReports> reports = Machine.current().syncs();
+        if (reports.isPresent()) {
+            reports.get().fileOpeningWithSync = Optional.ofNullable(file);
+        }
     }
 
-    /** @param result a stream or a channel, if the call has left the file open */
+    /**
+     * Called by rewritten code after a call that may have opened a file.
+     *
+     * @param result what the call has returned: a stream or a channel, if it has left the file open
+     * @param file   the call's argument that stands for the file
+     */
     public static void opened(Object result, Object file) throws IOException {
         Optional<SyncReports> reports = Machine.current().syncs();
         if (reports.isPresent()) {
@@ -84,50 +129,70 @@ public final class SyncReports {
     }
 
     private void noteOpen(Object result, Object file) throws IOException {
-        boolean isSyncing = syncsEachWrite.equals(Optional.ofNullable(file));
-        syncsEachWrite = Optional.empty();
-        List<Object> handles =
-                switch (result) {
-                    case FileOutputStream stream -> List.of(stream.getFD(), stream.getChannel());
-                    case RandomAccessFile access -> List.of(access.getFD(), access.getChannel());
-                    case FileChannel channel -> List.of(channel);
-                    case null, default -> List.of();
-                };
-        Optional<File> named = KillHooks.named(file);
-        if (named.isPresent() && (isSyncing || !handles.isEmpty())) {
-            Optional<Path> pin = disk.find(named.get().toPath());
-            handles.forEach(handle -> openFiles.put(handle, pin));
-            pin.filter(_ -> isSyncing).ifPresent(disk::syncEachWrite);
-            disk.releaseDeletedFiles(Optional.empty());
+        boolean syncsEachWrite = fileOpeningWithSync.equals(Optional.ofNullable(file));
+        fileOpeningWithSync = Optional.empty();
+        List<Object> handles = handlesOf(result);
+        Optional<File> opened = KillHooks.asFile(file);
+        boolean canBeSynced = syncsEachWrite || !handles.isEmpty();
+        if (opened.isEmpty() || !canBeSynced) {
+            return;
         }
+
+        Optional<Path> pin = disk.find(opened.get().toPath());
+        for (Object handle : handles) {
+            openFiles.put(handle, pin);
+        }
+        if (syncsEachWrite && pin.isPresent()) {
+            disk.syncEachWrite(pin.get());
+        }
+        releaseDeletedFiles();
+    }
+
+    /** Returns the objects through which the node can sync the file behind a stream or a channel. */
+    private static List<Object> handlesOf(Object result) throws IOException {
+        return switch (result) {
+            case FileOutputStream stream -> List.of(stream.getFD(), stream.getChannel());
+            case RandomAccessFile file -> List.of(file.getFD(), file.getChannel());
+            case FileChannel channel -> List.of(channel);
+            case null, default -> List.of();
+        };
     }
 
     /**
-     * A kill may come just before a sync, since that is when a power failure does most harm.
+     * Reports a sync. The node may be killed just before it, since that is when a power failure does most harm.
      *
-     * @param handle a channel, a descriptor or a mapping
+     * @param handle a channel, a file descriptor or a memory mapping
+     * @param call   the name of the call for the kill point, such as {@code FileChannel.force}
      */
     static void sync(Object handle, String call) {
         Machine machine = Machine.current();
-        machine.syncs()
-                .ifPresent(reports -> {
-                    if (machine.hasKillPoints() && machine.diesAt(KillPoint.BEFORE + call)) {
-                        machine.halt();
-                    }
-                    reports.noteSync(handle);
-                });
+        Optional<SyncReports> reports = machine.syncs();
+        if (reports.isEmpty()) {
+            return;
+        }
+        if (machine.hasKillPoints()) {
+            KillHooks.haltIfKilledAt(KillPoint.BEFORE + call, machine);
+        }
+        reports.get().noteSync(handle);
     }
 
     private void noteSync(Object handle) {
-        if (handle instanceof Buffer || !openFiles.containsKey(handle)) { // a buffer's hash code reads all its bytes
-            syncUnknownFile();
-        } else {
+        // A buffer is never in the map. It is not even looked up, because its hash code reads all its bytes.
+        boolean isKnownHandle = !(handle instanceof Buffer) && openFiles.containsKey(handle);
+        if (isKnownHandle) {
             openFiles.get(handle).ifPresent(disk::sync);
+        } else {
+            syncUnknownFile();
         }
     }
 
     private void syncUnknownFile() {
         disk.syncUnknownFile();
-        disk.releaseDeletedFiles(Optional.empty());
+        releaseDeletedFiles();
+    }
+
+    private void releaseDeletedFiles() {
+        Optional<ProcessHandle> noProcess = Optional.empty();
+        disk.releaseDeletedFiles(noProcess);
     }
 }

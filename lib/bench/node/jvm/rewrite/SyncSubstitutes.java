@@ -3,12 +3,15 @@ package bench.node.jvm.rewrite;
 import module java.base;
 
 /**
- * Skips the syncs of rewritten code. A search makes some 100,000 writes, and a node that syncs each of them would wait
- * for minutes. No node can tell the difference: what a power failure loses depends on the {@link SyncReports}. A call
- * that would fail still does, such as that on a closed file.
+ * Substitutes for the JDK's ways to sync a file, which report the sync instead of waiting for the real disk.
+ *
+ * <p>A search makes some 100,000 writes, and a node that really synced each of them would wait for minutes. No node can
+ * tell the difference, because what a simulated power failure loses depends only on the {@link SyncReports}. A call
+ * that would fail, such as a sync of a closed file, still fails.
  */
 public final class SyncSubstitutes {
 
+    /** These are not files on the node's disk, so the JDK handles a sync of them. */
     private static final Set<FileDescriptor> STANDARD_STREAMS =
             Set.of(FileDescriptor.in, FileDescriptor.out, FileDescriptor.err);
 
@@ -16,7 +19,8 @@ public final class SyncSubstitutes {
 
     @Replaces(FileChannel.class)
     public static void force(FileChannel channel, boolean withMetadata) throws IOException {
-        if (channel.getClass().getModule() == FileChannel.class.getModule()) {
+        boolean isJdkChannel = channel.getClass().getModule() == FileChannel.class.getModule();
+        if (isJdkChannel) {
             channel.size(); // fails as force does, if the channel is closed or the thread is interrupted
             SyncReports.sync(channel, "FileChannel.force");
         } else {
@@ -33,48 +37,60 @@ public final class SyncSubstitutes {
     @Replaces(MappedByteBuffer.class)
     public static MappedByteBuffer force(MappedByteBuffer buffer, int index, int length) {
         boolean isInBounds = index >= 0 && length >= 0 && length <= buffer.capacity() - index;
-        return isInBounds ? force(buffer) : buffer.force(index, length);
+        if (!isInBounds) {
+            return buffer.force(index, length); // lets the JDK reject the range
+        }
+        return force(buffer);
     }
 
     @Replaces(MemorySegment.class)
     public static void force(MemorySegment segment) {
-        segment.asSlice(0, 0).force(); // makes the JDK's checks, and has no byte to write
+        segment.asSlice(0, 0).force(); // An empty slice has nothing to write, but still gets the JDK's checks.
         SyncReports.sync(segment, "MemorySegment.force");
     }
 
     @Replaces(FileDescriptor.class)
     public static void sync(FileDescriptor descriptor) throws SyncFailedException {
         if (!descriptor.valid() || STANDARD_STREAMS.contains(descriptor)) {
-            descriptor.sync();
+            descriptor.sync(); // fails if the descriptor is closed
         } else {
             SyncReports.sync(descriptor, "FileDescriptor.sync");
         }
     }
 
-    /** Takes the mode of a {@code RandomAccessFile}. */
+    // Rewritten code calls the following methods before it opens a file. They remove the request to sync each write,
+    // and report it instead.
+
+    /** Returns the mode for a {@code RandomAccessFile}, with "rws" and "rwd" changed to "rw". */
     public static String withoutSync(Object file, String mode) {
-        if (!"rws".equals(mode) && !"rwd".equals(mode)) {
+        boolean syncsEachWrite = "rws".equals(mode) || "rwd".equals(mode);
+        if (!syncsEachWrite) {
             return mode;
         }
         SyncReports.opensWithSync(file);
         return "rw";
     }
 
+    /** Returns a copy of the options without SYNC and DSYNC. */
     public static OpenOption[] withoutSync(Object file, OpenOption[] options) {
-        OpenOption[] others = new OpenOption[options.length];
-        Arrays.setAll(others, index -> withoutSync(file, options[index]));
-        return others;
+        OpenOption[] replaced = new OpenOption[options.length];
+        Arrays.setAll(replaced, index -> withoutSync(file, options[index]));
+        return replaced;
     }
 
+    /** Returns a copy of the options without SYNC and DSYNC. */
     public static Set<OpenOption> withoutSync(Object file, Set<OpenOption> options) {
         return options.stream().map(option -> withoutSync(file, option)).collect(Collectors.toSet());
     }
 
-    /** A mere hint takes the option's place, because a call without any option would truncate its file. */
+    /**
+     * Replaces SYNC or DSYNC by SPARSE, which is only a hint. Simply dropping the option could leave none, and a call
+     * without any option truncates its file.
+     */
     private static OpenOption withoutSync(Object file, OpenOption option) {
-        boolean syncs = option == StandardOpenOption.SYNC || option == StandardOpenOption.DSYNC;
-        boolean isOfSystem = file instanceof Path path && path.getFileSystem() == FileSystems.getDefault();
-        if (!syncs || !isOfSystem) {
+        boolean syncsEachWrite = option == StandardOpenOption.SYNC || option == StandardOpenOption.DSYNC;
+        boolean isRealFile = file instanceof Path path && path.getFileSystem() == FileSystems.getDefault();
+        if (!syncsEachWrite || !isRealFile) {
             return option;
         }
         SyncReports.opensWithSync(file);

@@ -2,13 +2,16 @@ package bench.node.jvm.rewrite;
 
 import module java.base;
 
-/** The JDK's clocks and sleeps, on the current {@link Machine}. */
+/**
+ * Substitutes for the JDK's methods that read a clock or sleep. They ask the current {@link Machine}, so a simulated
+ * node sees virtual time.
+ */
 public final class TimeSubstitutes {
 
     private static final InstantSource WALL_CLOCK = WallClock.INSTANCE;
     private static final int NANOS_PER_MILLI = 1_000_000;
 
-    /** An enum, so that its clocks can be serialized, and are equal afterwards. */
+    /** The node's wall clock. As an enum, it keeps a {@link Clock} built on it serializable, and equal afterwards. */
     private enum WallClock implements InstantSource {
         INSTANCE;
 
@@ -122,7 +125,10 @@ public final class TimeSubstitutes {
         return calendar;
     }
 
-    /** Created and extended in place of its superclass, so it has the same constructors. */
+    /**
+     * A calendar that starts at the node's current time, unless it is given a date. Rewritten code instantiates and
+     * extends this class in place of its superclass, so it has the same constructors.
+     */
     @SuppressWarnings("this-escape") // the superclass's constructors call setTimeInMillis, too
     public static class NodeCalendar extends GregorianCalendar {
 
