@@ -399,7 +399,7 @@ class SimulatorTest {
             new Semaphore(0).acquireUninterruptibly();                | ENDLESS_WAIT | .*script.java:7, .*n[01].*
             node.sleep(1); new Semaphore(0).acquireUninterruptibly(); | ENDLESS_WAIT | .*script.java:7
             while (BigInteger.TEN.pow(50_000).signum() > 0) { }       | LONG_TURN    | .*script.java:7, .*n[01].*
-            while (System.nanoTime() != -1) { Thread.yield(); }       | LONG_TURN    | .*script.java:7, .*n[01].*
+            while (BigInteger.TEN.pow(999) != null) Thread.yield();   | LONG_TURN    | .*script.java:7, .*n[01].*
             """)
     void aNodeThatGetsStuckIsNamedWithItsLine(String handler, Type type, String place) throws Exception {
         String answer = onEcho("if (++echoes > 3) { " + handler + " } return new EchoOk(request.echo());");
