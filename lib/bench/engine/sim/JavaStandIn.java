@@ -17,14 +17,21 @@ import bench.program.shell.StartScriptReader.OnlyStartsJava;
 import bench.program.shell.StartScriptReader.Refused;
 
 /**
- * Finds out what a shell script gives to Java, by running it twice with a stand-in for {@code java}. The script's other
- * commands are real, so it is run only if {@link StartScriptReader} has shown that they do no harm.
+ * Finds out which java command a shell script would run, so that the bench can run that command in-process instead.
+ *
+ * <p>It runs the script with a <em>stand-in</em>: a small fake {@code java} that only records its arguments and its
+ * environment. It does so twice, to check that the script makes the same call each time. The script's other commands
+ * are real, so the script is run only if {@link StartScriptReader} has shown from its text that they do no harm.
  */
 public final class JavaStandIn {
 
     /**
-     * Records its call, and copies stdin to stdout, which shows whether the script has used either. The real Java
-     * answers a question for the version.
+     * The text of the stand-in. Its two placeholders are the real java, which answers a query for the version, and the
+     * folder for the results, which becomes $1.
+     *
+     * <p>The stand-in records its environment and its call, each as NUL-terminated strings, and notes whether its
+     * stderr was redirected. It then appends a line to stdin, and copies stdin to stdout. That shows whether the script
+     * has used either stream.
      */
     private static final String STAND_IN =
             """
@@ -40,41 +47,47 @@ public final class JavaStandIn {
             command -p cat
             """;
 
-    /** The line that is in stdin from the start, which a script must not take, and the one that the stand-in adds. */
-    private static final String COPIED = "\nmessage\n";
+    /** Stdin holds an empty line from the start. That line is missing from stdout if the script reads it. */
+    private static final String INITIAL_STDIN = "\n";
 
-    /** A process that is just starting or ending shows no arguments. */
-    private static final Predicate<String> NO_VERSION_QUERY = line -> line.contains(" ") && !line.endsWith("-version");
+    /** What stdout holds if the script has neither read stdin nor printed anything. */
+    private static final String EXPECTED_STDOUT = INITIAL_STDIN + "message\n";
 
-    private static final String OWN_JDK = "chooses a JDK of its own";
+    private static final String CHOOSES_OWN_JDK = "chooses a JDK of its own";
 
-    /** A script that is idle for so long waits for something other than the stand-in. */
+    /** A script that is idle for this long waits for something other than the stand-in. */
     private static final Duration MAX_IDLE = Duration.ofSeconds(3);
 
-    /** Enough to search a large folder for a jar. */
+    /** Enough for a script to search a large folder for a jar. */
     private static final Duration MAX_PROCESSOR_TIME = Duration.ofSeconds(30);
 
-    /** Less than a real JVM needs to start. */
-    private static final Duration POLL = Duration.ofMillis(10);
+    /** How often to check whether the script has started a real JVM. It is less than a JVM needs to start. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
 
+    /** The temporary folder for one run of the script. It holds the stand-in and the files that the stand-in writes. */
     private final Path folder;
 
-    /** For each text that was put into the script's environment, the one that it stands for. */
-    private final Map<String, String> originals = new HashMap<>();
+    /** Maps each temporary path in the script's environment to the text that the script would have seen otherwise. */
+    private final Map<String, String> originalTexts = new HashMap<>();
 
+    /**
+     * How the script has called Java.
+     *
+     * @param java   the name or path of the executable
+     * @param folder the working folder
+     */
     private record Call(
             String java, List<String> args, Path folder, Map<String, String> environment, boolean redirectsStderr) {
 
-        /** Names the first option or variable that differs, without its value, which may be a secret. */
+        /** Names the first argument or variable that differs, without its value, which may be a secret. */
         String differenceFrom(Call other) {
-            Stream<String> variables =
+            Stream<String> differentArgs = args.stream().filter(arg -> !other.args.contains(arg));
+            Stream<String> differentVariables =
                     environment.keySet().stream()
                             .sorted()
                             .filter(name -> !environment.get(name).equals(other.environment.get(name)));
-            return Stream.concat(args.stream().filter(arg -> !other.args.contains(arg)), variables)
-                    .findFirst()
-                    .map(first -> Printable.brief(first.split("=", 2)[0]))
-                    .orElse("its command");
+            Optional<String> first = Stream.concat(differentArgs, differentVariables).findFirst();
+            return first.map(text -> Printable.brief(text.split("=", 2)[0])).orElse("its command");
         }
     }
 
@@ -82,167 +95,196 @@ public final class JavaStandIn {
         this.folder = folder;
     }
 
-    /** Empty if the command has no shell script. */
+    /** Returns what the shell script in a command does, or empty if the command has no shell script. */
     public static Optional<StartScript> examine(LaunchSpec script) {
         if (ShellScripts.in(script.words(), script.folder()).findAny().isEmpty()) {
             return Optional.empty();
         }
         boolean mentionsJava = ShellScripts.mayStartJava(script.words(), script.folder());
-        return Optional.of(
-                switch (StartScriptReader.read(
-                        script.words(), script.folder(), script.environment(), LaunchSpec.DISK)) {
+        StartScriptReader.Result analysis =
+                StartScriptReader.read(script.words(), script.folder(), script.environment(), LaunchSpec.DISK);
+        StartScript result =
+                switch (analysis) {
                     case Refused(String reason) -> new RunsForEachNode(reason, mentionsJava);
-                    case OnlyStartsJava text when mentionsJava -> compareTwoStarts(script, text);
-                    case OnlyStartsJava text -> new RunsForEachNode(text.line() + " " + OWN_JDK, true);
-                });
+                    case OnlyStartsJava harmless when mentionsJava -> runTwice(script, harmless);
+                    case OnlyStartsJava harmless -> needsProcesses(harmless, CHOOSES_OWN_JDK);
+                };
+        return Optional.of(result);
     }
 
-    private static StartScript compareTwoStarts(LaunchSpec script, OnlyStartsJava text) {
+    /** Runs a harmless script twice with the stand-in, and checks that its call of Java can be made in-process. */
+    private static StartScript runTwice(LaunchSpec script, OnlyStartsJava analysis) {
         try {
-            Call call = callOf(script);
-            for (String name : text.varying()) {
-                require(!call.environment.containsKey(name), name + " " + StartScriptReader.VARIES);
+            Call call = recordCall(script);
+            for (String variable : analysis.varying()) {
+                require(!call.environment.containsKey(variable), variable + " " + StartScriptReader.VARIES);
             }
-            Call second = callOf(script);
-            require(call.equals(second), call.differenceFrom(second) + " differs between two starts");
+            Call secondCall = recordCall(script);
+            require(call.equals(secondCall), call.differenceFrom(secondCall) + " differs between two starts");
+
             Optional<JavaCommand> command = JavaCommand.ofCall(call.args, call.environment, call.folder);
             require(command.isPresent(), "with neither a main class nor a jar that has one");
+
             InstalledJava java = InstalledJava.find(call.java, command.get());
-            return new OnlyJava(
-                    script,
-                    command.get(),
-                    java.file(),
-                    java.whyNoStart(),
-                    text.mayRedirectStderr() && call.redirectsStderr);
+            boolean redirectsLog = analysis.mayRedirectStderr() && call.redirectsStderr;
+            return new OnlyJava(script, command.get(), java.file(), java.whyNoStart(), redirectsLog);
         } catch (IOException e) {
-            return new RunsForEachNode(text.line() + " starts Java, but " + e.getMessage(), true);
+            return needsProcesses(analysis, "starts Java, but " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException();
         }
     }
 
-    private static void require(boolean condition, String otherwise) throws IOException {
+    /** @param problem continues a sentence that begins with the script's line that starts Java */
+    private static StartScript needsProcesses(OnlyStartsJava analysis, String problem) {
+        boolean mentionsJava = true;
+        return new RunsForEachNode(analysis.line() + " " + problem, mentionsJava);
+    }
+
+    /** Throws unless a condition holds. The user sees the problem after "starts Java, but", like any I/O error. */
+    private static void require(boolean condition, String problem) throws IOException {
         if (!condition) {
-            throw new IOException(otherwise);
+            throw new IOException(problem);
         }
     }
 
-    private static Call callOf(LaunchSpec script) throws IOException, InterruptedException {
+    private static Call recordCall(LaunchSpec script) throws IOException, InterruptedException {
         try (TemporaryFolder folder = TemporaryFolder.create("maelstrom-java-")) {
             return new JavaStandIn(folder.path().toRealPath()).run(script);
         }
     }
 
+    /** Runs the script once, and returns how it has called the stand-in. */
     private Call run(LaunchSpec script) throws IOException, InterruptedException {
+        Path stdin = Files.writeString(folder.resolve("stdin"), INITIAL_STDIN);
         Path stdout = folder.resolve("stdout");
-        ProcessBuilder builder =
+        ProcessBuilder process =
                 script.builder(folder)
                         .redirectError(folder.resolve("stderr").toFile())
-                        .redirectInput(Files.writeString(folder.resolve("stdin"), "\n").toFile())
+                        .redirectInput(stdin.toFile())
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(stdout.toFile()));
-        install(builder.environment());
-        require(
-                runsToItsEnd(builder) && Files.exists(folder.resolve("call")),
-                "the script does not reach that line, or " + OWN_JDK);
-        require(
-                Files.size(stdout) == COPIED.length() && Files.readString(stdout).equals(COPIED),
-                "the script has read stdin or printed to stdout by then");
-        return recordedCall();
+        installStandIns(process.environment());
+
+        boolean hasEnded = runToEnd(process);
+        boolean calledStandIn = hasEnded && Files.exists(folder.resolve("call"));
+        require(calledStandIn, "the script does not reach that line, or " + CHOOSES_OWN_JDK);
+
+        boolean leftStreamsAlone =
+                Files.size(stdout) == EXPECTED_STDOUT.length() && Files.readString(stdout).equals(EXPECTED_STDOUT);
+        require(leftStreamsAlone, "the script has read stdin or printed to stdout by then");
+        return readCall();
     }
 
-    /** Puts a stand-in first on the PATH, and one into JAVA_HOME. A script may follow the first to find its JDK. */
-    private void install(Map<String, String> environment) throws IOException {
-        Path java = Files.createDirectory(folder.resolve("path")).resolve("java");
-        Path installed = InstalledJava.onPath("java", environment, folder).orElse(folder.resolve("missing/bin/java"));
-        Path jdk = installed.toFile().getCanonicalFile().toPath().resolveSibling("..").normalize();
-        Files.createSymbolicLink(java, copyOfJdk("jdk", jdk.toString(), installed).resolve("bin/java"));
-        String prefix = java.getParent() + File.pathSeparator;
-        environment.computeIfPresent("PATH", (_, path) -> prefix + path);
-        originals.put(prefix, "");
-        originals.put(java.toString(), "java");
-        if (environment.get("JAVA_HOME") instanceof String real && !real.isEmpty()) {
-            environment.put("JAVA_HOME", copyOfJdk("home", real, Path.of(real, "bin/java")).toString());
+    /**
+     * Puts one stand-in first on the PATH, and another into JAVA_HOME if that is set. The one on the PATH is a link
+     * into a fake JDK, because a script may follow that link to find its JDK.
+     */
+    private void installStandIns(Map<String, String> environment) throws IOException {
+        Path link = Files.createDirectory(folder.resolve("path")).resolve("java");
+        Path realJava = InstalledJava.onPath("java", environment, folder).orElse(folder.resolve("missing/bin/java"));
+        Path realHome = realJava.toFile().getCanonicalFile().toPath().resolveSibling("..").normalize();
+        Path fakeHome = createFakeJdk("jdk", realHome.toString(), realJava);
+        Files.createSymbolicLink(link, fakeHome.resolve("bin/java"));
+
+        String pathPrefix = link.getParent() + File.pathSeparator;
+        environment.computeIfPresent("PATH", (_, path) -> pathPrefix + path);
+        originalTexts.put(pathPrefix, "");
+        originalTexts.put(link.toString(), "java");
+
+        String javaHome = environment.get("JAVA_HOME");
+        if (javaHome != null && !javaHome.isEmpty()) {
+            Path fakeJavaHome = createFakeJdk("home", javaHome, Path.of(javaHome, "bin/java"));
+            environment.put("JAVA_HOME", fakeJavaHome.toString());
         }
     }
 
-    /** Makes a JDK that has a stand-in for this Java, and links to the other files of the real one. */
-    private Path copyOfJdk(String name, String real, Path java) throws IOException {
+    /** Creates a folder whose bin/java is a stand-in, and whose other files are links into a real JDK. Returns it. */
+    private Path createFakeJdk(String name, String realHome, Path realJava) throws IOException {
         Path home = folder.resolve(name);
-        Path standIn =
-                Files.writeString(
-                        Files.createDirectories(home.resolve("bin")).resolve("java"),
-                        STAND_IN.formatted(
-                                ShellWords.join(List.of(java.toString())),
-                                ShellWords.join(List.of(folder.toString()))));
+        Path bin = Files.createDirectories(home.resolve("bin"));
+        Path standIn = Files.writeString(bin.resolve("java"), STAND_IN.formatted(quoted(realJava), quoted(folder)));
         Files.setPosixFilePermissions(standIn, PosixFilePermissions.fromString("rwx------"));
         require(Files.isExecutable(standIn), "the bench cannot try that: no program may run in " + folder.getParent());
-        linkMissing(home, Path.of(real));
-        linkMissing(home.resolve("bin"), Path.of(real, "bin"));
-        originals.put(home.toString(), real);
+
+        linkMissingFiles(home, Path.of(realHome));
+        linkMissingFiles(bin, Path.of(realHome, "bin"));
+        originalTexts.put(home.toString(), realHome);
         return home;
     }
 
-    private static void linkMissing(Path copy, Path original) throws IOException {
-        for (Path file : FileTree.children(original).toList()) {
-            if (Files.notExists(copy.resolve(file.getFileName()))) {
-                Files.createSymbolicLink(copy.resolve(file.getFileName()), file);
+    private static String quoted(Path path) {
+        return ShellWords.join(List.of(path.toString()));
+    }
+
+    private static void linkMissingFiles(Path fakeFolder, Path realFolder) throws IOException {
+        for (Path file : FileTree.children(realFolder).toList()) {
+            Path link = fakeFolder.resolve(file.getFileName());
+            if (Files.notExists(link)) {
+                Files.createSymbolicLink(link, file);
             }
         }
     }
 
-    private boolean runsToItsEnd(ProcessBuilder builder) throws IOException, InterruptedException {
-        Process process = Children.start(builder);
+    /** Runs the script. Returns false if it had to be killed, because it took too long or started a real JVM. */
+    private static boolean runToEnd(ProcessBuilder script) throws IOException, InterruptedException {
+        Process process = Children.start(script);
         try {
-            return new ProcessTimeout(process, MAX_PROCESSOR_TIME)
-                    .await(
-                            () -> {
-                                while (!process.waitFor(POLL)) {
-                                    if (runsRealJava(process)) {
-                                        return false;
-                                    }
-                                }
-                                return true;
-                            },
-                            MAX_IDLE)
-                    .orElse(false);
+            ProcessTimeout timeout = new ProcessTimeout(process, MAX_PROCESSOR_TIME);
+            return timeout.await(() -> awaitExit(process), MAX_IDLE).orElse(false);
         } finally {
             Children.kill(process);
         }
     }
 
-    /** A script that chooses its own JDK gets past the stand-in, and its node may never end. */
-    private static boolean runsRealJava(Process process) {
-        return Stream.concat(Stream.of(process.toHandle()), process.descendants())
-                .map(ProcessHandle::info)
-                .filter(info -> info.commandLine().filter(NO_VERSION_QUERY).isPresent())
-                .flatMap(info -> info.command().stream())
-                .map(Path::of)
-                .anyMatch(JavaCommand::isJava);
-    }
-
-    private Call recordedCall() throws IOException {
-        Map<String, String> environment = new HashMap<>();
-        for (String variable : recorded("environment")) {
-            String[] parts = variable.split("=", 2);
-            environment.put(parts[0], parts[parts.length - 1]);
+    /**
+     * Waits for the script to exit, but returns false as soon as it starts a real JVM. A script that chooses its own
+     * JDK gets past the stand-in, and its node may never end.
+     */
+    private static boolean awaitExit(Process process) throws InterruptedException {
+        while (!process.waitFor(POLL_INTERVAL)) {
+            Stream<ProcessHandle> family = Stream.concat(Stream.of(process.toHandle()), process.descendants());
+            if (family.map(ProcessHandle::info).anyMatch(JavaStandIn::isJavaProgram)) {
+                return false;
+            }
         }
-        environment.keySet().removeAll(List.of(Children.MARK, LaunchSpec.DISK));
-        List<String> call = recorded("call"); // the working folder, java, the stand-in's own folder, and the arguments
-        return new Call(
-                call.get(1),
-                call.subList(3, call.size()),
-                Path.of(call.getFirst()),
-                environment,
-                Files.exists(folder.resolve("redirected")));
+        return true;
     }
 
-    private List<String> recorded(String name) throws IOException {
-        String text = new String(Files.readAllBytes(folder.resolve(name)), StandardCharsets.UTF_8);
-        for (Map.Entry<String, String> original : originals.entrySet()) {
-            text = text.replace(original.getKey(), original.getValue());
+    /** Whether a process is a real JVM that does more than print its version. */
+    private static boolean isJavaProgram(ProcessHandle.Info process) {
+        String commandLine = process.commandLine().orElse("");
+        boolean showsArguments = commandLine.contains(" "); // a process that is just starting or ending shows none
+        if (!showsArguments || commandLine.endsWith("-version")) {
+            return false;
+        }
+        return process.command().isPresent() && JavaCommand.isJava(Path.of(process.command().get()));
+    }
+
+    /** Reads the files that the stand-in has written. */
+    private Call readCall() throws IOException {
+        Map<String, String> environment = new HashMap<>();
+        for (String variable : readStrings("environment")) {
+            String[] nameAndValue = variable.split("=", 2);
+            environment.put(nameAndValue[0], nameAndValue[nameAndValue.length - 1]);
+        }
+        environment.keySet().removeAll(List.of(Children.MARK, LaunchSpec.DISK)); // the bench has added these
+
+        List<String> call = readStrings("call");
+        Path workingFolder = Path.of(call.get(0));
+        String java = call.get(1);
+        List<String> args = call.subList(3, call.size()); // index 2 is the folder for the results
+        boolean redirectsStderr = Files.exists(folder.resolve("redirected"));
+        return new Call(java, args, workingFolder, environment, redirectsStderr);
+    }
+
+    /** Returns the NUL-terminated strings in a file, with each temporary path replaced by its original text. */
+    private List<String> readStrings(String fileName) throws IOException {
+        String text = new String(Files.readAllBytes(folder.resolve(fileName)), StandardCharsets.UTF_8);
+        for (Map.Entry<String, String> replacement : originalTexts.entrySet()) {
+            text = text.replace(replacement.getKey(), replacement.getValue());
         }
         List<String> parts = List.of(text.split("\0", -1));
-        return parts.subList(0, parts.size() - 1);
+        return parts.subList(0, parts.size() - 1); // nothing follows the last NUL
     }
 }

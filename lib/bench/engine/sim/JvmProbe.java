@@ -23,8 +23,9 @@ import bench.run.result.RunResult;
 import bench.workload.Workloads;
 
 /**
- * Finds out whether a Java program can run in this JVM with its threads: from its command, and from a short trial. The
- * trial is the same for all tests of a workload, so the command that repeats a run comes to the same decision.
+ * Decides whether a Java program with its own threads can run in-process, or needs a separate process for each node.
+ * The probe first inspects the java command, and then makes a short trial run. The trial is the same for all tests of
+ * a workload, so the command that repeats a run comes to the same decision.
  *
  * <p>These are the reasons for separate processes, with their remedies:
  * <ul>
@@ -54,151 +55,201 @@ public final class JvmProbe {
     /** The smallest cluster in which a majority is not all nodes. */
     private static final int TRIAL_NODES = 3;
 
-    /** Enough for about ten requests, and for most timers to fire. */
+    /** Enough virtual time for about ten requests, and for most timers to fire. */
     private static final long TRIAL_SECONDS = 2;
 
-    /** Authors copy it from the start script of upstream Maelstrom. It means nothing to a program without windows. */
+    /** Authors copy this option from upstream Maelstrom's start script. It has no effect without windows. */
     private static final String HEADLESS = "-Djava.awt.headless=true";
 
     private final SimulationProbe processes;
     private final Context context;
 
-    /** Only one is kept, so that the classes of earlier builds are unloaded. */
-    private Optional<Tried> last = Optional.empty();
+    /** The result of the latest trial, or null. Only one is kept, so that classes of earlier builds are unloaded. */
+    private CachedResult latest;
 
+    /** The decision of a probe. */
     public sealed interface Result {}
 
+    /** The program can run in-process. */
     public record Fits(ThreadedJvm runtime) implements Result {}
 
+    /**
+     * The program needs a separate process for each node.
+     *
+     * @param reason for the user, without a final full stop
+     */
     public record NeedsProcesses(String reason) implements Result {}
 
-    /** Nothing in its command speaks against this JVM, but the run has to keep the history that it has always had. */
+    /**
+     * The command would allow in-process nodes, but the run uses a version of the simulator that ran such programs as
+     * processes, and its seed must keep its history.
+     */
     public record EarlierVersion() implements Result {}
 
+    /** The program is not Java, or is started in a way that the bench cannot read. */
     public record NoJavaCommand() implements Result {}
 
-    private record Subject(JavaCommand command, List<Long> modifiedMillis, String workload, Set<Rule> rules) {}
+    /**
+     * Everything on which the result of a trial depends.
+     *
+     * @param modifiedMillis when each of the command's files was last modified
+     * @param rules          those of the run's rules that affect in-process threads
+     */
+    private record TrialInputs(JavaCommand command, List<Long> modifiedMillis, String workload, Set<Rule> rules) {}
 
-    /** @param program is parsed again for each test, and within one test the files are not looked at again */
-    private record Tried(Program program, Subject subject, Result result) {}
+    /** @param program identifies the test that asked last, because each test parses a program object of its own */
+    private record CachedResult(Program program, TrialInputs inputs, Result result) {
+
+        /** Whether the same test asks again. Within one test, the program's files are not checked for changes. */
+        boolean isOfSameTest(Request request, Set<Rule> rules) {
+            return program == request.program()
+                    && inputs.workload.equals(request.options().workload())
+                    && inputs.rules.equals(rules);
+        }
+    }
 
     public JvmProbe(SimulationProbe processes) {
         this.processes = processes;
         this.context = processes.builder().context();
     }
 
+    /** Returns whether the request's program can run in-process. The trial is repeated only if its inputs change. */
     public synchronized Result probe(Request request) {
-        boolean isEarlier = !request.options().follows(Rule.THREADS_IN_JVM);
-        String workload = request.options().workload();
-        Set<Rule> rules = Rule.OF_THREADED_JVM.stream().filter(request.options()::follows).collect(Collectors.toSet());
-        if (!isEarlier
-                && last.orElse(null) instanceof Tried tried
-                && tried.program == request.program()
-                && tried.subject.workload.equals(workload)
-                && tried.subject.rules.equals(rules)) {
-            return tried.result;
+        TestOptions options = request.options();
+        boolean allowsThreads = options.follows(Rule.THREADS_IN_JVM);
+        Set<Rule> rules = Rule.OF_THREADED_JVM.stream().filter(options::follows).collect(Collectors.toSet());
+        if (allowsThreads && latest != null && latest.isOfSameTest(request, rules)) {
+            return latest.result;
         }
-        if (!(request.javaCommand(context).orElse(null) instanceof JavaCommand command)) {
+
+        Optional<JavaCommand> javaCommand = request.javaCommand(context);
+        if (javaCommand.isEmpty()) {
             return new NoJavaCommand();
         }
-        Optional<String> obstacle = obstacle(command, rules.contains(Rule.START_SCRIPTS_IN_JVM));
+        JavaCommand command = javaCommand.get();
+        Optional<String> obstacle = obstacleIn(command, rules);
         if (obstacle.isPresent()) {
             return new NeedsProcesses(obstacle.get());
-        } else if (isEarlier) {
+        }
+        if (!allowsThreads) {
             return new EarlierVersion();
         }
-        Subject subject =
-                new Subject(
-                        command,
-                        command.files().stream().map(file -> file.toFile().lastModified()).toList(),
-                        workload,
-                        rules);
-        Result result =
-                last.isPresent() && last.get().subject.equals(subject)
-                        ? last.get().result
-                        : trial(command, rules, request);
-        last = Optional.of(new Tried(request.program(), subject, result));
+
+        List<Long> modifiedMillis = command.files().stream().map(file -> file.toFile().lastModified()).toList();
+        TrialInputs inputs = new TrialInputs(command, modifiedMillis, options.workload(), rules);
+        boolean isUnchanged = latest != null && latest.inputs.equals(inputs);
+        Result result = isUnchanged ? latest.result : tryInProcess(command, rules, request);
+        latest = new CachedResult(request.program(), inputs, result);
         return result;
     }
 
-    private Optional<String> obstacle(JavaCommand command, boolean ignoresHeadless) {
-        List<String> options = new ArrayList<>(new JavaOptions(command.options()).changingBehavior());
-        if (ignoresHeadless) {
-            options.remove(HEADLESS);
+    /** Returns why the command itself rules out in-process nodes, or empty if it does not. */
+    private Optional<String> obstacleIn(JavaCommand command, Set<Rule> rules) {
+        List<String> javaOptions = optionsNeedingProcess(command, rules);
+        if (!javaOptions.isEmpty()) {
+            return Optional.of("Only a separate process can take the options " + String.join(" ", javaOptions));
+        }
+        String wrongJdk = "The program asks for the JDK in %s, and the bench runs on another one";
+        return command.otherJdk()
+                .map(jdk -> wrongJdk.formatted(jdk.home()))
+                .or(() -> ProcessReasons.ofSpringBoot(command, context));
+    }
+
+    /**
+     * Returns the JVM options that cannot be applied to in-process nodes. Options from the environment are listed by
+     * their variable, as in "in JAVA_TOOL_OPTIONS".
+     */
+    private List<String> optionsNeedingProcess(JavaCommand command, Set<Rule> rules) {
+        List<String> javaOptions = new ArrayList<>(new JavaOptions(command.options()).changingBehavior());
+        if (rules.contains(Rule.START_SCRIPTS_IN_JVM)) {
+            javaOptions.remove(HEADLESS);
         }
         for (String variable : JavaCommand.OPTION_VARIABLES) {
             String value = command.environment().getOrDefault(variable, "");
             boolean isOnlyForNodes = !value.equals(context.environment().getOrDefault(variable, ""));
-            if (isOnlyForNodes || JavaOptions.hasAgent(value) && !context.isDebugged()) {
-                options.add("in " + variable);
+            if (isOnlyForNodes || (JavaOptions.hasAgent(value) && !context.isDebugged())) {
+                javaOptions.add("in " + variable);
             }
         }
-        if (!options.isEmpty()) {
-            return Optional.of("Only a separate process can take the options " + String.join(" ", options));
-        }
-        return command.otherJdk()
-                .map(jdk ->
-                        "The program asks for the JDK in %s, and the bench runs on another one".formatted(jdk.home()))
-                .or(() -> ProcessReasons.ofSpringBoot(command, context));
+        return javaOptions;
     }
 
-    private Result trial(JavaCommand command, Set<Rule> rules, Request request) {
+    /** Loads the program's classes, and makes the trial run. */
+    private Result tryInProcess(JavaCommand command, Set<Rule> rules, Request request) {
         ThreadedProgram program;
         try {
-            program =
-                    new ThreadedProgram(
-                            new ThreadedProgram.Command(
-                                    command.classpath(),
-                                    command.mainClass(),
-                                    command.args(),
-                                    new JavaOptions(command.options()),
-                                    command.environment(),
-                                    command.folder().orElse(request.workingFolder(context))),
-                            rules,
-                            StallPlaces.DRAWN);
+            program = new ThreadedProgram(inProcessCommand(command, request), rules, StallPlaces.DRAWN);
         } catch (IllegalArgumentException e) {
             return new NeedsProcesses("The program's classes cannot be loaded in-process: " + e.getMessage());
         }
-        ProcessFallback fallback = new ProcessFallback(() -> asProcesses(request));
+
         if (!context.isDebugged()) { // the trial would stop at the user's breakpoints
-            RunResult run = run(program, request);
-            if (ProcessFallback.isNeededAfter(run)
-                    || failsToStart(run)
-                            && asProcesses(request).filter(nodes -> !failsToStart(run(nodes, request))).isPresent()) {
-                NodeFailure failure = run.failure().orElseThrow();
-                return new NeedsProcesses(
-                        "In-process, a node "
-                                + (failure.exit().isPresent()
-                                        ? Printable.brief(failure.reason())
-                                        : failure.firstClause()));
+            RunResult trial = runTrial(program, request);
+            boolean needsProcesses = ProcessFallback.isNeededAfter(trial);
+            if (!needsProcesses && failsToStart(trial)) {
+                needsProcesses = startsAsProcesses(request); // if processes fail too, the bug is in the program
+            }
+            if (needsProcesses) {
+                return new NeedsProcesses("In-process, a node " + summarize(trial.failure().orElseThrow()));
             }
         }
+        ProcessFallback fallback = new ProcessFallback(() -> asProcesses(request));
         return new Fits(new ThreadedJvm(program, program.classesPerNode(), fallback));
+    }
+
+    private ThreadedProgram.Command inProcessCommand(JavaCommand command, Request request) {
+        JavaOptions javaOptions = new JavaOptions(command.options());
+        Path folder = command.folder().orElse(request.workingFolder(context));
+        return new ThreadedProgram.Command(
+                command.classpath(), command.mainClass(), command.args(), javaOptions, command.environment(), folder);
     }
 
     private static boolean failsToStart(RunResult run) {
         return run.failure().isPresent() && run.operations() == 0;
     }
 
-    /** A process that exits at once, as with too old a {@code java}, would do so in real time too, and says why. */
-    private Optional<NodeFactory> asProcesses(Request request) {
-        return processes.runtime(request) instanceof Preloaded process
-                        && process.silence().stream().allMatch(failure -> failure.kind() == NodeFailure.Kind.CRASH)
-                ? Optional.of(processes.nodesOf(process))
-                : Optional.empty();
+    /** Repeats the trial run with separate processes, and returns whether those start. */
+    private boolean startsAsProcesses(Request request) {
+        Optional<NodeFactory> nodes = asProcesses(request);
+        if (nodes.isEmpty()) {
+            return false;
+        }
+        RunResult trial = runTrial(nodes.get(), request);
+        return !failsToStart(trial);
     }
 
-    private RunResult run(NodeFactory nodes, Request request) {
-        TestOptions brief =
+    private static String summarize(NodeFailure failure) {
+        return failure.exit().isPresent() ? Printable.brief(failure.reason()) : failure.firstClause();
+    }
+
+    /**
+     * Returns the program's nodes as simulated processes, or empty if such processes do not work in virtual time.
+     *
+     * <p>A process that exits at once, for example because its {@code java} is too old, is returned too. It would also
+     * exit in real time, and its output tells the user why.
+     */
+    private Optional<NodeFactory> asProcesses(Request request) {
+        if (!(processes.runtime(request) instanceof Preloaded process)) {
+            return Optional.empty();
+        }
+        Optional<NodeFailure> failure = process.silence();
+        boolean answersOrExits = failure.isEmpty() || failure.get().kind() == NodeFailure.Kind.CRASH;
+        return answersOrExits ? Optional.of(processes.nodesOf(process)) : Optional.empty();
+    }
+
+    /** Makes a short run without faults. It has operations only if its workload is one of the bench's own. */
+    private RunResult runTrial(NodeFactory nodes, Request request) {
+        TestOptions options =
                 TestOptions.minimal(request.options().workload(), TRIAL_NODES)
                         .with(TestOption.TIME_LIMIT, TRIAL_SECONDS)
                         .withSeed(1);
-        TestOptions trial =
-                Workloads.names().contains(brief.workload()) ? brief : brief.withPlan(SimulationProbe.NOTHING);
+        if (!Workloads.names().contains(options.workload())) {
+            options = options.withPlan(StartupTrial.NO_OPERATIONS);
+        }
         try (NodeDisks disks = NodeDisks.temporary();
                 var _ = context.activities().begin("trying the node")) {
-            return new Player(nodes, context.patience(), context.activities())
-                    .run(trial, disks::of, Journal.NOBODY, TestRun.Observer.NOBODY);
+            Player player = new Player(nodes, context.patience(), context.activities());
+            return player.run(options, disks::of, Journal.NOBODY, TestRun.Observer.NOBODY);
         }
     }
 }

@@ -7,37 +7,43 @@ import bench.node.threads.ThreadedProgram;
 import bench.program.Program;
 import bench.program.java.Build;
 
-/** How the simulator runs the nodes of a program. */
+/** How the simulator runs the nodes of a program: in-process, as separate processes, or not at all. */
 public sealed interface NodeRuntime {
 
-    /** Why a node did not answer in its trial run. Either the node or the simulator may be at fault. */
+    /**
+     * Returns why a node did not answer in the trial run that precedes the program's first test, or empty if it
+     * answered. The cause may be in the node or in the simulator.
+     */
     default Optional<NodeFailure> silence() {
         return Optional.empty();
     }
 
     /**
-     * A script on lib/Maelstrom.java whose nodes all run in the bench's JVM.
+     * A JBang script on the helper, lib/Maelstrom.java, whose nodes all run in-process.
      *
-     * @param whyNoProcesses present if the script needs a process for each node, and cannot have one
+     * @param whyNoProcesses present if the script needs a process for each node, but its processes cannot be simulated
      */
     record SharedJvm(Build build, Optional<String> whyNoProcesses) implements NodeRuntime {}
 
     /**
-     * An ordinary Java program whose nodes all run in the bench's JVM. Its threads can stall under stress.
+     * A Java program with its own threads, whose nodes all run in-process. The simulator can stall those threads.
      *
-     * @param classesPerNode how many classes a node has loaded for itself in the trial
+     * @param classesPerNode how many classes a node loaded for itself in the trial run
+     * @param fallback       supplies processes for a run that reaches code which cannot be simulated in-process
      */
     record ThreadedJvm(ThreadedProgram program, int classesPerNode, ProcessFallback fallback) implements NodeRuntime {}
 
-    /** A Go program built with the patched runtime. Its goroutines can stall under stress. */
+    /** A Go program whose runtime is patched to use virtual time. The simulator can stall its goroutines. */
     record PatchedGo(Program.GoPackage source, LaunchSpec launch, Optional<NodeFailure> silence)
             implements NodeRuntime {}
 
     /**
      * A process in any language, which gets virtual time from a preloaded library.
      *
-     * @param answering    the process that reads the messages, which the launch may start through a script
-     * @param whyUnpatched present for a Go program: why it cannot use the patched runtime
+     * @param launch       how the simulator starts a node
+     * @param library      the shared library that replaces the clocks and other functions of libc
+     * @param answering    the process that reads the messages. It differs from the launch if a script starts it
+     * @param whyUnpatched present only for a Go program: why it cannot use the patched runtime
      */
     record Preloaded(
             LaunchSpec launch,

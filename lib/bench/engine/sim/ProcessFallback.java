@@ -10,61 +10,74 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
 /**
- * Gives processes to a run in which a Java program has reached code that this JVM cannot simulate. Each run begins in
- * this JVM, whatever has happened in others. So its history depends only on its options, and its command repeats it.
+ * Supplies separate processes for a run in which an in-process Java program has reached code that cannot be simulated
+ * in-process, such as code that opens a socket. The run is then repeated with those processes.
  *
- * <p>No thread can stall in such a run, so a search does not count it among its valid runs. A series of seeds and a
- * soak count it as valid, with a warning.
+ * <p>Every run begins in-process, even if earlier runs had to fall back. So the history of a run depends only on its
+ * options, and its command repeats it.
+ *
+ * <p>The simulator cannot stall the threads of a Java process, so a search does not count a repeated run among its
+ * valid runs. A series of seeds and a soak count it as valid, with a warning.
  */
 public final class ProcessFallback {
 
-    /** The simulator would give up on processes too, later and without a source line. */
-    private static final Set<NodeFailure.Kind> BEYOND_PROCESSES =
+    /** After these failures, the simulator would give up on processes too, only later and without a source line. */
+    private static final Set<NodeFailure.Kind> NOT_HELPED_BY_PROCESSES =
             Set.of(NodeFailure.Kind.OVERLOAD, NodeFailure.Kind.LOOP);
 
     private final Supplier<Optional<NodeFactory>> processes;
-    private final Set<TestOptions> repeated = ConcurrentHashMap.newKeySet();
+    private final Set<TestOptions> repeatedRuns = ConcurrentHashMap.newKeySet();
     private final AtomicReference<Finding> firstNote = new AtomicReference<>();
 
+    /** What the in-process node did. The clause continues a sentence that begins with the node's name. */
     private record Reason(String clause) implements Detail {}
 
-    /** @param processes gives none if they cannot be simulated on this machine */
+    /** @param processes returns empty if the program's processes cannot be simulated on this machine */
     ProcessFallback(Supplier<Optional<NodeFactory>> processes) {
         this.processes = processes;
     }
 
+    /** Whether the simulator gave up on an in-process run, for a reason that processes may not have. */
     static boolean isNeededAfter(RunResult run) {
-        return run.gaveUp() && !BEYOND_PROCESSES.contains(run.failure().orElseThrow().kind());
+        return run.gaveUp() && !NOT_HELPED_BY_PROCESSES.contains(run.failure().orElseThrow().kind());
     }
 
-    /** The nodes with which this run must be made again; empty if its result stands. */
+    /**
+     * Returns the processes with which an in-process run must be repeated, and remembers that run. Returns empty if
+     * the run's result stands.
+     */
     Optional<NodeFactory> after(RunResult run) {
-        Optional<NodeFactory> nodes = isNeededAfter(run) ? processes.get() : Optional.empty();
+        if (!isNeededAfter(run)) {
+            return Optional.empty();
+        }
+        Optional<NodeFactory> nodes = processes.get();
         if (nodes.isPresent()) {
-            repeated.add(run.test());
+            repeatedRuns.add(run.test());
             firstNote.compareAndSet(null, noteOn(run));
         }
         return nodes;
     }
 
+    /** Returns the note that tells the user why this in-process run was given up and repeated. */
     static Finding noteOn(RunResult givenUp) {
         String clause = givenUp.failure().orElseThrow().firstClause();
         return Finding.of(Code.SOME_PROCESSES).with(new Reason(clause)).with("failure", clause);
     }
 
-    /** What a node had done in this JVM, if {@link Player#play} has made the run again on processes. */
+    /** If {@link Player#play} has repeated this run with processes, returns what a node had done in-process. */
     public static Optional<String> reasonFor(RunResult run) {
         return run.findings().stream()
-                .flatMap(each -> each.detail(Reason.class).stream())
+                .flatMap(finding -> finding.detail(Reason.class).stream())
                 .map(Reason::clause)
                 .findFirst();
     }
 
-    public boolean hasRepeated(TestOptions run) {
-        return repeated.contains(run);
+    /** Whether the run with these options has been repeated with processes. */
+    public boolean hasRepeated(TestOptions options) {
+        return repeatedRuns.contains(options);
     }
 
-    /** Present once a run has needed processes. */
+    /** Returns the note on the first run that needed processes, or empty if none has so far. */
     public Optional<Finding> note() {
         return Optional.ofNullable(firstNote.get());
     }

@@ -10,13 +10,19 @@ import bench.program.java.JavaCommand;
 import bench.rules.Rule;
 import bench.rules.SimVersion;
 
-/** Tells why the nodes of a Java program are processes, and what to type for one JVM. */
+/**
+ * Explains to the user why a Java program runs as separate processes, and what to change so that it runs in-process,
+ * which is much faster. Each reason is a text without its final full stop.
+ */
 public final class ProcessReasons {
 
-    /** A longer command was put together by a tool, and nobody wants to type it. */
-    private static final int MAX_ARGUMENTS = 6;
+    /** The most arguments of a java command that we suggest. A longer one comes from a tool, and nobody types it. */
+    private static final int MAX_SUGGESTED_ARGUMENTS = 6;
 
-    /** No other command or version helps such a program, so it gets this reason in place of any advice. */
+    private static final String SUPPORTED_COMMANDS =
+            "To run in-process, name just a .java file or a jar, or a command such as java -cp classes Main";
+
+    /** No other command or version helps a Clojure program, so it gets this reason instead of any advice. */
     private static final String CLOJURE_REASON =
             "Clojure's launcher, clojure.main, has classes that the simulator cannot rewrite";
 
@@ -24,93 +30,126 @@ public final class ProcessReasons {
 
     private ProcessReasons() {}
 
-    /** Empty for a program in another language. */
+    /**
+     * Returns the most helpful reason, or empty for a program that is not Java.
+     *
+     * @param probed  the result of trying the program in-process
+     * @param runtime the result of trying it as a process, which shows the java command behind a wrapper
+     */
     public static Optional<String> of(JvmProbe.Result probed, NodeRuntime runtime, Request request, Context context) {
-        if (runtime instanceof NodeRuntime.Preloaded process
-                && process.answering().words().stream().anyMatch(CLOJURE_MAIN.asMatchPredicate())) {
+        Optional<LaunchSpec> answering =
+                runtime instanceof NodeRuntime.Preloaded process ? Optional.of(process.answering()) : Optional.empty();
+        if (answering.isPresent() && isClojure(answering.get())) {
             return Optional.of(CLOJURE_REASON);
-        } else if (ofScript(request, context).orElse(null) instanceof String reason) {
-            return Optional.of(reason);
-        } else if (probed instanceof JvmProbe.NoJavaCommand
-                && runtime instanceof NodeRuntime.Preloaded process
-                && JavaCommand.isJava(process.answering().program())) {
-            return Optional.of(advice(request, context, process.answering()));
+        }
+
+        Optional<String> scriptReason = ofScript(request, context);
+        if (scriptReason.isPresent()) {
+            return scriptReason;
+        }
+
+        boolean isCommandUnknown = probed instanceof JvmProbe.NoJavaCommand;
+        if (isCommandUnknown && answering.isPresent() && JavaCommand.isJava(answering.get().program())) {
+            return Optional.of(ofUnknownCommand(request, context, answering.get()));
         }
         return of(probed);
     }
 
-    /** The reason if it is a start script of Java. The script's text shows that, before any process is tried. */
+    private static boolean isClojure(LaunchSpec launch) {
+        return launch.words().stream().anyMatch(CLOJURE_MAIN.asMatchPredicate());
+    }
+
+    /**
+     * Returns the reason if the program is a shell script that starts Java, but cannot be skipped. That is known from
+     * the script alone, before any node is started.
+     */
     public static Optional<String> ofScript(Request request, Context context) {
-        if (!(request.startScript(context).orElse(null) instanceof RunsForEachNode script) || !script.mentionsJava()) {
+        Optional<RunsForEachNode> script = unskippableScript(request, context);
+        if (script.isEmpty() || !script.get().mentionsJava()) {
             return Optional.empty();
         }
         List<String> command = Stream.concat(Stream.of(request.file().toString()), request.args().stream()).toList();
         if (ShellScripts.mentions(CLOJURE_MAIN, command, request.workingFolder(context))) {
             return Optional.of(CLOJURE_REASON);
         }
-        return Optional.of(
-                script.reason()
-                        + ". To run in-process, let the script only start java, and do the rest "
-                        + "before the test or in Java");
+        String advice = "To run in-process, let the script only start java, and do the rest before the test or in Java";
+        return Optional.of(script.get().reason() + ". " + advice);
     }
 
-    /** The reason as far as it is known without starting a process. */
+    private static Optional<RunsForEachNode> unskippableScript(Request request, Context context) {
+        return request.startScript(context).filter(RunsForEachNode.class::isInstance).map(RunsForEachNode.class::cast);
+    }
+
+    /** Returns the reason that the in-process probe has found, if it has found one. This starts no process. */
     public static Optional<String> of(JvmProbe.Result probed) {
         return switch (probed) {
             case JvmProbe.NeedsProcesses(String reason) -> Optional.of(reason);
-            case JvmProbe.EarlierVersion _ ->
-                    Optional.of(
-                            "This run keeps its history of --sim-version 1. "
-                                    + "To run in-process, use --sim-version %d, or a seed such as 1v%<d"
-                                            .formatted(SimVersion.LATEST));
+            case JvmProbe.EarlierVersion _ -> Optional.of(ofEarlierVersion());
             case JvmProbe.NoJavaCommand _, JvmProbe.Fits _ -> Optional.empty();
         };
     }
 
-    /** The reason if the program is a jar of Spring Boot. */
-    static Optional<String> ofSpringBoot(JavaCommand command, Context context) {
-        return command.springBootStartClass()
-                .map(startClass -> {
-                    String jar = context.shown(command.classpath().getFirst()).toString();
-                    String classpath = "unpacked/BOOT-INF/classes" + File.pathSeparator + "unpacked/BOOT-INF/lib/*";
-                    return """
-                    The jar starts with Spring Boot's launcher, which needs a class loader of its own.
-                    To run in-process, unpack it after each build: %s
-                    Then test: --bin "java -cp '%s' %s\"\
-                    """
-                            .formatted(
-                                    ShellWords.join(List.of("unzip", "-qo", jar, "-d", "unpacked")),
-                                    classpath,
-                                    startClass);
-                });
+    private static String ofEarlierVersion() {
+        String advice = "To run in-process, use --sim-version %d, or a seed such as 1v%<d".formatted(SimVersion.LATEST);
+        return "This run keeps its history of --sim-version 1. " + advice;
     }
 
-    private static String advice(Request request, Context context, LaunchSpec java) {
-        Path typed = request.file();
-        String forms = "To run in-process, name just a .java file or a jar, or a command such as java -cp classes Main";
-        if (JavaCommand.isJava(typed)) {
-            return "The java command names neither a main class nor a jar that has one. " + forms;
+    /** Returns the reason if the program is a Spring Boot jar, with the commands that unpack and test the jar. */
+    static Optional<String> ofSpringBoot(JavaCommand command, Context context) {
+        Optional<String> startClass = command.springBootStartClass();
+        if (startClass.isEmpty()) {
+            return Optional.empty();
         }
-        List<String> args = java.words().subList(1, java.words().size());
+        String jar = context.shown(command.classpath().getFirst()).toString();
+        String unzip = ShellWords.join(List.of("unzip", "-qo", jar, "-d", "unpacked"));
+        String classpath = "unpacked/BOOT-INF/classes" + File.pathSeparator + "unpacked/BOOT-INF/lib/*";
+        String template =
+                """
+                The jar starts with Spring Boot's launcher, which needs a class loader of its own.
+                To run in-process, unpack it after each build: %s
+                Then test: --bin "java -cp '%s' %s\"\
+                """;
+        return Optional.of(template.formatted(unzip, classpath, startClass.get()));
+    }
+
+    /**
+     * Returns the reason for a command that the bench cannot read as a java command, although the node turned out to be
+     * a JVM.
+     *
+     * @param java the JVM that answered in the trial run
+     */
+    private static String ofUnknownCommand(Request request, Context context, LaunchSpec java) {
+        if (JavaCommand.isJava(request.file())) {
+            return "The java command names neither a main class nor a jar that has one. " + SUPPORTED_COMMANDS;
+        }
+        return describeWrapper(request, context) + suggestReplacement(java);
+    }
+
+    /** Returns the sentences about the program that starts Java, each followed by a space. */
+    private static String describeWrapper(Request request, Context context) {
+        Optional<RunsForEachNode> script = unskippableScript(request, context);
         String wrapper =
-                request.startScript(context).orElse(null) instanceof RunsForEachNode script
-                        ? script.reason() + ". "
-                        : typed.getFileName() + " starts Java. ";
-        if (!request.options().follows(Rule.START_SCRIPTS_IN_JVM)) {
-            wrapper +=
-                    "With --sim-version %d, a shell script that does nothing else runs in-process. "
-                            .formatted(SimVersion.LATEST);
+                script.isPresent() ? script.get().reason() + ". " : request.file().getFileName() + " starts Java. ";
+        if (request.options().follows(Rule.START_SCRIPTS_IN_JVM)) {
+            return wrapper;
         }
-        if (args.size() > MAX_ARGUMENTS || args.stream().anyMatch(arg -> arg.endsWith(".java"))) {
-            return wrapper + forms;
+        String newerVersion = "With --sim-version %d, a shell script that does nothing else runs in-process. ";
+        return wrapper + newerVersion.formatted(SimVersion.LATEST);
+    }
+
+    /** Suggests the java command that a wrapper has started, if it is simple enough to type instead of the wrapper. */
+    private static String suggestReplacement(LaunchSpec java) {
+        List<String> args = java.words().subList(1, java.words().size());
+        if (args.size() > MAX_SUGGESTED_ARGUMENTS || args.stream().anyMatch(arg -> arg.endsWith(".java"))) {
+            return SUPPORTED_COMMANDS;
         }
-        List<String> absolute =
-                args.stream()
-                        .map(arg -> new File(java.folder().toFile(), arg).exists() ? java.folder().resolve(arg) : arg)
-                        .map(Object::toString)
-                        .toList();
-        return wrapper
-                + "To run in-process, do its other work before the test, and replace it with: "
-                + ShellWords.join(List.of("java " + ShellWords.join(absolute)));
+        List<String> absoluteArgs = args.stream().map(arg -> absoluteIfFile(arg, java.folder())).toList();
+        String command = "java " + ShellWords.join(absoluteArgs);
+        return "To run in-process, do its other work before the test, and replace it with: "
+                + ShellWords.join(List.of(command));
+    }
+
+    private static String absoluteIfFile(String arg, Path folder) {
+        return new File(folder.toFile(), arg).exists() ? folder.resolve(arg).toString() : arg;
     }
 }

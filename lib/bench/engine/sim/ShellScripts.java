@@ -6,60 +6,91 @@ import bench.base.os.Platform;
 import bench.node.LaunchSpec;
 import bench.program.shell.StartScriptReader;
 
-/** Recognizes shell scripts, and those that mention Java. */
+/** Finds the shell scripts in a command, and searches their text, for example for a call of Java. It runs nothing. */
 public final class ShellScripts {
 
+    /** Matches a text that begins with a shell's shebang, such as {@code #!/bin/sh} or {@code #!/usr/bin/env bash}. */
     private static final Pattern SHEBANG = Pattern.compile("(?s)#!\\s*\\S*?(env\\s+)?(\\S*/)?(ba|da|k|z|fi)?sh\\b.*");
-    private static final int FIRST_LINE = 100;
 
-    private static final Pattern COMMENT = Pattern.compile("(?m)^\\s*#.*");
+    /** How much of a file is read to find its shebang. */
+    private static final int MAX_SHEBANG_BYTES = 100;
+
+    private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^\\s*#.*");
+
+    /** Matches the word {@code java} or the variable {@code $JAVA_HOME}, but not {@code src/java} or {@code a.java}. */
     private static final Pattern JAVA = Pattern.compile("(?<![\\w./])java(?![\\w./-])|\\$\\{?JAVA_HOME");
 
-    /** A path, or what follows the variable in one such as {@code $HERE/common.sh}. */
+    /** Matches any word that could be a path. Of {@code $HERE/common.sh}, it matches {@code /common.sh}. */
     private static final Pattern PATH = Pattern.compile("(?<![\\w$])[\\w./-]+|/[\\w./-]+");
 
     private ShellScripts() {}
 
+    /** Whether a file begins with a shebang that names a shell. */
     static boolean hasShebang(Path file) {
-        return SHEBANG.matcher(LenientText.headOrEmpty(file, FIRST_LINE)).matches();
+        return SHEBANG.matcher(LenientText.headOrEmpty(file, MAX_SHEBANG_BYTES)).matches();
     }
 
     /**
-     * Whether a command has a shell script that mentions {@code java} or {@code $JAVA_HOME}, itself or in a script that
-     * it names. Only then can a {@link JavaStandIn} take the place of Java.
+     * Whether a command has a shell script that mentions {@code java} or {@code $JAVA_HOME}, directly or in another
+     * script that it names. Only then can a {@link JavaStandIn} take the place of Java.
      */
     public static boolean mayStartJava(List<String> command, Path folder) {
         return mentions(JAVA, command, folder);
     }
 
-    /** Whether the code of a command's shell script matches a pattern, or that of a script that it names. */
-    static boolean mentions(Pattern word, List<String> command, Path folder) {
-        return in(command, folder).anyMatch(script -> mentions(word, script, new HashSet<>()));
+    /** Whether a pattern occurs outside comment lines in a command's shell scripts, or in scripts that they name. */
+    static boolean mentions(Pattern pattern, List<String> command, Path folder) {
+        return in(command, folder).anyMatch(script -> scriptMentions(pattern, script, new HashSet<>()));
     }
 
+    /**
+     * Returns the shell scripts that a command names. On Windows there are none.
+     *
+     * @param folder the working folder, against which relative paths are resolved
+     */
     static Stream<Path> in(List<String> command, Path folder) {
-        boolean isForShell = LaunchSpec.isShell(command.getFirst()); // then a script needs no #!
-        return Platform.IS_WINDOWS
-                ? Stream.empty()
-                : command.stream()
-                        .skip(isForShell ? 1 : 0)
-                        .map(folder::resolve)
-                        .filter(file -> isForShell ? Files.isRegularFile(file) : isScript(file));
+        if (Platform.IS_WINDOWS) {
+            return Stream.empty();
+        }
+        if (LaunchSpec.isShell(command.getFirst())) {
+            // In a command such as "sh start", the script needs neither a shebang nor an extension.
+            return command.stream().skip(1).map(folder::resolve).filter(Files::isRegularFile);
+        }
+        return command.stream().map(folder::resolve).filter(ShellScripts::isScript);
     }
 
     private static boolean isScript(Path file) {
         return Files.isRegularFile(file) && (file.toString().endsWith(".sh") || hasShebang(file));
     }
 
-    private static boolean mentions(Pattern word, Path script, Set<Path> seen) {
-        String code = COMMENT.matcher(LenientText.headOrEmpty(script, StartScriptReader.MAX_BYTES)).replaceAll("");
-        return word.matcher(code).find()
-                || PATH.matcher(code)
-                        .results()
-                        .map(MatchResult::group)
-                        .flatMap(path -> Stream.of(path, "./" + path))
-                        .map(script::resolveSibling)
-                        .map(Path::normalize)
-                        .anyMatch(other -> seen.add(other) && isScript(other) && mentions(word, other, seen));
+    /** @param visited the paths that were already followed, so that scripts which name each other end the search */
+    private static boolean scriptMentions(Pattern pattern, Path script, Set<Path> visited) {
+        String text = LenientText.headOrEmpty(script, StartScriptReader.MAX_BYTES);
+        String code = COMMENT_LINE.matcher(text).replaceAll("");
+        if (pattern.matcher(code).find()) {
+            return true;
+        }
+
+        for (Path named : pathsNamedIn(code, script)) {
+            boolean isNew = visited.add(named);
+            if (isNew && isScript(named) && scriptMentions(pattern, named, visited)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /**
+     * Returns every path that a script's code may name. Each is also tried with "./" before it, because a path such as
+     * {@code /common.sh} may be the rest of {@code $HERE/common.sh}, a file beside the script.
+     */
+    private static List<Path> pathsNamedIn(String code, Path script) {
+        return PATH.matcher(code)
+                .results()
+                .map(MatchResult::group)
+                .flatMap(path -> Stream.of(path, "./" + path))
+                .map(script::resolveSibling)
+                .map(Path::normalize)
+                .toList();
     }
 }

@@ -1,7 +1,6 @@
 package bench.engine.sim;
 
 import module java.base;
-import bench.base.Context;
 import bench.base.Lazy;
 import bench.base.io.FileTree;
 import bench.engine.Engine.Request;
@@ -9,16 +8,9 @@ import bench.engine.sim.NodeRuntime.PatchedGo;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.Unsupported;
 import bench.finding.NodeError;
-import bench.history.Event;
-import bench.history.Journal;
-import bench.history.format.Json;
-import bench.net.Message;
 import bench.node.LaunchSpec;
-import bench.node.NodeContext;
-import bench.node.NodeDisks;
 import bench.node.NodeFactory;
 import bench.node.NodeFailure;
-import bench.node.SimulatedNode;
 import bench.node.external.ExternalSimNode;
 import bench.node.go.GoPatchException;
 import bench.node.go.GoRuntimeProcess;
@@ -31,385 +23,386 @@ import bench.program.ElfFile;
 import bench.program.NotSimulatableException;
 import bench.program.Program;
 import bench.program.go.GoBuildInfo;
-import bench.rules.Rule;
-import bench.run.Plan;
-import bench.run.Simulator;
 import bench.run.TestOptions;
-import bench.run.TestRun;
-import bench.run.result.RunResult;
 
 /**
- * Simulates programs in any language. Before the first test of a program, a trial starts one node, and sees whether it
- * answers in virtual time, and which process does. Often that is not the one that was started: {@code npx tsx node.ts}
- * starts others before it, and {@code python3} may be a script that looks for the right Python. Then nodes are started
- * as that process, which is faster.
+ * Finds out how a program in any language can be simulated with a process for each node, and remembers the answer.
+ *
+ * <p>A process gets virtual time in one of two ways. A Go program is built with a patched runtime. Any other program,
+ * and a Go program that does not work with that runtime, gets a preloaded library that replaces functions of libc.
+ *
+ * <p>Before a program's first test, a {@link StartupTrial} starts one node, to see whether it answers in virtual time,
+ * and which process answers. Often that is not the process that was started: {@code npx tsx node.ts} starts other
+ * programs first, and {@code python3} may be a script that looks for the right Python. Nodes are then started directly
+ * as the answering process, which is faster.
  */
 public final class SimulationProbe {
 
-    /** A program starts a program that starts a program. */
-    private static final int MAX_TRIALS = 4;
+    /** The longest chain of programs that the probe follows, where each program starts the next one. */
+    private static final int MAX_CHAIN_LENGTH = 4;
 
     /**
-     * How long a node in Go may compute before its first answer. One that loops until another goroutine has done its
-     * part waits for ever if a clock is inside, because one goroutine runs at a time; but a library suits it. A loop
-     * that has not ended with the library after the same time waits for a later message, which it would never get.
+     * How long a Go node may compute before its first answer.
+     *
+     * <p>The patched runtime runs one goroutine at a time. So a node that spins until another goroutine has done its
+     * part hangs there, but works with the preloaded library. A loop that does not end with the library within the same
+     * time is waiting for a later message, which it would never get.
      */
-    private static final Duration CLOCK_PATIENCE = Duration.ofSeconds(3);
-
-    private static final String FIRST_ANSWER = "waiting for a first answer of the node";
+    private static final Duration GO_STARTUP_TIMEOUT = Duration.ofSeconds(3);
 
     private static final String POLLING_ADVICE =
             " In virtual time, a thread that polls keeps the others from running. "
                     + "Let it block or sleep: in Rust, for example, use recv_timeout instead of try_recv.";
 
-    static final Plan NOTHING = new Plan(List.of(), List.of(), List.of(), null);
-
     private final Builder builder;
-    private final Map<Tried, NodeRuntime> known = new HashMap<>();
+    private final Map<ProgramVersion, NodeRuntime> knownRuntimes = new HashMap<>();
+    private final Map<GoVariant, LaunchSpec> goVariants = new HashMap<>();
 
-    /** By the ordinary build, the lines at which goroutines stall, and whether it reports syncs. */
-    private final Map<List<Object>, LaunchSpec> goVariants = new HashMap<>();
+    /** The build of the preloaded library that also reports each fsync, for nodes that can lose power. */
+    private final Supplier<Path> syncReportingLibrary;
 
-    private final Supplier<Path> reportingLibrary;
+    /** A program and the time at which its file was written. The user may rebuild the program between two tests. */
+    private record ProgramVersion(LaunchSpec launch, FileTime written) {
 
-    /** A program, and when its file was written: somebody may rebuild it between two tests. */
-    private record Tried(LaunchSpec launch, FileTime written) {
-
-        private static Tried of(LaunchSpec launch) {
-            return new Tried(launch, FileTree.lastModified(launch.program()));
+        static ProgramVersion of(LaunchSpec launch) {
+            return new ProgramVersion(launch, FileTree.lastModified(launch.program()));
         }
     }
 
-    /** Why a Go program cannot use the patched runtime, and whether it has looped with it. */
-    private record Unpatched(String reason, boolean hasLooped) {
+    /** Identifies a special build of a Go program, whose goroutines stall at some lines, or which reports syncs. */
+    private record GoVariant(ProgramVersion ordinaryBuild, List<String> stallAt, boolean reportsSyncs) {}
 
-        private Unpatched(GoPatchException cause) {
-            this(cause.getMessage(), false);
+    /**
+     * Why a Go program cannot use the patched runtime.
+     *
+     * @param hasLooped whether a node with that runtime computed until the simulator gave up
+     */
+    private record PatchFailure(String reason, boolean hasLooped) {
+
+        static PatchFailure ofBuild(GoPatchException cause) {
+            return new PatchFailure(cause.getMessage(), false);
         }
 
-        private Unpatched(NodeFailure silence) {
-            this(
-                    "with that runtime, it " + silence.firstClause(),
-                    silence.kind() == NodeFailure.Kind.LOOP || silence.kind() == NodeFailure.Kind.OVERLOAD);
+        static PatchFailure ofTrial(NodeFailure failure) {
+            boolean hasLooped = failure.kind() == NodeFailure.Kind.LOOP || failure.kind() == NodeFailure.Kind.OVERLOAD;
+            return new PatchFailure("with that runtime, it " + failure.firstClause(), hasLooped);
         }
     }
 
     public SimulationProbe(Builder builder) {
         this.builder = builder;
-        this.reportingLibrary = new Lazy<>(() -> new ShimBuild(builder.context(), builder.cache()).reportingSyncs());
+        this.syncReportingLibrary =
+                new Lazy<>(() -> new ShimBuild(builder.context(), builder.cache()).reportingSyncs());
     }
 
     public Builder builder() {
         return builder;
     }
 
+    // ---- starting the nodes of a known runtime ----
+
+    /** Returns the factory for the nodes of a Go program, whose goroutines stall at the given lines. */
     public NodeFactory nodesOf(PatchedGo go, List<String> stallAt) {
-        return byDisk(reportsSyncs -> ExternalSimNode.patchedGo(launchOf(go, stallAt, reportsSyncs)));
+        return reportingSyncsIfNeeded(reportsSyncs -> ExternalSimNode.patchedGo(launchOf(go, stallAt, reportsSyncs)));
     }
 
+    /** Returns the factory for the nodes of a program with the preloaded library. */
     public NodeFactory nodesOf(Preloaded process) {
-        return byDisk(reportsSyncs -> ExternalSimNode.preloaded(process.launch(), libraryOf(process, reportsSyncs)));
+        return reportingSyncsIfNeeded(
+                reportsSyncs -> ExternalSimNode.preloaded(process.launch(), libraryOf(process, reportsSyncs)));
     }
 
-    /** Only a node that can lose power gets the build that reports syncs, also within one search. */
-    private static NodeFactory byDisk(Function<Boolean, NodeFactory> byReports) {
-        NodeFactory ordinary = byReports.apply(false);
-        Supplier<NodeFactory> reporting = new Lazy<>(() -> byReports.apply(true));
-        return ordinary.madeBy(around -> (around.lossyDisk().isPresent() ? reporting.get() : ordinary).create(around));
+    /**
+     * Returns a factory that uses the build which reports syncs only for nodes that can lose power. It decides for each
+     * node, because one search has runs with and without power loss.
+     *
+     * @param factories takes whether the nodes must report syncs, and returns their factory
+     */
+    private static NodeFactory reportingSyncsIfNeeded(Function<Boolean, NodeFactory> factories) {
+        NodeFactory ordinary = factories.apply(false);
+        Supplier<NodeFactory> reporting = new Lazy<>(() -> factories.apply(true));
+        return ordinary.madeBy(nodeContext -> {
+            NodeFactory factory = nodeContext.lossyDisk().isPresent() ? reporting.get() : ordinary;
+            return factory.create(nodeContext);
+        });
     }
 
-    /** How to start a build of the program whose goroutines stall at these lines, if there are any. */
+    /**
+     * Returns how to start a Go program, and first builds the variant that is asked for, if necessary.
+     *
+     * @param stallAt the source lines at which goroutines stall; may be empty
+     */
     public synchronized LaunchSpec launchOf(PatchedGo go, List<String> stallAt, boolean reportsSyncs) {
         if (stallAt.isEmpty() && !reportsSyncs) {
             return go.launch();
         }
-        Context context = builder.context();
-        return goVariants.computeIfAbsent(
-                List.of(Tried.of(go.launch()), stallAt, reportsSyncs),
-                _ ->
-                        go.launch()
-                                .of(
-                                        stallAt.isEmpty()
-                                                ? PatchedGoBuild.onPath(context, builder.cache())
-                                                        .buildReportingSyncs(go.source())
-                                                : new StallingBuild(context, builder.cache(), go.source())
-                                                        .build(stallAt, reportsSyncs)));
+        GoVariant variant = new GoVariant(ProgramVersion.of(go.launch()), stallAt, reportsSyncs);
+        return goVariants.computeIfAbsent(variant, _ -> go.launch().of(buildVariant(go.source(), variant)));
     }
 
+    private Path buildVariant(Program.GoPackage source, GoVariant variant) {
+        if (variant.stallAt.isEmpty()) {
+            return PatchedGoBuild.onPath(builder.context(), builder.cache()).buildReportingSyncs(source);
+        }
+        return new StallingBuild(builder.context(), builder.cache(), source)
+                .build(variant.stallAt, variant.reportsSyncs);
+    }
+
+    /** Returns the library to preload, and first builds the variant that reports syncs, if necessary. */
     public Path libraryOf(Preloaded process, boolean reportsSyncs) {
-        return reportsSyncs ? reportingLibrary.get() : process.library();
+        return reportsSyncs ? syncReportingLibrary.get() : process.library();
     }
 
-    /** Has a silent program tried again, since the user may fix it. A fixed Go package is known by its newer build. */
+    // ---- finding the runtime ----
+
+    /** Returns how the request's nodes run if each is a process. The first call for a program makes trial runs. */
+    public synchronized NodeRuntime runtime(Request request) {
+        if (request.program() instanceof Program.GoPackage source) {
+            return runtimeOfGoSource(request, source);
+        }
+        return knownOrProbed(
+                request.launch(builder), launch -> probeCommand(launch, request.options(), Optional.empty()));
+    }
+
+    /**
+     * Forgets a runtime whose node did not answer, so that the program is tried again after the user has fixed it. A
+     * Go package need not be forgotten, because a fix gives it a new build.
+     */
     public synchronized void forgetIfSilent(Request request, NodeRuntime runtime) {
         if (runtime.silence().isPresent() && !(request.program() instanceof Program.GoPackage)) {
-            known.values().remove(runtime);
+            knownRuntimes.values().remove(runtime);
         }
     }
 
-    /** How the nodes run if each is a process. */
-    public synchronized NodeRuntime runtime(Request request) {
+    /** Tries a Go package with the patched runtime, and if that fails, its ordinary build with the library. */
+    private NodeRuntime runtimeOfGoSource(Request request, Program.GoPackage source) {
         TestOptions options = request.options();
-        if (!(request.program() instanceof Program.GoPackage source)) {
-            return remember(request.launch(builder), launch -> probe(launch, options, Optional.empty()));
-        }
         NodeRuntime patched;
         try {
-            patched = probePatched(request.launchWithClock(builder.context()), source, options);
-        } catch (GoPatchException e) { // an error in the source ends the command here, in the ordinary build
-            return remember(request.launch(builder), launch -> probe(launch, options, Optional.of(new Unpatched(e))));
+            patched = probePatchedBuild(request.launchWithClock(builder.context()), source, options);
+        } catch (GoPatchException e) {
+            // If the source has an error, the ordinary build fails too, and that ends the command here.
+            LaunchSpec ordinaryBuild = request.launch(builder);
+            Optional<PatchFailure> buildFailure = Optional.of(PatchFailure.ofBuild(e));
+            return knownOrProbed(ordinaryBuild, launch -> probeCommand(launch, options, buildFailure));
         }
         if (patched.silence().isEmpty()) {
             return patched;
         }
-        // What keeps the patched runtime from working may not matter to a library. If it does, the first reason stands.
-        return remember(
+
+        // The node may answer with the library. If it does not, the user is told of the first failure.
+        return knownOrProbed(
                 request.launch(builder),
                 launch -> {
-                    NodeRuntime other = probe(launch, options, patched.silence().map(Unpatched::new));
-                    return other instanceof Unsupported || other.silence().isPresent() ? patched : other;
+                    NodeRuntime preloaded = probeCommand(launch, options, patched.silence().map(PatchFailure::ofTrial));
+                    boolean answers = !(preloaded instanceof Unsupported) && preloaded.silence().isEmpty();
+                    return answers ? preloaded : patched;
                 });
     }
 
-    /** An unsupported program is tried again, because the user may install what is missing. */
-    private NodeRuntime remember(LaunchSpec launch, Function<LaunchSpec, NodeRuntime> probe) {
-        Tried program = Tried.of(launch);
-        NodeRuntime runtime = known.containsKey(program) ? known.get(program) : probe.apply(launch);
+    /**
+     * Returns the remembered runtime of a program, or probes the program and remembers the result. An unsupported
+     * program is probed each time, because the user may have installed what was missing.
+     */
+    private NodeRuntime knownOrProbed(LaunchSpec launch, Function<LaunchSpec, NodeRuntime> probe) {
+        ProgramVersion program = ProgramVersion.of(launch);
+        NodeRuntime runtime = knownRuntimes.containsKey(program) ? knownRuntimes.get(program) : probe.apply(launch);
         if (!(runtime instanceof Unsupported)) {
-            known.put(program, runtime);
+            knownRuntimes.put(program, runtime);
         }
         return runtime;
     }
 
-    private NodeRuntime probePatched(LaunchSpec built, Program.GoPackage source, TestOptions options) {
-        return remember(
-                GoRuntimeProcess.withFixedSettings(built),
+    private NodeRuntime probePatchedBuild(LaunchSpec patchedBuild, Program.GoPackage source, TestOptions options) {
+        return knownOrProbed(
+                GoRuntimeProcess.withFixedSettings(patchedBuild),
                 launch -> {
-                    Trial trial = new Trial(ExternalSimNode.patchedGo(launch), options, shortPatience(), FIRST_ANSWER);
-                    return new PatchedGo(source, launch, trial.failure(1).filter(trial::persistsWithNeighbours));
+                    NodeFactory nodes = ExternalSimNode.patchedGo(launch);
+                    StartupTrial trial = shortTrial(nodes, options, StartupTrial.WAITING_FOR_ANSWER);
+                    Optional<NodeFailure> failure = trial.runOneNode();
+                    return new PatchedGo(source, launch, failure.filter(trial::persistsInCluster));
                 });
     }
 
-    /** @param source why Go source cannot use the patched runtime; empty if --bin names something else */
-    private NodeRuntime probe(LaunchSpec typed, TestOptions options, Optional<Unpatched> source) {
-        LaunchSpec launch = typed;
-        String subject = "";
-        for (int i = 0; i < MAX_TRIALS; i++) {
-            Optional<Unpatched> unpatched = i == 0 ? source : Optional.empty();
-            if (unpatched.isEmpty() && isPatchable(launch)) {
+    /**
+     * Finds the runtime for a command. If the simulator gives up on the command's program, but has seen that program
+     * start another one as the node, the other one is tried next.
+     *
+     * @param knownFailure present if the command is the ordinary build of a Go package whose patched build has failed
+     */
+    private NodeRuntime probeCommand(LaunchSpec command, TestOptions options, Optional<PatchFailure> knownFailure) {
+        LaunchSpec launch = command;
+        String reasonPrefix = "";
+        for (int depth = 0; depth < MAX_CHAIN_LENGTH; depth++) {
+            // A Go executable is first rebuilt with the patched runtime.
+            Optional<PatchFailure> patchFailure = depth == 0 ? knownFailure : Optional.empty();
+            if (patchFailure.isEmpty() && isPatchable(launch)) {
                 try {
-                    NodeRuntime patched = rebuiltWithClock(launch, options);
+                    NodeRuntime patched = rebuildAndProbe(launch, options);
                     if (patched.silence().isEmpty()) {
                         return patched;
                     }
-                    unpatched = patched.silence().map(Unpatched::new);
+                    patchFailure = patched.silence().map(PatchFailure::ofTrial);
                 } catch (GoPatchException e) {
-                    unpatched = Optional.of(new Unpatched(e));
+                    patchFailure = Optional.of(PatchFailure.ofBuild(e));
                 }
             }
-            Optional<String> whyUnpatched = unpatched.map(Unpatched::reason);
+            Optional<String> whyUnpatched = patchFailure.map(PatchFailure::reason);
+
+            // Any other program gets the preloaded library.
             Path library;
             try {
                 library = new ShimBuild(builder.context(), builder.cache()).library().file();
-                launch = dynamic(launch);
+                launch = dynamicallyLinked(launch);
             } catch (NotSimulatableException e) {
-                return unsupported(subject, whyUnpatched, e.getMessage());
+                return unsupported(reasonPrefix, whyUnpatched, e.getMessage());
             }
-            NodeFactory nodes = ExternalSimNode.preloaded(launch, library);
-            Trial trial =
-                    unpatched.filter(Unpatched::hasLooped).isEmpty()
-                            ? new Trial(nodes, options)
-                            : new Trial(
-                                    nodes,
-                                    options,
-                                    shortPatience(),
-                                    "trying the looping node with the preloaded library");
-            Optional<NodeFailure> broken = trial.failure(1);
-            if (broken.isEmpty()) {
-                return fastest(launch, trial, library, options, whyUnpatched);
-            } else if (!broken.get().isUnproven()) {
-                return new Preloaded(
-                        launch, library, launch, whyUnpatched, broken.filter(trial::persistsWithNeighbours));
-            } else if (broken.get().reader().isEmpty()) {
-                String advice = broken.get().mistake().type() == NodeError.Type.LONG_TURN ? POLLING_ADVICE : "";
-                return unsupported(subject, whyUnpatched, broken.get().reason() + advice);
+            StartupTrial trial = trialWithLibrary(launch, library, options, patchFailure);
+            Optional<NodeFailure> trialFailure = trial.runOneNode();
+            if (trialFailure.isEmpty()) {
+                return withFastestLaunch(launch, trial, library, options, whyUnpatched);
             }
-            launch = broken.get().reader().get();
-            subject = "starts " + launch.program().getFileName() + ", which ";
+
+            NodeFailure failure = trialFailure.get();
+            boolean simulatorGaveUp = failure.isUnproven();
+            if (!simulatorGaveUp) {
+                Optional<NodeFailure> silence = trialFailure.filter(trial::persistsInCluster);
+                return new Preloaded(launch, library, launch, whyUnpatched, silence);
+            }
+            Optional<LaunchSpec> actualNode = failure.reader();
+            if (actualNode.isEmpty()) {
+                return unsupported(reasonPrefix, whyUnpatched, reasonWithAdvice(failure));
+            }
+            launch = actualNode.get();
+            reasonPrefix = "starts " + launch.program().getFileName() + ", which ";
         }
         return new Unsupported("starts one program after the other");
     }
 
-    /** Starts nodes as the process that has answered, if that works without the command that started it. */
-    private Preloaded fastest(
-            LaunchSpec command, Trial trial, Path library, TestOptions options, Optional<String> whyUnpatched) {
-        LaunchSpec answering = trial.answering.orElse(command);
-        if (answering.words().equals(command.words())) {
-            return new Preloaded(command, library, answering, whyUnpatched, Optional.empty());
+    private StartupTrial trialWithLibrary(
+            LaunchSpec launch, Path library, TestOptions options, Optional<PatchFailure> patchFailure) {
+        NodeFactory nodes = ExternalSimNode.preloaded(launch, library);
+        if (patchFailure.isPresent() && patchFailure.get().hasLooped) {
+            return shortTrial(nodes, options, "trying the looping node with the preloaded library");
         }
-        boolean needsCommand =
-                new OwnLaunchers(builder.context()).precede(answering, command, trial.replaced)
-                        || new Trial(ExternalSimNode.preloaded(answering, library), options).failure(1).isPresent();
-        String why =
-                whyUnpatched.orElse("another program starts the node. Name the node's source, as in --bin ./cmd/node");
-        return new Preloaded(
-                needsCommand ? command : answering,
-                library,
-                answering,
-                isPatchable(answering) ? Optional.of(why) : Optional.empty(),
-                Optional.empty());
+        return new StartupTrial(builder.context(), nodes, options);
+    }
+
+    private StartupTrial shortTrial(NodeFactory nodes, TestOptions options, String activity) {
+        Duration timeout = Collections.min(List.of(GO_STARTUP_TIMEOUT, builder.context().patience()));
+        return new StartupTrial(builder.context(), nodes, options, timeout, activity);
+    }
+
+    /**
+     * Returns the runtime of a command whose node has answered in a trial. If another process than the command's has
+     * answered, and works without the command, nodes are started directly as that process.
+     */
+    private Preloaded withFastestLaunch(
+            LaunchSpec command, StartupTrial trial, Path library, TestOptions options, Optional<String> whyUnpatched) {
+        Optional<NodeFailure> noSilence = Optional.empty();
+        LaunchSpec answering = trial.answering().orElse(command);
+        if (answering.words().equals(command.words())) {
+            return new Preloaded(command, library, answering, whyUnpatched, noSilence);
+        }
+
+        boolean hasUserLauncher = new OwnLaunchers(builder.context()).precede(answering, command, trial.launchers());
+        LaunchSpec launch = command;
+        if (!hasUserLauncher) {
+            NodeFactory directNodes = ExternalSimNode.preloaded(answering, library);
+            StartupTrial direct = new StartupTrial(builder.context(), directNodes, options);
+            boolean answersWithoutCommand = direct.runOneNode().isEmpty();
+            launch = answersWithoutCommand ? answering : command;
+        }
+
+        Optional<String> whyNodeIsUnpatched = Optional.empty();
+        if (isPatchable(answering)) {
+            String advice = "another program starts the node. Name the node's source, as in --bin ./cmd/node";
+            whyNodeIsUnpatched = Optional.of(whyUnpatched.orElse(advice));
+        }
+        return new Preloaded(launch, library, answering, whyNodeIsUnpatched, noSilence);
+    }
+
+    private static String reasonWithAdvice(NodeFailure failure) {
+        boolean mayPoll = failure.mistake().type() == NodeError.Type.LONG_TURN;
+        return mayPoll ? failure.reason() + POLLING_ADVICE : failure.reason();
     }
 
     /** Joins the reasons why a program can use neither the patched runtime, if it is in Go, nor the library. */
-    private static Unsupported unsupported(String subject, Optional<String> whyUnpatched, String whyNoLibrary) {
-        return new Unsupported(
-                subject
-                        + whyUnpatched
-                                .map("cannot use the patched Go runtime: %s\nWithout that runtime, it "::formatted)
-                                .orElse("")
-                        + whyNoLibrary);
+    private static Unsupported unsupported(String prefix, Optional<String> whyUnpatched, String whyNoLibrary) {
+        if (whyUnpatched.isEmpty()) {
+            return new Unsupported(prefix + whyNoLibrary);
+        }
+        String aboutRuntime = "cannot use the patched Go runtime: %s\nWithout that runtime, it ";
+        return new Unsupported(prefix + aboutRuntime.formatted(whyUnpatched.get()) + whyNoLibrary);
     }
 
-    private Duration shortPatience() {
-        return Collections.min(List.of(CLOCK_PATIENCE, builder.context().patience()));
-    }
+    // ---- rebuilding Go executables ----
 
-    /** Whether Go has built the program. One with the race detector is meant for real time. */
+    /** Whether the executable was built by Go, and without the race detector, which is meant for real time. */
     private static boolean isPatchable(LaunchSpec launch) {
-        return goProgram(launch).filter(program -> !program.looksForRaces()).isPresent();
+        Optional<GoBuildInfo> goBuild = goBuildOf(launch);
+        return goBuild.isPresent() && !goBuild.get().looksForRaces();
     }
 
-    private static Optional<GoBuildInfo> goProgram(LaunchSpec launch) {
+    private static Optional<GoBuildInfo> goBuildOf(LaunchSpec launch) {
         try {
             return GoBuildInfo.of(launch.program());
         } catch (IOException e) {
-            return Optional.empty(); // it can be started and not read
+            return Optional.empty(); // the file may be executable without being readable
         }
     }
 
     /**
-     * Builds a Go program again, with the patched runtime, and tries it.
+     * Rebuilds a Go executable from its source with the patched runtime, and tries the new build.
      *
-     * @throws GoPatchException if its source is not the same any more, or it does not build
+     * @throws GoPatchException if the source has changed since the executable was built, or does not build
      */
-    private NodeRuntime rebuiltWithClock(LaunchSpec launch, TestOptions options) {
-        GoBuildInfo program = goProgram(launch).orElseThrow();
-        if (!program.isCurrent()) {
-            throw new GoPatchException(program.whyNotCurrent(builder.context()));
+    private NodeRuntime rebuildAndProbe(LaunchSpec launch, TestOptions options) {
+        GoBuildInfo goBuild = goBuildOf(launch).orElseThrow();
+        if (!goBuild.isCurrent()) {
+            throw new GoPatchException(goBuild.whyNotCurrent(builder.context()));
         }
-        Path patched = PatchedGoBuild.onPath(builder.context(), builder.cache()).build(program.program());
-        return probePatched(launch.of(patched), program.program(), options);
+        Path patched = PatchedGoBuild.onPath(builder.context(), builder.cache()).build(goBuild.program());
+        return probePatchedBuild(launch.of(patched), goBuild.program(), options);
     }
 
     /**
-     * Builds a program in Go again, so that a library can be loaded into it, if its source is still the same.
+     * Returns a launch into which a library can be preloaded. That is the given one, unless its executable is linked
+     * statically. A static Go executable is rebuilt, if its source has not changed.
      *
      * @throws NotSimulatableException if no library can be loaded into the program
      */
-    private LaunchSpec dynamic(LaunchSpec launch) {
+    private LaunchSpec dynamicallyLinked(LaunchSpec launch) {
         try {
-            Path file = launch.program();
-            Optional<GoBuildInfo> program = GoBuildInfo.of(file);
-            if (program.filter(GoBuildInfo::looksForRaces).isPresent()) {
+            Optional<GoBuildInfo> goBuild = GoBuildInfo.of(launch.program());
+            if (goBuild.isPresent() && goBuild.get().looksForRaces()) {
                 throw new NotSimulatableException(
                         "looks for data races, and virtual time has none: there, one thread runs at a time");
-            } else if (!ElfFile.isStatic(file)) {
-                return launch;
-            } else if (program.filter(GoBuildInfo::isCurrent).isEmpty()) {
-                throw new NotSimulatableException(
-                        "is linked statically, and virtual time needs a program that loads shared libraries"
-                                + (program.isEmpty() ? ": link it dynamically" : ""));
             }
-            Path built = builder.dynamicallyLinked(program.get().program());
-            if (ElfFile.isStatic(built)) {
+            if (!ElfFile.isStatic(launch.program())) {
+                return launch;
+            }
+
+            String isStatic = "is linked statically, and virtual time needs a program that loads shared libraries";
+            if (goBuild.isEmpty()) {
+                throw new NotSimulatableException(isStatic + ": link it dynamically");
+            }
+            if (!goBuild.get().isCurrent()) {
+                throw new NotSimulatableException(isStatic);
+            }
+
+            Path rebuilt = builder.dynamicallyLinked(goBuild.get().program());
+            if (ElfFile.isStatic(rebuilt)) {
                 throw new NotSimulatableException(
                         "is linked statically even with cgo, and virtual time needs a program that loads "
                                 + "shared libraries: check its -ldflags");
             }
-            return launch.of(built);
+            return launch.of(rebuilt);
         } catch (BuildException e) {
-            throw new NotSimulatableException(
-                    "has to be built for virtual time, which fails: " + e.getMessage().lines().findFirst().orElse(""));
+            String firstLine = e.getMessage().lines().findFirst().orElse("");
+            throw new NotSimulatableException("has to be built for virtual time, which fails: " + firstLine);
         } catch (IOException e) {
-            return launch; // it can be started and not read; the trial shows what it is
-        }
-    }
-
-    /** A run without any operation. One node is quicker than all, but some programs end if they have no neighbours. */
-    private final class Trial {
-
-        private final NodeFactory factory;
-        private final TestOptions options;
-        private final Duration patience;
-        private final String activity;
-        private Optional<LaunchSpec> answering = Optional.empty();
-        private List<LaunchSpec> replaced = List.of();
-
-        private Trial(NodeFactory factory, TestOptions options) {
-            this(factory, options, builder.context().patience(), FIRST_ANSWER);
-        }
-
-        private Trial(NodeFactory factory, TestOptions options, Duration patience, String activity) {
-            this.factory = factory;
-            this.options = options;
-            this.patience = patience;
-            this.activity = activity;
-        }
-
-        private boolean persistsWithNeighbours(NodeFailure alone) {
-            int nodes = options.settings().nodes().size();
-            return nodes == 1 || alone.isUnproven() || failure(nodes).isPresent();
-        }
-
-        /**
-         * Why the program may not work in virtual time. Nodes get the workload's setup only after all
-         * have answered init, so a mistake from then on is their own, and the test will show it.
-         */
-        private Optional<NodeFailure> failure(int nodes) {
-            Set<String> requestTypes = ConcurrentHashMap.newKeySet();
-            Optional<NodeFailure> broken =
-                    run(
-                                    nodes,
-                                    (_, event) -> {
-                                        if (event instanceof Event.Send send && Message.isClient(send.src())) {
-                                            requestTypes.add(Json.tree(send.body()).path("type").asString(""));
-                                        }
-                                    })
-                            .failure();
-            boolean gotSetup =
-                    options.newWorkload()
-                            .setup()
-                            .filter(setup -> requestTypes.contains(setup.path("type").asString()))
-                            .isPresent();
-            return broken.filter(failure -> failure.isUnproven() || !gotSetup);
-        }
-
-        private RunResult run(int nodes, Journal journal) {
-            TestOptions idle =
-                    options.withNodes(options.settings().nodes().subList(0, nodes))
-                            .withPlan(NOTHING)
-                            .waiving(
-                                    Rule
-                                            .STAGGER_STARTS); // staggered starts would let timers fire, and their bugs
-                                                              // count here
-            try (NodeDisks disks = NodeDisks.temporary();
-                    var _ = builder.context().activities().begin(activity)) {
-                return Simulator.run(
-                        idle, factory.madeBy(this::overheard), disks::of, journal, TestRun.Observer.NOBODY, patience);
-            }
-        }
-
-        private SimulatedNode overheard(NodeContext around) {
-            ExternalSimNode[] node = new ExternalSimNode[1];
-            node[0] =
-                    (ExternalSimNode)
-                            factory.create(
-                                    around.with(line -> {
-                                        answering = node[0].answering();
-                                        replaced = node[0].replaced();
-                                        around.output().hear(line);
-                                    }));
-            return node[0];
+            return launch; // the file may be executable without being readable; the trial shows whether it works
         }
     }
 }

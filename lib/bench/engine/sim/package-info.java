@@ -1,5 +1,8 @@
 /**
- * Support for the engine {@code sim}. {@link SimulationProbe} finds out how a program can be simulated, and a
- * {@link Player} simulates it without storing anything.
+ * Finds out how the engine {@code sim} can run a program. The answer is a {@link NodeRuntime}.
+ *
+ * <p>{@link JvmProbe} decides whether a Java program can run in-process, and {@link JavaStandIn} looks through a shell
+ * script that starts such a program. {@link SimulationProbe} decides how any other program runs as separate processes.
+ * A {@link Player} then simulates the program, without storing anything.
  */
 package bench.engine.sim;
