@@ -12,49 +12,79 @@ import bench.run.TestOptions;
 import bench.run.result.RunResult;
 
 /**
- * Estimates the processor time of a run for each kind of node: beforehand from its options, and afterwards from its
- * messages. Searches count their work with it and not with a clock, so that they do the same work on every machine.
- * All numbers are milliseconds, measured with simple nodes on a slow core.
+ * Estimates how much processor time a simulated run takes. Each constant holds the costs of one kind of node.
+ *
+ * <p>A run is estimated from its options before it starts, and from its messages after it has ended. Searches count
+ * their work with these estimates instead of a clock, so that they do the same work on every machine. All costs are in
+ * milliseconds, and were measured with simple nodes on a slow core.
  */
 public enum CostModel {
+    // The arguments: the costs of a start, a node-second and a message; the budgets for search, shrinking and replay.
+
+    /** A script on the helper, lib/Maelstrom.java, that runs in-process. */
     IN_JVM(1, 0.5, 0.075, 6_000, 6_000, 750),
-    /** An ordinary Java program, which each node loads anew. */
+
+    /** An in-process Java program with its own threads. Each node loads its own copy of the program's classes. */
     THREADED_JVM(7, 1, 0.1, 5_000, 10_000, 750),
-    /** One whose nodes each load many classes of libraries, such as logback or Kotlin's coroutines. */
+
+    /** An in-process Java program whose nodes each load large libraries, such as logback or Kotlin's coroutines. */
     THREADED_JVM_WITH_LIBRARIES(80, 2, 0.2, 8_000, 15_000, 750),
+
+    /** A Go program that was built with the patched runtime. */
     PATCHED_GO(7, 1, 0.1, 5_000, 10_000, 750),
-    /** Machine code with the preloaded library, such as C or Rust. */
+
+    /** A process of machine code, such as compiled C or Rust, with the preloaded library. */
     NATIVE(12, 2, 0.125, 5_000, 8_000, 650),
-    /** Python, JavaScript and the like. Starting them is most of a short run, so they get more time. */
+
+    /** A process of Python, JavaScript or the like. Its start takes most of a short run, so its budgets are larger. */
     INTERPRETED(110, 2, 0.175, 8_000, 20_000, 550),
-    /** A JVM or .NET, which takes longer still to start. */
+
+    /** A JVM or .NET process, which takes even longer to start than an interpreter. */
     MANAGED(700, 3, 0.25, 15_000, 20_000, 0);
 
-    /** A solution has a few dozen classes of its own, and such a library adds hundreds. */
-    private static final int MANY_CLASSES = 80;
+    /** A node that loads this many classes uses a large library, which adds hundreds. A solution has a few dozen. */
+    private static final int MIN_CLASSES_WITH_LIBRARIES = 80;
 
+    /** Matches the file name of a virtual machine's executable. */
     private static final Pattern VIRTUAL_MACHINE = Pattern.compile("java|dotnet");
+
+    /** Matches the file name of an interpreter, with or without a version, such as {@code python3.12}. */
     private static final Pattern INTERPRETER =
             Pattern.compile("(python|pypy|node|nodejs|deno|bun|ruby|perl|php|lua|luajit|bb|julia|racket)[\\d.]*");
 
-    /** Writing and parsing JSON, in the node and in the bench together. It is about the same in every language. */
+    /**
+     * The cost of writing and parsing one character of JSON, in the node and the bench together. It is about the same
+     * in every language.
+     */
     private static final double CHARACTER_MILLIS = 0.000_1;
 
-    /** What the cost of a message includes. */
-    private static final int USUAL_CHARACTERS = 100;
+    /** The length of a typical message body. The base cost of a message covers this many characters. */
+    private static final int TYPICAL_MESSAGE_CHARACTERS = 100;
 
-    /** A client waits for each reply, so it gets no more operations done in a second of virtual time. */
-    private static final int MAX_OPERATIONS_OF_A_CLIENT = 1_600;
+    /** The most operations that one client completes in a second of virtual time, since it waits for each reply. */
+    private static final int MAX_RATE_PER_CLIENT = 1_600;
 
-    /** The messages that each further node adds to the request and the reply of an operation. */
-    private static final double REPLICATION = 0.5;
+    /** Each operation takes a request and a reply. */
+    private static final int CLIENT_MESSAGES_PER_OPERATION = 2;
 
-    /** About how long a scenario or a run with {@code --writes} lasts, in seconds. */
+    /** The messages that each node beyond the first is assumed to add to an operation. */
+    private static final double MESSAGES_PER_PEER = 0.5;
+
+    /** Aimed faults ({@code --aim}) change this many times as often as other faults. */
+    private static final int AIMED_FAULT_FACTOR = 3;
+
+    /** The approximate duration of a scenario or a run with {@code --writes}, in seconds of virtual time. */
     private static final int SCENARIO_SECONDS = 5;
 
+    /** The cost of starting one node. */
     private final double startMillis;
+
+    /** The cost of running one node for a second of virtual time, without its messages. */
     private final double nodeSecondMillis;
+
+    /** The cost of one message of typical length. */
     private final double messageMillis;
+
     private final double searchMillis;
     private final double shrinkMillis;
     private final double replayMillis;
@@ -74,95 +104,121 @@ public enum CostModel {
         this.replayMillis = replayMillis;
     }
 
-    /** The kind is that of the process that answers, which a script may have started. */
+    /**
+     * Returns the costs of the request's program. If a start script launches the node, the process that answers the
+     * messages decides, and not the script.
+     */
     public static CostModel of(SimEngine engine, Request request) {
         return switch (engine.runtime(request)) {
             case NodeRuntime.SharedJvm _ -> IN_JVM;
             case NodeRuntime.ThreadedJvm jvm ->
-                    jvm.classesPerNode() < MANY_CLASSES ? THREADED_JVM : THREADED_JVM_WITH_LIBRARIES;
+                    jvm.classesPerNode() < MIN_CLASSES_WITH_LIBRARIES ? THREADED_JVM : THREADED_JVM_WITH_LIBRARIES;
             case NodeRuntime.PatchedGo _ -> PATCHED_GO;
             case NodeRuntime.Preloaded process ->
-                    request.build().isPresent() ? MANAGED : of(process.answering().program());
+                    request.build().isPresent() ? MANAGED : ofExecutable(process.answering().program());
             case NodeRuntime.Unsupported(String reason) -> throw new NotSimulatableException(reason);
         };
     }
 
-    /** Whether the nodes are ordinary Java programs in the bench's JVM. */
+    private static CostModel ofExecutable(Path executable) {
+        String name = executable.getFileName().toString();
+        if (VIRTUAL_MACHINE.matcher(name).matches()) {
+            return MANAGED;
+        }
+        boolean isInterpreted = INTERPRETER.matcher(name).matches() || !ExecDiagnostics.isNative(executable);
+        return isInterpreted ? INTERPRETED : NATIVE;
+    }
+
+    /** Whether the nodes are in-process Java programs with their own threads, which the simulator schedules. */
     public boolean hasSimulatedThreads() {
         return this == THREADED_JVM || this == THREADED_JVM_WITH_LIBRARIES;
     }
 
-    private static CostModel of(Path program) {
-        String name = program.getFileName().toString();
-        if (VIRTUAL_MACHINE.matcher(name).matches()) {
-            return MANAGED;
-        }
-        return INTERPRETER.matcher(name).matches() || !ExecDiagnostics.isNative(program) ? INTERPRETED : NATIVE;
-    }
-
-    /** What the short runs of a search may cost together. */
+    /** Returns the budget for all the short randomized runs of one search. */
     public double searchMillis() {
         return searchMillis;
     }
 
-    /** What shrinking a failure may cost at most. The user has the verdict, and is waiting for the trace. */
+    /** Returns the budget for shrinking a failure. Meanwhile the user has the verdict, and waits for the trace. */
     public double shrinkMillis() {
         return shrinkMillis;
     }
 
-    /** What a replay for stacks may cost. Loading a hook and reading the stacks take the rest of a second. */
+    /**
+     * Returns the budget for a replay that records stack traces. Together with loading the hook that records the
+     * stacks, and reading them, a replay then takes about a second.
+     */
     public double replayMillis() {
         return replayMillis;
     }
 
+    /** Returns the cost of starting one node. */
     public double startMillis() {
         return startMillis;
     }
 
-    /** What one message with a body of this length costs. */
+    /** Returns the cost of one message whose body has this many characters. */
     public double messageMillis(int characters) {
         return messageMillis + sizeMillis(1, characters);
     }
 
-    /** What some messages cost beyond as many of the usual length. */
+    /**
+     * Returns the extra cost of long messages, compared with the same number of messages of typical length.
+     *
+     * @param characters the length of all their bodies together
+     */
     public static double sizeMillis(long messages, long characters) {
-        return Math.max(0, characters - messages * USUAL_CHARACTERS) * CHARACTER_MILLIS;
+        return Math.max(0, characters - messages * TYPICAL_MESSAGE_CHARACTERS) * CHARACTER_MILLIS;
     }
 
-    /** What a run will cost if its nodes send few messages. */
-    public double millis(TestOptions test) {
-        double rate = Math.min(test.rate(), test.settings().concurrency() * MAX_OPERATIONS_OF_A_CLIENT);
-        double operations =
-                test.hasPlan()
-                        ? test.plan().calls().size()
-                        : test.has(TestOption.WRITES) ? test.get(TestOption.WRITES) : seconds(test) * rate;
-        return millis(test, operations * (2 + (test.settings().nodes().size() - 1) * REPLICATION));
+    /** Predicts the cost of a run with these options, assuming that its nodes send few messages. */
+    public double millis(TestOptions options) {
+        int peers = options.settings().nodes().size() - 1;
+        double messagesPerOperation = CLIENT_MESSAGES_PER_OPERATION + peers * MESSAGES_PER_PEER;
+        return millis(options, expectedOperations(options) * messagesPerOperation);
     }
 
-    /** What a run with this many messages of the usual length costs. */
-    private double millis(TestOptions test, double messages) {
-        return test.settings().nodes().size() * (startMillis + seconds(test) * nodeSecondMillis)
-                + chaoticRestarts(test) * startMillis
-                + messages * messageMillis;
-    }
-
-    /** Under {@code --chaos}, most changes of the fault start a node again. Aimed ones come three times as often. */
-    private static double chaoticRestarts(TestOptions test) {
-        return test.get(TestOption.CHAOS) && test.killsNodes()
-                ? (test.get(TestOption.AIM) ? 3 : 1) * seconds(test) / test.nemesisIntervalSeconds()
-                : 0;
-    }
-
-    /** What a run has cost. */
+    /** Returns the cost of a finished run, from the number and the length of its messages. */
     public double millis(RunResult run) {
         Network.Stats traffic = run.stats();
-        CostModel actual = ProcessFallback.reasonFor(run).isPresent() ? MANAGED : this;
+        boolean fellBackToProcesses = ProcessFallback.reasonFor(run).isPresent();
+        CostModel actual = fellBackToProcesses ? MANAGED : this;
         return actual.millis(run.test(), traffic.sent()) + sizeMillis(traffic.sent(), traffic.characters());
     }
 
-    private static double seconds(TestOptions test) {
-        return test.hasPlan() || test.has(TestOption.WRITES)
-                ? SCENARIO_SECONDS
-                : test.timeLimitSeconds() * (1.0 + test.rules().stress().extraRounds(test.newWorkload()));
+    /** Returns the cost of a run with this many messages of typical length. */
+    private double millis(TestOptions options, double messages) {
+        int nodes = options.settings().nodes().size();
+        double millisPerNode = startMillis + expectedSeconds(options) * nodeSecondMillis;
+        return nodes * millisPerNode + expectedRestarts(options) * startMillis + messages * messageMillis;
+    }
+
+    private static double expectedOperations(TestOptions options) {
+        if (options.hasPlan()) {
+            return options.plan().calls().size();
+        }
+        if (options.has(TestOption.WRITES)) {
+            return options.get(TestOption.WRITES);
+        }
+        double rate = Math.min(options.rate(), options.settings().concurrency() * MAX_RATE_PER_CLIENT);
+        return expectedSeconds(options) * rate;
+    }
+
+    /** Returns the number of restarts under {@code --chaos}, where most changes of the fault restart a node. */
+    private static double expectedRestarts(TestOptions options) {
+        if (!options.get(TestOption.CHAOS) || !options.killsNodes()) {
+            return 0;
+        }
+        int changesPerInterval = options.get(TestOption.AIM) ? AIMED_FAULT_FACTOR : 1;
+        return changesPerInterval * expectedSeconds(options) / options.nemesisIntervalSeconds();
+    }
+
+    /** Returns the duration of a run in virtual time. Under stress, a run may repeat its workload in extra rounds. */
+    private static double expectedSeconds(TestOptions options) {
+        if (options.hasPlan() || options.has(TestOption.WRITES)) {
+            return SCENARIO_SECONDS;
+        }
+        double rounds = 1.0 + options.rules().stress().extraRounds(options.newWorkload());
+        return options.timeLimitSeconds() * rounds;
     }
 }

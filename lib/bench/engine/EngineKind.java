@@ -4,22 +4,29 @@ import module java.base;
 import bench.base.UsageException;
 import bench.history.FaultType;
 
-/** The engines that a test can ask for. */
+/** The ways to run a test that the user can choose with {@code --engine}. */
 public enum EngineKind {
-    /** Upstream Maelstrom. */
+    /** Upstream Maelstrom, which is built on Jepsen. */
     JEPSEN,
-    /** The bench, with processes in real time. */
+    /** The bench, with a process for each node, in real time. */
     LIVE,
-    /** The bench, in deterministic virtual time. */
+    /** The bench's deterministic simulator, in virtual time. */
     SIM;
 
-    /** The engine that {@code --engine} calls by this name. */
+    /**
+     * Returns the engine for a value of {@code --engine}, such as {@code sim}.
+     *
+     * @throws UsageException if no engine has this name
+     */
     public static EngineKind named(String name) {
         UsageException.requireOneOf("--engine", name, Engines.NAMES);
         return valueOf(name.toUpperCase(Locale.ROOT));
     }
 
-    /** Upstream Maelstrom 0.2.4 has only partitions. Its main branch also has kills and pauses. */
+    /**
+     * Whether this engine can inject a type of fault. Upstream Maelstrom 0.2.4 has only partitions, although its main
+     * branch also has kills and pauses.
+     */
     public boolean injects(FaultType fault) {
         return switch (this) {
             case JEPSEN -> fault == FaultType.PARTITION;

@@ -1,17 +1,17 @@
 package bench.engine;
 
-/** Settings of a run that do not change its history. All are off by default. */
+/** Switches that affect how a run is printed, ended or stored, but never its history. All are off by default. */
 public enum RunFlag {
-    /** Prints what the nodes log. */
+    /** Prints what the nodes write to stderr. */
     LOG_STDERR,
     /** Prints messages as they are sent. */
     LOG_NET_SEND,
     /** Prints messages as they are received. */
     LOG_NET_RECV,
-    /** Gives processes time to exit by themselves, because some write reports only then. */
+    /** Gives processes time to exit by themselves, because some write a report on leaks or coverage only then. */
     LET_NODES_END,
-    /** The run is stored with a mark that lets {@code maelstrom watch} delete it later. */
+    /** Marks the stored run as one that {@code maelstrom watch} may delete later. */
     DISPOSABLE,
-    /** A program reads the result, which describes the whole run even if people are shown a shrunk one. */
+    /** Makes the result describe the whole run, for a program that reads it, even if people are shown a shrunk run. */
     JSON_RESULT
 }

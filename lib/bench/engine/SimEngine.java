@@ -14,6 +14,7 @@ import bench.engine.sim.NodeRuntime.SharedJvm;
 import bench.engine.sim.NodeRuntime.ThreadedJvm;
 import bench.engine.sim.NodeRuntime.Unsupported;
 import bench.engine.sim.Player;
+import bench.engine.sim.ProcessFallback;
 import bench.engine.sim.ProcessReasons;
 import bench.engine.sim.ScriptCache;
 import bench.engine.sim.SimulationProbe;
@@ -37,7 +38,19 @@ import bench.run.monitor.InvariantChecker;
 import bench.run.result.RunResult;
 import bench.run.simulation.LongTurns;
 
-/** Runs nodes in virtual time: those of most Java programs share this JVM. */
+/**
+ * The engine {@code sim}, which runs nodes deterministically in virtual time.
+ *
+ * <p>It first chooses a {@link NodeRuntime} for the program: most Java programs run in-process, and all other programs
+ * as separate processes. Most methods here tell the user about that choice: why a program is refused, or why it runs
+ * more slowly than it could. "The helper" is lib/Maelstrom.java, the library on which the JBang scripts are written.
+ *
+ * @param programs   finds out how a program can be simulated as separate processes
+ * @param jvms       finds out whether a Java program with its own threads can run in-process
+ * @param scripts    keeps the loaded classes of a script on the helper
+ * @param longTurns  remembers the endless loops that earlier runs have stopped, so that a repeated run stops sooner
+ * @param invariants creates the conditions that are checked during each run
+ */
 public record SimEngine(
         SimulationProbe programs,
         JvmProbe jvms,
@@ -60,49 +73,160 @@ public record SimEngine(
         return "sim";
     }
 
+    public Context context() {
+        return programs.builder().context();
+    }
+
+    // ---- choosing a runtime ----
+
     /**
-     * Decides how the nodes run. A script that needs only the helper's scheduler has the fastest runtime, in every
-     * version. Other Java programs get simulated threads if they can, and all the rest processes.
+     * Decides how the nodes run. A script that needs only the helper's scheduler gets the fastest runtime, in every
+     * version of the simulator. Other Java programs get simulated threads if possible. All the rest get processes.
      */
     public NodeRuntime runtime(Request request) {
-        if (request.difference().isPresent() && unsimulatedDifference(request).isEmpty()) {
-            return programs.runtime(request);
-        } else if (request.usesHelper() && obstacles(request).isEmpty()) {
-            return new SharedJvm(request.build().orElseThrow(), Optional.empty());
-        } else if (jvms.probe(request) instanceof JvmProbe.Fits(ThreadedJvm jvm)) {
-            return jvm;
-        } else if (!request.usesHelper()) {
+        boolean processesAvoidDifference = request.difference().isPresent() && unsimulatedDifference(request).isEmpty();
+        if (processesAvoidDifference) {
             return programs.runtime(request);
         }
+        if (request.usesHelper() && inProcessObstacles(request).isEmpty()) {
+            return new SharedJvm(request.build().orElseThrow(), Optional.empty());
+        }
+        if (jvms.probe(request) instanceof JvmProbe.Fits(ThreadedJvm jvm)) {
+            return jvm;
+        }
+        return request.usesHelper() ? runtimeOfScriptWithObstacles(request) : programs.runtime(request);
+    }
+
+    /** Returns processes, unless the script is being debugged or its processes cannot be simulated. */
+    private NodeRuntime runtimeOfScriptWithObstacles(Request request) {
         Build build = request.build().orElseThrow();
         if (context().isDebugged()) {
             return new SharedJvm(build, Optional.empty());
         }
         NodeRuntime processes = programs.runtime(request);
-        return processes instanceof Unsupported(String reason)
-                ? new SharedJvm(
-                        build,
-                        Optional.of(name(request) + " needs a process for each node, but as a process, it " + reason))
-                : processes;
+        if (processes instanceof Unsupported(String reason)) {
+            String why = programName(request) + " needs a process for each node, but as a process, it " + reason;
+            return new SharedJvm(build, Optional.of(why));
+        }
+        return processes;
     }
 
-    /** The request's difference, if only real time helps: simulated processes have it too, or there are none. */
+    /** Returns what a script on the helper does that the helper's scheduler cannot simulate in-process. */
+    private static List<String> inProcessObstacles(Request request) {
+        Build build = request.build().orElseThrow();
+        return InJvmEligibility.reasons(build.classpath(), new JavaOptions(build.options()));
+    }
+
+    /**
+     * Returns the known difference between the program's in-process nodes and its real processes, if only real time
+     * avoids that difference: simulated processes have it too, or the program's processes cannot be simulated.
+     */
     public Optional<ProcessDifference> unsimulatedDifference(Request request) {
         return request.difference()
                 .filter(difference -> difference.needsRealTime() || programs.runtime(request) instanceof Unsupported);
     }
 
+    /** Whether the nodes run in-process. */
+    public boolean sharesJvm(Request request) {
+        NodeRuntime runtime = runtime(request);
+        return runtime instanceof SharedJvm || runtime instanceof ThreadedJvm;
+    }
+
+    /** Whether a debugger of this JVM can stop the nodes. Other nodes are debugged as processes, in real time. */
+    public boolean isDebuggable(Request request) {
+        return request.usesHelper() || jvms.probe(request) instanceof JvmProbe.Fits;
+    }
+
+    /** Whether a seed determines the run. It does not for a script that needs processes but runs in-process. */
+    public boolean isDeterministic(Request request) {
+        return !(runtime(request) instanceof SharedJvm) || inProcessObstacles(request).isEmpty();
+    }
+
+    // ---- running ----
+
+    /** Runs and stores a test. If in-process nodes turn out to need processes, the run is repeated with processes. */
+    @Override
+    public RunResult run(Request request, Path folder, Observer observer) throws IOException {
+        Player player = player(request);
+        RunResult run = runAndStore(player, request, folder, observer);
+
+        Optional<Player> processes = player.replacementAfter(run);
+        if (processes.isPresent()) {
+            FileTree.delete(run.store().orElseThrow().folder());
+            return runAndStore(processes.get(), request, folder, observer);
+        }
+        return run.ending().isFailure() ? withLeftoverFiles(run, player.nodes()) : run;
+    }
+
+    private RunResult runAndStore(Player player, Request request, Path folder, Observer observer) throws IOException {
+        EmbeddedRun.Runner simulation = (disks, journal) -> player.run(request.options(), disks, journal, observer);
+        return new EmbeddedRun(context(), this, request).run(folder, observer, simulation);
+    }
+
+    /** Adds a finding that names the files which the nodes have left outside their disks, if there are any. */
+    private static RunResult withLeftoverFiles(RunResult failed, NodeFactory nodes) {
+        List<String> files = nodes.leftovers().list().stream().map(file -> Printable.text(file.toString())).toList();
+        if (files.isEmpty()) {
+            return failed;
+        }
+        return failed.with(Finding.of(Code.LEFTOVER_FILES).with("files", Nouns.list(files)));
+    }
+
+    /** Returns a player, which simulates the request's program as fast as possible, and stores nothing. */
+    public Player player(Request request) {
+        NodeRuntime runtime = runtime(request);
+        NodeFactory nodes = nodesOf(request, runtime);
+        Optional<ProcessFallback> fallback =
+                runtime instanceof ThreadedJvm jvm ? Optional.of(jvm.fallback()) : Optional.empty();
+        return new Player(nodes, context().patience(), invariants, fallback, longTurns);
+    }
+
+    /**
+     * Returns the factory for the nodes, whose threads stall at the places that {@code --stall-at} names.
+     *
+     * @throws BuildException if this runtime cannot stall at those places
+     */
+    private NodeFactory nodesOf(Request request, NodeRuntime runtime) {
+        List<String> stallAt = request.options().stallAt();
+        return switch (runtime) {
+            case Unsupported(String reason) -> throw new NotSimulatableException(reason);
+            case PatchedGo go -> {
+                requireOnlyLines(stallAt);
+                yield programs.nodesOf(go, stallAt);
+            }
+            case ThreadedJvm jvm ->
+                    stallAt.isEmpty() ? jvm.program() : jvm.program().stallingAt(StallPlaces.of(stallAt));
+            case Preloaded process -> {
+                requireNoStalls(request);
+                yield programs.nodesOf(process);
+            }
+            case SharedJvm jvm -> {
+                requireNoStalls(request);
+                yield scripts.load(jvm.build(), request.args());
+            }
+        };
+    }
+
+    private static void requireOnlyLines(List<String> stallAt) {
+        if (stallAt.stream().anyMatch(place -> ExactStall.parse(place).isPresent())) {
+            throw new BuildException("--stall-at " + stallAt.getFirst() + ": for a Go program, name only the line");
+        }
+    }
+
+    private static void requireNoStalls(Request request) {
+        if (!request.options().stallAt().isEmpty()) {
+            String needs =
+                    "--stall-at needs a Go program with the patched runtime, or in-process Java with its own threads";
+            throw new BuildException(needs + ", and " + programName(request) + " is neither");
+        }
+    }
+
+    // ---- reasons to refuse a program ----
+
     @Override
     public Optional<String> refusal(Request request) throws IOException {
         if (request.options().has(TestOption.POWER_LOSS)) {
-            Optional<String> refusal =
-                    Capability.REPLACING_OPEN_FILES
-                            .refusal(TestOption.POWER_LOSS.flag)
-                            .or(() ->
-                                    whySyncsAreUnseen(request)
-                                            .map(why ->
-                                                    "--power-loss needs to see the nodes' syncs, but "
-                                                            + why.lines().findFirst().orElseThrow()));
+            Optional<String> refusal = refusalOfPowerLoss(request);
             if (refusal.isPresent()) {
                 return refusal;
             }
@@ -110,234 +234,219 @@ public record SimEngine(
         return switch (runtime(request)) {
             case Unsupported runtime ->
                     Optional.of(whyUnsupported(request, runtime) + " (--engine live runs it in real time.)");
-            case SharedJvm jvm ->
-                    refusalInJvm(request).map(why -> why + jvm.whyNoProcesses().map("\n"::concat).orElse(""));
+            case SharedJvm jvm -> {
+                String secondLine = jvm.whyNoProcesses().map(why -> "\n" + why).orElse("");
+                yield refusalInJvm(request).map(refusal -> refusal + secondLine);
+            }
             case ThreadedJvm _, PatchedGo _, Preloaded _ -> {
-                player(request); // reports a wrong --stall-at before the test begins
+                player(request); // throws if --stall-at is wrong, so that the user learns it before the test begins
                 yield Optional.empty();
             }
         };
     }
 
+    private Optional<String> refusalOfPowerLoss(Request request) {
+        Optional<String> ofPlatform = Capability.REPLACING_OPEN_FILES.refusal(TestOption.POWER_LOSS.flag);
+        if (ofPlatform.isPresent()) {
+            return ofPlatform;
+        }
+        return whySyncsAreUnseen(request)
+                .map(why -> why.lines().findFirst().orElseThrow())
+                .map(firstLine -> "--power-loss needs to see the nodes' syncs, but " + firstLine);
+    }
+
+    /** Returns why the simulator cannot see the nodes' calls of fsync, or empty if it can. */
     private Optional<String> whySyncsAreUnseen(Request request) {
         if (unsimulatedDifference(request).isPresent()) {
-            return Optional.of(name(request) + " works only in real time");
+            return Optional.of(programName(request) + " works only in real time");
         }
         NodeRuntime runtime = runtime(request);
         if (runtime instanceof Unsupported(String reason)) {
-            return Optional.of(name(request) + " " + reason);
-        } else if (!isDeterministic(request)) {
-            return Optional.of(name(request) + " needs a process for each node, and cannot have one");
+            return Optional.of(programName(request) + " " + reason);
         }
-        try { // to build what reports the syncs
-            if (runtime instanceof PatchedGo go) {
-                programs.launchOf(go, List.of(), true);
-            } else if (runtime instanceof Preloaded process) {
-                programs.libraryOf(process, true);
-            }
+        if (!isDeterministic(request)) {
+            return Optional.of(programName(request) + " needs a process for each node, and cannot have one");
+        }
+
+        try {
+            buildSyncReporting(runtime);
             return Optional.empty();
         } catch (NotSimulatableException e) {
-            return Optional.of("for that, " + name(request) + " " + e.getMessage());
+            return Optional.of("for that, " + programName(request) + " " + e.getMessage());
         } catch (GoPatchException e) {
             return Optional.of(e.getMessage());
         }
     }
 
-    /** Why real time suits the program better: it does not fit into the simulator, or does not answer there. */
+    /** Builds the variant of the Go program or of the preloaded library that reports syncs. Throws if that fails. */
+    private void buildSyncReporting(NodeRuntime runtime) {
+        boolean reportsSyncs = true;
+        if (runtime instanceof PatchedGo go) {
+            programs.launchOf(go, List.of(), reportsSyncs);
+        } else if (runtime instanceof Preloaded process) {
+            programs.libraryOf(process, reportsSyncs);
+        }
+    }
+
+    /** Returns why a script on the helper cannot run in-process at all, not even for a debugger; empty if it can. */
+    public Optional<String> refusalInJvm(Request request) {
+        boolean isScriptWithObstacles = request.usesHelper() && !inProcessObstacles(request).isEmpty();
+        if (!isScriptWithObstacles || jvms.probe(request) instanceof JvmProbe.Fits) {
+            return Optional.empty();
+        }
+        List<String> impureCalls = Purity.impureCalls(request.build().orElseThrow().jar());
+        if (impureCalls.isEmpty()) {
+            return Optional.empty();
+        }
+        String advice =
+                "In-process nodes in virtual time cannot do that. "
+                        + "--engine live starts a process for each node, "
+                        + "but there, too, only handlers and timers may call the node.";
+        return Optional.of(String.join("\n", impureCalls) + "\n" + advice);
+    }
+
+    /** Returns why thousands of runs of this program are pointless: it is refused or does not answer. Else empty. */
+    public Optional<String> refusalOfMany(Request request) throws IOException {
+        Optional<String> refusal = refusal(request);
+        if (refusal.isPresent()) {
+            return refusal;
+        }
+        return trialFailure(request).map(failure -> programName(request) + " " + failure.reason());
+    }
+
+    /**
+     * Returns why real time suits the program better: the simulator cannot run it, or it does not answer in virtual
+     * time. Empty if the program should be simulated.
+     */
     public Optional<String> whyNotSimulated(Request request) {
-        if (unsimulatedDifference(request).orElse(null) instanceof ProcessDifference difference) {
-            return Optional.of(difference.describe() + ".");
+        Optional<ProcessDifference> difference = unsimulatedDifference(request);
+        if (difference.isPresent()) {
+            return Optional.of(difference.get().describe() + ".");
         }
         return switch (runtime(request)) {
             case Unsupported runtime -> Optional.of(whyUnsupported(request, runtime));
-            case SharedJvm jvm -> refusalInJvm(request).flatMap(_ -> jvm.whyNoProcesses());
+            case SharedJvm jvm -> refusalInJvm(request).isPresent() ? jvm.whyNoProcesses() : Optional.empty();
             case ThreadedJvm _, PatchedGo _, Preloaded _ ->
-                    silence(request)
-                            .map(failure -> "In virtual time, %s %s.".formatted(name(request), failure.firstClause()));
+                    trialFailure(request).map(failure -> describe(request, failure));
         };
     }
 
-    /** With a difference, a simulated process is known to fail only as a real one does. */
-    private Optional<NodeFailure> silence(Request request) {
-        NodeRuntime runtime = runtime(request);
-        programs.forgetIfSilent(request, runtime);
-        return runtime.silence().filter(_ -> request.difference().isEmpty());
+    private static String describe(Request request, NodeFailure trialFailure) {
+        return "In virtual time, %s %s.".formatted(programName(request), trialFailure.firstClause());
     }
 
-    /** Why the nodes of a script cannot be in one JVM at all, where a debugger can stop them. */
-    public Optional<String> refusalInJvm(Request request) {
-        if (!request.usesHelper() || obstacles(request).isEmpty() || jvms.probe(request) instanceof JvmProbe.Fits) {
-            return Optional.empty();
-        }
-        List<String> impure = Purity.impureCalls(request.build().orElseThrow().jar());
-        return impure.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        String.join("\n", impure)
-                                + "\nIn-process nodes in virtual time cannot do that. "
-                                + "--engine live starts a process for each node, but there, too, only handlers and timers may call "
-                                + "the node.");
+    /**
+     * Returns why a node did not answer when the simulator tried the program, or empty if it answered.
+     *
+     * <p>The failure is ignored if the request has a {@link ProcessDifference}. The comparison that found the
+     * difference has shown that a simulated process fails only as a real one does, so virtual time is not the cause.
+     */
+    private Optional<NodeFailure> trialFailure(Request request) {
+        NodeRuntime runtime = runtime(request);
+        programs.forgetIfSilent(request, runtime);
+        return request.difference().isPresent() ? Optional.empty() : runtime.silence();
     }
+
+    private String whyUnsupported(Request request, Unsupported runtime) {
+        StringBuilder text = new StringBuilder();
+        for (String reason : whyProcesses(request, runtime)) {
+            text.append(reason).append(".\nAs a process, ");
+        }
+        return text + programName(request) + " " + runtime.reason();
+    }
+
+    // ---- notes on a runtime that is slower or less exact than it could be ----
 
     @Override
     public List<Finding> fallbacks(Request request) {
-        List<Finding> found = new ArrayList<>();
-        switch (runtime(request)) {
-            case SharedJvm jvm -> {
-                jvm.whyNoProcesses()
-                        .ifPresent(why ->
-                                found.add(
-                                        Finding.of(Code.SHARED_JVM)
-                                                .with("reason", why)
-                                                .with("obstacles", obstacles(request))));
-                List<String> ignored = new JavaOptions(jvm.build().options()).ignored();
-                if (!ignored.isEmpty() && found.isEmpty()) {
-                    found.add(Finding.of(Code.IGNORED_OPTIONS).with("options", String.join(" ", ignored)));
-                }
-            }
-            case ThreadedJvm jvm -> {
-                List<String> ignored = jvm.program().command().options().ignoredWithThreads();
-                if (!ignored.isEmpty()) {
-                    found.add(Finding.of(Code.IGNORED_OPTIONS).with("options", String.join(" ", ignored)));
-                }
-                if (request.startScript(context()).orElse(null) instanceof StartScript.OnlyJava script) {
-                    found.addAll(script.findings());
-                }
-                jvm.fallback().note().ifPresent(found::add);
-            }
-            case Preloaded process -> {
-                List<String> reasons = whyProcesses(request, process);
-                if (!reasons.isEmpty()) {
-                    found.add(Finding.of(Code.PROCESSES).with("obstacles", reasons));
-                }
-                process.whyUnpatched()
-                        .ifPresent(why ->
-                                found.add(
-                                        Finding.of(Code.PRELOADED_LIBRARY)
-                                                .with("program", name(request))
-                                                .with("reason", why)));
-            }
-            case PatchedGo _, Unsupported _ -> {}
+        return switch (runtime(request)) {
+            case SharedJvm jvm -> notesOnScript(request, jvm);
+            case ThreadedJvm jvm -> notesOnThreads(request, jvm);
+            case Preloaded process -> notesOnProcesses(request, process);
+            case PatchedGo _, Unsupported _ -> new ArrayList<>();
+        };
+    }
+
+    private static List<Finding> notesOnScript(Request request, SharedJvm jvm) {
+        List<Finding> notes = new ArrayList<>();
+        List<String> ignoredOptions = new JavaOptions(jvm.build().options()).ignored();
+        if (jvm.whyNoProcesses().isPresent()) {
+            Finding note = Finding.of(Code.SHARED_JVM).with("reason", jvm.whyNoProcesses().get());
+            notes.add(note.with("obstacles", inProcessObstacles(request)));
+        } else if (!ignoredOptions.isEmpty()) {
+            notes.add(ignoredOptionsNote(ignoredOptions));
         }
-        return found;
+        return notes;
     }
 
-    /** The fallback that is known before any process is tried, which takes long if a script builds first. */
+    private List<Finding> notesOnThreads(Request request, ThreadedJvm jvm) {
+        List<Finding> notes = new ArrayList<>();
+        List<String> ignoredOptions = jvm.program().command().options().ignoredWithThreads();
+        if (!ignoredOptions.isEmpty()) {
+            notes.add(ignoredOptionsNote(ignoredOptions));
+        }
+        Optional<StartScript> script = request.startScript(context());
+        if (script.isPresent() && script.get() instanceof StartScript.OnlyJava onlyJava) {
+            notes.addAll(onlyJava.findings());
+        }
+        jvm.fallback().note().ifPresent(notes::add);
+        return notes;
+    }
+
+    private List<Finding> notesOnProcesses(Request request, Preloaded process) {
+        List<Finding> notes = new ArrayList<>();
+        List<String> reasons = whyProcesses(request, process);
+        if (!reasons.isEmpty()) {
+            notes.add(Finding.of(Code.PROCESSES).with("obstacles", reasons));
+        }
+        if (process.whyUnpatched().isPresent()) {
+            Finding note = Finding.of(Code.PRELOADED_LIBRARY).with("program", programName(request));
+            notes.add(note.with("reason", process.whyUnpatched().get()));
+        }
+        return notes;
+    }
+
+    /**
+     * Returns the note that a start script keeps a Java program from running in-process. Unlike {@link #fallbacks},
+     * this starts no node, which takes long if the script first builds the program.
+     */
     public Optional<Finding> fallbackOfScript(Request request) {
-        return ProcessReasons.ofScript(request, context()).map(SimEngine::onProcesses);
+        return ProcessReasons.ofScript(request, context()).map(SimEngine::processesNote);
     }
 
-    private static Finding onProcesses(String reason) {
-        return Finding.of(Code.PROCESSES).with("obstacles", List.of(reason));
+    /** Returns the note that says why a Java program is debugged as separate processes. */
+    public Optional<Finding> whyNotDebuggable(Request request) {
+        return ProcessReasons.of(jvms.probe(request)).map(SimEngine::processesNote);
     }
 
-    /** Why the nodes of a Java program do not share this JVM, one reason a line. None for another language. */
+    /** Returns the reasons why a Java program runs as separate processes. There are none for other languages. */
     private List<String> whyProcesses(Request request, NodeRuntime runtime) {
         if (request.difference().isPresent()) {
             return List.of(request.difference().get().describe());
         }
-        boolean goesByCalls = request.usesHelper() && !request.options().follows(Rule.THREADS_IN_JVM);
+        // Before the simulator had threads, a script's obstacles alone decided that it needs processes.
+        boolean obstaclesDecide = request.usesHelper() && !request.options().follows(Rule.THREADS_IN_JVM);
         JvmProbe.Result probed = jvms.probe(request);
-        List<String> reasons = new ArrayList<>(goesByCalls ? obstacles(request) : List.of());
-        if (!goesByCalls || probed instanceof JvmProbe.EarlierVersion) {
+
+        List<String> reasons = new ArrayList<>();
+        if (obstaclesDecide) {
+            reasons.addAll(inProcessObstacles(request));
+        }
+        if (!obstaclesDecide || probed instanceof JvmProbe.EarlierVersion) {
             ProcessReasons.of(probed, runtime, request, context()).ifPresent(reasons::add);
         }
         return reasons;
     }
 
-    private String whyUnsupported(Request request, Unsupported runtime) {
-        return whyProcesses(request, runtime).stream()
-                        .map(why -> why + ".\nAs a process, ")
-                        .collect(Collectors.joining())
-                + name(request)
-                + " "
-                + runtime.reason();
+    private static Finding processesNote(String reason) {
+        return Finding.of(Code.PROCESSES).with("obstacles", List.of(reason));
     }
 
-    public boolean sharesJvm(Request request) {
-        NodeRuntime runtime = runtime(request);
-        return runtime instanceof SharedJvm || runtime instanceof ThreadedJvm;
+    private static Finding ignoredOptionsNote(List<String> javaOptions) {
+        return Finding.of(Code.IGNORED_OPTIONS).with("options", String.join(" ", javaOptions));
     }
 
-    /** Whether a debugger of this JVM can stop the nodes. Others are debugged as processes, in real time. */
-    public boolean isDebuggable(Request request) {
-        return request.usesHelper() || jvms.probe(request) instanceof JvmProbe.Fits;
-    }
-
-    /** The note for a Java program that is debugged as processes. */
-    public Optional<Finding> whyNotDebuggable(Request request) {
-        return ProcessReasons.of(jvms.probe(request)).map(SimEngine::onProcesses);
-    }
-
-    /** False for a script that needs processes, and cannot have them. */
-    public boolean isDeterministic(Request request) {
-        return !(runtime(request) instanceof SharedJvm) || obstacles(request).isEmpty();
-    }
-
-    private static List<String> obstacles(Request request) {
-        Build build = request.build().orElseThrow();
-        return InJvmEligibility.reasons(build.classpath(), new JavaOptions(build.options()));
-    }
-
-    /** Why it is no use to run this program thousands of times; empty if nothing speaks against it. */
-    public Optional<String> refusalOfMany(Request request) throws IOException {
-        return refusal(request).or(() -> silence(request).map(failure -> name(request) + " " + failure.reason()));
-    }
-
-    @Override
-    public RunResult run(Request request, Path folder, Observer observer) throws IOException {
-        Player player = player(request);
-        RunResult run = run(player, request, folder, observer);
-        if (!(player.replacementAfter(run).orElse(null) instanceof Player processes)) {
-            return run.ending().isFailure() ? withLeftovers(run, player.nodes()) : run;
-        }
-        FileTree.delete(run.store().orElseThrow().folder());
-        return run(processes, request, folder, observer);
-    }
-
-    private RunResult run(Player player, Request request, Path folder, Observer observer) throws IOException {
-        return new EmbeddedRun(context(), this, request)
-                .run(folder, observer, (disks, journal) -> player.run(request.options(), disks, journal, observer));
-    }
-
-    private static RunResult withLeftovers(RunResult failed, NodeFactory nodes) {
-        List<String> files = nodes.leftovers().list().stream().map(file -> Printable.text(file.toString())).toList();
-        return files.isEmpty() ? failed : failed.with(Finding.of(Code.LEFTOVER_FILES).with("files", Nouns.list(files)));
-    }
-
-    private static String name(Request request) {
+    private static String programName(Request request) {
         return request.file().getFileName().toString();
-    }
-
-    public Context context() {
-        return programs.builder().context();
-    }
-
-    /** A player that runs this program as fast as possible. */
-    public Player player(Request request) {
-        List<String> stallAt = request.options().stallAt();
-        NodeRuntime runtime = runtime(request);
-        return new Player(
-                switch (runtime) {
-                    case Unsupported(String reason) -> throw new NotSimulatableException(reason);
-                    case PatchedGo _ when stallAt.stream().anyMatch(at -> ExactStall.parse(at).isPresent()) ->
-                            throw new BuildException(
-                                    "--stall-at " + stallAt.getFirst() + ": for a Go program, name only the line");
-                    case PatchedGo go -> programs.nodesOf(go, stallAt);
-                    case ThreadedJvm jvm ->
-                            stallAt.isEmpty() ? jvm.program() : jvm.program().stallingAt(StallPlaces.of(stallAt));
-                    case NodeRuntime _ when !stallAt.isEmpty() ->
-                            throw new BuildException(
-                                    "--stall-at needs a Go program with "
-                                            + "the patched runtime, or in-process Java with its own threads, and "
-                                            + name(request)
-                                            + " is neither");
-                    case Preloaded process -> programs.nodesOf(process);
-                    case SharedJvm jvm -> scripts.load(jvm.build(), request.args());
-                },
-                context().patience(),
-                invariants,
-                runtime instanceof ThreadedJvm jvm ? Optional.of(jvm.fallback()) : Optional.empty(),
-                longTurns);
     }
 }

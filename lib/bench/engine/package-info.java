@@ -1,5 +1,6 @@
 /**
- * The three ways to run one test: {@code sim}, {@code live} and {@code jepsen}. An {@link Engine} takes options,
- * and returns a checked run.
+ * The three ways to run one test: {@code sim} simulates the nodes in virtual time, {@code live} runs them as processes
+ * in real time, and {@code jepsen} hands the test to upstream Maelstrom. Each is an {@link Engine}, which takes a
+ * program and options, and returns a checked run. {@link Engines} holds all three.
  */
 package bench.engine;
