@@ -13,88 +13,110 @@ import bench.workload.generator.Invocation;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Finds the client that sent each operation of a run of upstream Maelstrom. Its history names only processes, its
- * journal of the network names only clients, and each of the two has a clock of its own.
+ * Finds out which client sent each operation in a run of upstream Maelstrom.
  *
- * <p>A session is the operations that share a client: those of a thread if the workload reuses its clients, otherwise
- * those of a process. Clients of one node overtake each other, so the order of their first requests proves nothing.
- * A session gets the client whose requests agree best with all its operations, by content and then by time.
+ * <p>Upstream stores two files that do not refer to each other. The history lists operations by process number, such
+ * as 3. The network journal lists messages by client name, such as c7. Each file also has a clock of its own.
+ *
+ * <p>A <em>session</em> is the list of operations that share a client: those of one worker thread if the workload
+ * reuses its clients, and otherwise those of one process. Clients of the same node overtake each other, so the order
+ * of their first requests proves nothing. Instead, each session gets the client whose requests agree best with all the
+ * session's operations, first by content and then by time.
  */
 final class ClientMatcher {
 
-    /** What clients send that does not begin an operation: the set-up, and the second request of a poll. */
-    private static final Set<String> NO_BEGINNING = Set.of("init", "topology", "commit_offsets");
+    /** The types of request that do not begin an operation: those of the setup, and the second request of a poll. */
+    private static final Set<String> IGNORED_TYPES = Set.of("init", "topology", "commit_offsets");
 
     private final History history;
     private final Settings settings;
     private final Workload workload;
-    private final Map<Integer, Match> matches = new HashMap<>();
+    private final Map<Integer, Match> matchesBySession = new HashMap<>();
 
-    /** An estimate of {@link #historyNanos} that needs no matches. It is never too early. */
-    private final long estimateNanos;
+    /** An estimate of {@link #historyNanos} that needs no matches. It may be too late, but is never too early. */
+    private final long estimatedOffsetNanos;
 
-    /** A message with which a client began an operation, at a time of the network's clock. */
+    /**
+     * A message with which a client began an operation.
+     *
+     * @param nanos when it was sent, on the network journal's clock
+     */
     record Request(long nanos, String client, String node, JsonNode body) {
 
+        /** Returns empty if the message is not from a client, or does not begin an operation. */
         static Optional<Request> of(long nanos, Event.Send message) {
             if (!Message.isClient(message.src())) {
                 return Optional.empty();
             }
             JsonNode body = Json.tree(message.body());
-            return NO_BEGINNING.contains(body.path("type").asString(""))
-                    ? Optional.empty()
-                    : Optional.of(new Request(nanos, message.src(), message.dest(), body));
+            if (IGNORED_TYPES.contains(body.path("type").asString(""))) {
+                return Optional.empty();
+            }
+            return Optional.of(new Request(nanos, message.src(), message.dest(), body));
         }
     }
 
-    /** An operation, and the body that the bench's own client would send for it. */
+    /** An operation of the history, with the request body that the bench's own client would send for it. */
     private record Call(Op invocation, JsonNode body) {}
 
     /**
-     * How well a client fits a session.
+     * How well a client's requests pair up with a session's operations.
      *
-     * @param unpaired the number of operations without a request, and of requests without an operation
-     * @param offsets  for each pair, the time of the request minus that of the invocation
+     * @param unpaired the number of operations without a request, plus the number of requests without an operation
+     * @param offsets  for each pair, the time of the request minus the time of the invocation, in nanoseconds
      */
     private record Match(String client, int unpaired, List<Long> offsets) {}
 
+    /** @param requests in the order in which they were sent */
     ClientMatcher(History history, List<Request> requests, Settings settings, Workload workload) {
         this.history = history;
         this.settings = settings;
         this.workload = workload;
         List<Call> calls = history.invocations().flatMap(op -> callOf(op).stream()).toList();
-        this.estimateNanos = estimate(calls, requests);
-        Map<String, List<Request>> unmatched = grouped(requests, Request::client);
-        grouped(calls, call -> sessionOf(call.invocation))
-                .forEach((session, ofSession) ->
-                        bestMatch(ofSession, unmatched.values())
-                                .ifPresent(match -> {
-                                    matches.put(session, match);
-                                    unmatched.remove(match.client);
-                                }));
+        this.estimatedOffsetNanos = estimateOffset(calls, requests);
+        matchSessions(calls, requests);
     }
 
-    /** The name of an operation's client in the network; empty if that client never sent anything. */
+    /** Returns the name of the client that sent an operation, or "" if that client never sent anything. */
     String clientOf(Op op) {
-        Match match = matches.get(sessionOf(op));
+        Match match = matchesBySession.get(sessionOf(op));
         return match == null ? "" : match.client;
     }
 
-    /** When the history's clock began. Each request follows its invocation, and the quickest almost at once. */
+    /**
+     * Returns the time on the network journal's clock at which the history's clock was 0. Each request is sent after
+     * its invocation, and the quickest almost at once, so the smallest offset between the two is the best estimate.
+     */
     long historyNanos() {
-        return matches.values().stream().flatMap(match -> match.offsets.stream()).reduce(estimateNanos, Math::min);
+        return matchesBySession.values().stream()
+                .flatMap(match -> match.offsets.stream())
+                .reduce(estimatedOffsetNanos, Math::min);
     }
 
-    private static long estimate(List<Call> calls, List<Request> requests) {
-        long[] begun = calls.stream().mapToLong(call -> call.invocation.time()).sorted().toArray();
+    /** Returns the smallest offset between the n-th invocation and the n-th request, whichever clients they are of. */
+    private static long estimateOffset(List<Call> calls, List<Request> requests) {
+        long[] invoked = calls.stream().mapToLong(call -> call.invocation.time()).sorted().toArray();
         long[] sent = requests.stream().mapToLong(Request::nanos).sorted().toArray();
-        return IntStream.range(0, Math.min(begun.length, sent.length))
-                .mapToLong(i -> sent[i] - begun[i])
+        return IntStream.range(0, Math.min(invoked.length, sent.length))
+                .mapToLong(i -> sent[i] - invoked[i])
                 .min()
                 .orElse(0);
     }
 
-    /** Some operations send nothing, such as a client's crash. */
+    /** Gives each session, in the order of their first operations, the best of the clients that are still free. */
+    private void matchSessions(List<Call> calls, List<Request> requests) {
+        Map<String, List<Request>> freeClients = groupInOrder(requests, Request::client);
+        Map<Integer, List<Call>> sessions = groupInOrder(calls, call -> sessionOf(call.invocation));
+        for (Map.Entry<Integer, List<Call>> session : sessions.entrySet()) {
+            Optional<Match> best = bestMatch(session.getValue(), freeClients.values());
+            if (best.isPresent()) {
+                matchesBySession.put(session.getKey(), best.get());
+                freeClients.remove(best.get().client);
+            }
+        }
+    }
+
+    /** Returns empty for an operation that sends nothing, such as the crash of a client. */
     private Optional<Call> callOf(Op op) {
         ClientStep first = workload.client().invoke(new Invocation(op.f(), op.value(), op.flags()));
         return first instanceof ClientStep.Ask ask ? Optional.of(new Call(op, ask.request())) : Optional.empty();
@@ -104,45 +126,56 @@ final class ClientMatcher {
         return workload.reusesClients() ? op.process() % settings.concurrency() : op.process();
     }
 
-    /** @param clients the requests of each client, in the order of their first ones */
+    /**
+     * Returns the client that fits a session best, or empty if no client has a request for any of its operations.
+     *
+     * @param clients the requests of each client. The clients are in the order of their first requests
+     */
     private Optional<Match> bestMatch(List<Call> session, Collection<List<Request>> clients) {
         String node = settings.nodeOf(session.getFirst().invocation.process());
         return clients.stream()
-                .takeWhile(requests -> isBeforeEnd(requests.getFirst(), session.getLast()))
+                .takeWhile(requests -> isBeforeCompletion(requests.getFirst(), session.getLast()))
                 .filter(requests -> requests.getFirst().node.equals(node))
-                .map(requests -> match(session, requests))
+                .map(requests -> pairUp(session, requests))
                 .filter(match -> !match.offsets.isEmpty())
-                .min(Comparator.comparingInt(Match::unpaired).thenComparingLong(this::distanceNanos));
+                .min(Comparator.comparingInt(Match::unpaired).thenComparingLong(this::timingErrorNanos));
     }
 
-    private Match match(List<Call> session, List<Request> requests) {
+    /** Pairs each operation of a session with the client's next request, if that request can belong to it. */
+    private Match pairUp(List<Call> session, List<Request> requests) {
         List<Long> offsets = new ArrayList<>();
-        Queue<Request> rest = new ArrayDeque<>(requests);
+        Queue<Request> remaining = new ArrayDeque<>(requests);
         for (Call call : session) {
-            if (!rest.isEmpty() && isBeforeEnd(rest.peek(), call) && agrees(rest.peek(), call)) {
-                offsets.add(rest.remove().nanos - call.invocation.time());
+            Request next = remaining.peek();
+            if (next != null && isBeforeCompletion(next, call) && haveSameContent(next, call)) {
+                remaining.remove();
+                offsets.add(next.nanos - call.invocation.time());
             }
         }
-        return new Match(requests.getFirst().client, session.size() - offsets.size() + rest.size(), offsets);
+        int unpairedCalls = session.size() - offsets.size();
+        return new Match(requests.getFirst().client, unpairedCalls + remaining.size(), offsets);
     }
 
-    private boolean isBeforeEnd(Request request, Call call) {
-        Op end = history.completionOf(call.invocation);
-        return end.isInvoke() || request.nanos <= end.time() + estimateNanos;
+    /** Whether a request may have been sent before an operation completed. */
+    private boolean isBeforeCompletion(Request request, Call call) {
+        Op completion = history.completionOf(call.invocation);
+        boolean neverCompleted = completion.isInvoke();
+        return neverCompleted || request.nanos <= completion.time() + estimatedOffsetNanos;
     }
 
-    /** Compares the fields that both have, except for the offsets of a poll, which depend on earlier replies. */
-    private static boolean agrees(Request request, Call call) {
+    /** Whether the fields that both bodies have are equal. A poll's offsets are skipped: they depend on replies. */
+    private static boolean haveSameContent(Request request, Call call) {
         return call.body.propertyNames().stream()
                 .filter(name -> request.body.has(name) && !name.equals("offsets"))
                 .allMatch(name -> Objects.equals(Json.read(request.body.get(name)), Json.read(call.body.get(name))));
     }
 
-    private long distanceNanos(Match match) {
-        return match.offsets.stream().mapToLong(offset -> Math.abs(offset - estimateNanos)).sum();
+    /** Returns how far a match's offsets are from the estimated offset between the clocks, in total. */
+    private long timingErrorNanos(Match match) {
+        return match.offsets.stream().mapToLong(offset -> Math.abs(offset - estimatedOffsetNanos)).sum();
     }
 
-    private static <K, T> Map<K, List<T>> grouped(List<T> items, Function<T, K> key) {
+    private static <K, T> Map<K, List<T>> groupInOrder(List<T> items, Function<T, K> key) {
         return items.stream().collect(Collectors.groupingBy(key, LinkedHashMap::new, Collectors.toList()));
     }
 }
