@@ -11,64 +11,84 @@ import bench.run.TestOptions;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Keeps the results of a program's {@link ParityCheck}, by its files and arguments, and the options of the trial. */
+/**
+ * Stores on disk whether a Java program behaves differently in-process and as a process, so that later tests of the
+ * unchanged program can skip the {@link ParityCheck}.
+ *
+ * <p>Each result is a file, named by a hash of the program and of the trial's options. The file holds the difference as
+ * JSON, or is empty if the check has found none.
+ */
 final class ParityCache {
 
     private final Cache cache;
-    private final String program;
 
+    /** A hash of the bench's build, and of the program's files, arguments and environment. */
+    private final String programKey;
+
+    /**
+     * The result of a finished check.
+     *
+     * @param difference empty if the program behaves alike in both places
+     */
     record Result(Optional<ProcessDifference> difference) {}
 
-    /** @param launchDetails what else decides how the process starts */
+    /** @param launchDetails anything else that affects how the process starts, such as the JDK of a start script */
     ParityCache(Builder builder, Request request, JavaCommand command, List<?> launchDetails) throws IOException {
-        List<Object> parts =
-                new ArrayList<>(
-                        List.of(
-                                builder.context().installation().build(),
-                                command.classpath(),
-                                command.mainClass(),
-                                command.options(),
-                                command.args(),
-                                command.folder(),
-                                launchDetails));
-        Map<String, String> ownVariables = new TreeMap<>(command.environment());
-        ownVariables.entrySet().removeAll(builder.context().environment().entrySet());
-        parts.add(ownVariables);
-        if (request.build().isEmpty()) { // the jar of a script has another name after each change
+        List<Object> parts = new ArrayList<>();
+        parts.add(builder.context().installation().build());
+        parts.add(command.classpath());
+        parts.add(command.mainClass());
+        parts.add(command.options());
+        parts.add(command.args());
+        parts.add(command.folder());
+        parts.add(launchDetails);
+        parts.add(variablesAddedBy(command, builder.context().environment()));
+
+        // The jar of a JBang script gets a new name with each change. For other programs, the content must be hashed.
+        if (request.build().isEmpty()) {
             parts.add(request.file());
             for (Path file : command.files()) {
                 parts.add(Cache.sha256().digest(Files.readAllBytes(file)));
             }
         }
         this.cache = builder.cache();
-        this.program = Cache.key(parts);
+        this.programKey = Cache.key(parts);
     }
 
-    Optional<Result> read(TestOptions trial) {
+    /** Returns the variables that a command adds to the bench's own environment or changes in it, sorted by name. */
+    private static Map<String, String> variablesAddedBy(JavaCommand command, Map<String, String> benchEnvironment) {
+        Map<String, String> variables = new TreeMap<>(command.environment());
+        variables.entrySet().removeAll(benchEnvironment.entrySet());
+        return variables;
+    }
+
+    /** Returns the stored result for trials with these options, or empty if there is none or it is unreadable. */
+    Optional<Result> read(TestOptions trialOptions) {
         try {
-            String json = Files.readString(file(trial));
-            return Optional.of(
-                    new Result(
-                            json.isEmpty()
-                                    ? Optional.empty()
-                                    : Optional.of(JsonMapper.shared().readValue(json, ProcessDifference.class))));
+            String json = Files.readString(fileFor(trialOptions));
+            if (json.isEmpty()) {
+                return Optional.of(new Result(Optional.empty()));
+            }
+            ProcessDifference difference = JsonMapper.shared().readValue(json, ProcessDifference.class);
+            return Optional.of(new Result(Optional.of(difference)));
         } catch (IOException | JacksonException e) {
             return Optional.empty();
         }
     }
 
-    void write(TestOptions trial, Optional<ProcessDifference> difference) {
+    /** Stores the result for trials with these options: a difference, or that there is none. */
+    void write(TestOptions trialOptions, Optional<ProcessDifference> difference) {
         try {
-            AtomicFile.write(file(trial), difference.map(JsonMapper.shared()::writeValueAsString).orElse(""));
+            String json = difference.map(JsonMapper.shared()::writeValueAsString).orElse("");
+            AtomicFile.write(fileFor(trialOptions), json);
         } catch (IOException e) {
-            // The next test makes the check again.
+            // No harm is done: the next test repeats the check.
         }
     }
 
-    private Path file(TestOptions trial) throws IOException {
-        return cache.place(
-                "parity",
-                Cache.key(
-                        List.of(program, trial.workload(), trial.settings().nodes(), new TreeSet<>(trial.without()))));
+    private Path fileFor(TestOptions trialOptions) throws IOException {
+        Set<String> omittedRequests = new TreeSet<>(trialOptions.without());
+        List<?> parts = List.of(programKey, trialOptions.workload(), trialOptions.settings().nodes(), omittedRequests);
+        return cache.place("parity", Cache.key(parts));
     }
 }

@@ -11,6 +11,7 @@ import bench.engine.SimEngine;
 import bench.engine.sim.NodeRuntime.Preloaded;
 import bench.engine.sim.NodeRuntime.SharedJvm;
 import bench.engine.sim.Player;
+import bench.engine.sim.StartScript;
 import bench.engine.sim.StartScript.OnlyJava;
 import bench.node.LaunchSpec;
 import bench.node.jvm.ClassFiles;
@@ -22,8 +23,13 @@ import bench.run.TestOptions;
 import bench.run.log.LoggedNodeErrors;
 
 /**
- * Starts a Java program in-process and as a process, and finds how the two differ. The first process runs beside the
- * test, and all else waits until the caller asks. A start script is run itself, unless its Java cannot start the node.
+ * Finds out whether a Java program behaves differently in-process and as a real process, which is how upstream
+ * Maelstrom runs it. The check starts the program in both ways, sends it the same few requests, and compares the
+ * outcomes. One such start is a {@link Trial}.
+ *
+ * <p>The constructor starts the first process, so that it runs beside the test. All other trials wait until the caller
+ * asks for a result. If the program has a start script, the process is started through that script, unless the script's
+ * Java cannot run the node.
  */
 public final class ParityCheck implements AutoCloseable {
 
@@ -31,136 +37,177 @@ public final class ParityCheck implements AutoCloseable {
     private final Request request;
     private final Context context;
 
-    /** If a start script hides the log of its process, a second setup starts Java directly. */
-    private final List<Setup> ofOneNode = new ArrayList<>();
+    /** Usually one comparison. If a start script hides its process's log, a second one starts Java directly. */
+    private final List<Comparison> oneNode = new ArrayList<>();
 
-    private final Setup ofTwoNodes;
+    private final Comparison twoNodes;
     private boolean isIncomplete;
 
-    /** One way to start the program as a process. */
-    private record Start(Supplier<LaunchSpec> launch, boolean isScript, boolean hidesLog, ParityCache cache) {}
+    /**
+     * One way to start the program as a process.
+     *
+     * @param isScript whether the user's start script starts Java, and not the bench
+     * @param hidesLog whether that script redirects stderr, so that the bench cannot see logged exceptions
+     * @param cache    the stored results for this way of starting
+     */
+    private record Launcher(Supplier<LaunchSpec> launch, boolean isScript, boolean hidesLog, ParityCache cache) {}
 
-    /** Begins the check of a program whose nodes share the bench's JVM. */
+    /** Begins the check of a program whose nodes run in-process. */
     public ParityCheck(SimEngine sim, Request request) throws IOException {
-        Builder builder = sim.programs().builder();
         this.sim = sim;
         this.request = request;
         this.context = sim.context();
         JavaCommand command = request.javaCommand(context).orElseThrow();
-        if (request.startScript(context).orElse(null) instanceof OnlyJava script && script.whyNoStart().isEmpty()) {
-            List<?> key = List.of(script.java().orElseThrow().toRealPath(), script.redirectsLog());
-            ofOneNode.add(
-                    new Setup(
-                            1,
-                            new Start(
-                                    script::launch,
-                                    true,
-                                    script.redirectsLog(),
-                                    new ParityCache(builder, request, command, key))));
+
+        Optional<StartScript> startScript = request.startScript(context);
+        if (startScript.isPresent() && startScript.get() instanceof OnlyJava script && script.whyNoStart().isEmpty()) {
+            oneNode.add(new Comparison(1, scriptLauncher(script, command)));
         }
-        if (ofOneNode.isEmpty() || ofOneNode.getFirst().start.hidesLog) {
-            Supplier<LaunchSpec> java =
-                    new Lazy<>(() ->
-                            new LaunchSpec(
-                                    Stream.concat(
-                                                    request
-                                                            .build()
-                                                            .map(builder::command)
-                                                            .orElseGet(command::startOnOurJdk)
-                                                            .stream(),
-                                                    command.args().stream())
-                                            .toList(),
-                                    command.folder().orElse(request.workingFolder(context)),
-                                    command.environment()));
-            ofOneNode.add(
-                    new Setup(1, new Start(java, false, false, new ParityCache(builder, request, command, List.of()))));
+        if (oneNode.isEmpty() || oneNode.getFirst().launcher.hidesLog) {
+            oneNode.add(new Comparison(1, directLauncher(command)));
         }
-        this.ofTwoNodes = new Setup(2, ofOneNode.getLast().start);
-        if (ofOneNode.getFirst().result.isEmpty() && !mayShareFiles(command)) {
-            ofOneNode.getFirst().firstProcess();
+        this.twoNodes = new Comparison(2, oneNode.getLast().launcher);
+
+        // A process that uses files starts later. Beside the test, it could lock or overwrite a file of the test's node
+        // that has the same name.
+        Comparison first = oneNode.getFirst();
+        if (!first.hasResult() && !usesFiles(command)) {
+            first.startFirstProcess();
         }
     }
 
-    /** Such a process must wait for its turn: it could lock or overwrite a file of the test's node with its name. */
-    private static boolean mayShareFiles(JavaCommand command) {
-        return command.classpath().stream()
-                .limit(1)
-                .anyMatch(own -> ClassFiles.usesFiles(own, name -> !RedirectTable.LIBRARY.has(name)));
+    private Launcher scriptLauncher(OnlyJava script, JavaCommand command) throws IOException {
+        List<?> launchDetails = List.of(script.java().orElseThrow().toRealPath(), script.redirectsLog());
+        ParityCache cache = new ParityCache(sim.programs().builder(), request, command, launchDetails);
+        return new Launcher(script::launch, /* isScript= */ true, script.redirectsLog(), cache);
     }
 
-    /** How a single node differs. */
+    private Launcher directLauncher(JavaCommand command) throws IOException {
+        Supplier<LaunchSpec> launch = new Lazy<>(() -> directLaunch(command));
+        ParityCache cache = new ParityCache(sim.programs().builder(), request, command, List.of());
+        return new Launcher(launch, /* isScript= */ false, /* hidesLog= */ false, cache);
+    }
+
+    private LaunchSpec directLaunch(JavaCommand command) {
+        Builder builder = sim.programs().builder();
+        List<String> java = request.build().map(builder::command).orElseGet(command::startOnOurJdk);
+        List<String> commandLine = Stream.concat(java.stream(), command.args().stream()).toList();
+        Path folder = command.folder().orElse(request.workingFolder(context));
+        return new LaunchSpec(commandLine, folder, command.environment());
+    }
+
+    /** Whether the program's own classes, those in the first entry of its classpath, use the JDK's file classes. */
+    private static boolean usesFiles(JavaCommand command) {
+        if (command.classpath().isEmpty()) {
+            return false;
+        }
+        return ClassFiles.usesFiles(command.classpath().getFirst(), name -> !RedirectTable.LIBRARY.has(name));
+    }
+
+    /** Returns how a single node differs, or empty if it does not. */
     public Optional<ProcessDifference> ofOneNode() {
-        return ofOneNode.stream().flatMap(setup -> setup.difference().stream()).findFirst();
-    }
-
-    /** Also covers the messages between nodes. That takes further processes only if simulated nodes throw there. */
-    public Optional<ProcessDifference> ofCluster() {
-        if (ofOneNode().isEmpty()
-                && ofTwoNodes.result.isEmpty()
-                && !ofTwoNodes.firstSimulated.get().throwsMoreThan(ofOneNode.getLast().firstSimulated.get())) {
-            ofTwoNodes.start.cache.write(ofTwoNodes.options, Optional.empty());
-            return Optional.empty();
+        for (Comparison comparison : oneNode) {
+            Optional<ProcessDifference> difference = comparison.difference();
+            if (difference.isPresent()) {
+                return difference;
+            }
         }
-        return ofOneNode().or(ofTwoNodes::difference);
+        return Optional.empty();
     }
 
-    /** For a node that hangs in this JVM. That takes seconds each time, so it is tried only if its process does not. */
-    public Optional<ProcessDifference> ofHangingNode() {
-        Setup first = ofOneNode.getFirst();
-        try (var _ = context.activities().begin("trying the node as a process")) {
-            if (first.result.isEmpty() && !first.firstProcess().completesPromptly()) {
+    /**
+     * Returns how a single node differs, or else how two nodes do, which also covers the messages between nodes. Two
+     * processes are started only if two simulated nodes throw an exception or crash where a single one does not.
+     */
+    public Optional<ProcessDifference> ofCluster() {
+        Optional<ProcessDifference> ofOneNode = ofOneNode();
+        if (ofOneNode.isPresent()) {
+            return ofOneNode;
+        }
+        if (!twoNodes.hasResult()) {
+            Trial pair = twoNodes.firstSimulated.get();
+            Trial single = oneNode.getLast().firstSimulated.get();
+            if (!pair.throwsMoreThan(single)) {
+                twoNodes.store(Optional.empty());
                 return Optional.empty();
+            }
+        }
+        return twoNodes.difference();
+    }
+
+    /**
+     * Returns how a single node differs, for a node that hangs in-process. Each simulated trial of such a node takes
+     * seconds, so those trials are made only if the process does not hang as well.
+     */
+    public Optional<ProcessDifference> ofHangingNode() {
+        Comparison first = oneNode.getFirst();
+        try (var _ = context.activities().begin("trying the node as a process")) {
+            if (!first.hasResult()) {
+                boolean processCompletes = first.startFirstProcess().completesPromptly();
+                if (!processCompletes) {
+                    return Optional.empty();
+                }
             }
         }
         return ofOneNode();
     }
 
-    /** Whether a process did not get far enough to be compared, for example because it was silent. */
+    /** Whether a process did not get far enough to be compared, for example because it never answered. */
     public boolean isIncomplete() {
         return isIncomplete;
     }
 
+    /** Kills the processes that are still running. */
     @Override
     public void close() {
-        ofOneNode.forEach(setup -> setup.process.ifPresent(ProcessTrial::close));
-        ofTwoNodes.process.ifPresent(ProcessTrial::close);
+        oneNode.forEach(Comparison::close);
+        twoNodes.close();
     }
 
-    private Player player() {
-        return sim.player(request.withOptions(request.options().reset(TestOption.STALL_AT)));
+    /** Returns the in-process nodes, without the stalls that the user may have asked for in the test. */
+    private Player inProcessPlayer() {
+        TestOptions withoutStalls = request.options().reset(TestOption.STALL_AT);
+        return sim.player(request.withOptions(withoutStalls));
     }
 
-    /** A number of nodes and a way to start them, with the result of their comparison once that is known. */
-    private final class Setup {
+    /** Compares in-process nodes with processes, for one number of nodes and one way to start the processes. */
+    private final class Comparison {
 
-        private final Start start;
+        private final Launcher launcher;
         private final TestOptions options;
         private final Supplier<Trial> firstSimulated = new Lazy<>(() -> simulate(SimulatedTrial.FIRST));
-        private Optional<ProcessTrial> process = Optional.empty();
+
+        /** Null until it is started. */
+        private ProcessTrial firstProcess;
+
+        /** Empty until it is known, either from the cache or from trials. */
         private Optional<ParityCache.Result> result;
 
-        private Setup(int nodes, Start start) {
-            this.start = start;
-            options =
-                    TestOptions.minimal(request.options().workload(), nodes)
+        Comparison(int nodeCount, Launcher launcher) {
+            this.launcher = launcher;
+            this.options =
+                    TestOptions.minimal(request.options().workload(), nodeCount)
                             .withSeed(1)
                             .withValueFrom(request.options(), TestOption.WITHOUT)
                             .with(TestOption.QUIET_RUN, true);
-            result = start.cache.read(options);
+            this.result = launcher.cache.read(options);
         }
 
-        private ProcessTrial firstProcess() {
-            process = process.or(() -> Optional.of(new ProcessTrial(start.launch, options)));
-            return process.orElseThrow();
+        boolean hasResult() {
+            return result.isPresent();
         }
 
-        private Trial simulate(SimulatedTrial how) {
-            Trial trial = how.run(player(), options);
-            return start.hidesLog ? trial.without(Problem.Type.LOGGED_EXCEPTION) : trial;
+        /** Starts the first trial with processes in the background, unless it has been started, and returns it. */
+        ProcessTrial startFirstProcess() {
+            if (firstProcess == null) {
+                firstProcess = new ProcessTrial(launcher.launch, options);
+            }
+            return firstProcess;
         }
 
-        private Optional<ProcessDifference> difference() {
-            if (result.isEmpty()) {
+        /** Returns the difference, and first makes the trials if it is not known yet. */
+        Optional<ProcessDifference> difference() {
+            if (!hasResult()) {
                 try (var _ = context.activities().begin("comparing the node with a process")) {
                     result = Optional.of(new ParityCache.Result(compare()));
                 }
@@ -168,58 +215,114 @@ public final class ParityCheck implements AutoCloseable {
             return result.orElseThrow().difference();
         }
 
+        void store(Optional<ProcessDifference> difference) {
+            launcher.cache.write(options, difference);
+        }
+
+        void close() {
+            if (firstProcess != null) {
+                firstProcess.close();
+            }
+        }
+
+        /** Makes the trials, and stores their result if it is certain enough to hold for later tests. */
         private Optional<ProcessDifference> compare() {
             Trial simulated = firstSimulated.get();
-            Trial real = firstProcess().awaitMatchFor(simulated);
-            if (real.has(Trial.Flag.JVM_DID_NOT_START) && !start.isScript) { // the user did not choose that JDK
-                isIncomplete = true;
+            Trial real = startFirstProcess().awaitMatchFor(simulated);
+            if (real.has(Trial.Flag.JVM_DID_NOT_START) && !launcher.isScript) {
+                isIncomplete = true; // the bench chose that JDK, so the program is not to blame
                 return Optional.empty();
             }
-            Optional<ProcessDifference> difference =
-                    new TrialComparison(simulated, real)
-                            .findDifference(this::simulate, () -> tryProcess(start.launch.get()))
-                            .filter(problem -> real.has(problem) || !followsFromLeftovers(problem))
-                            .map(problem -> describe(problem, real.has(problem)));
-            isIncomplete |= difference.isEmpty() && real.progress() < simulated.requiredProgress();
-            // An exception of the process may have its cause outside the program, such as a file that is missing.
-            boolean mayHaveThrown = real.problems().anyMatch(each -> start.hidesLog || !each.isOfRequest());
-            if ((difference.isPresent() || !isIncomplete) && !mayHaveThrown) {
-                start.cache.write(options, difference);
+
+            Optional<ProcessDifference> difference = findDifference(simulated, real);
+            if (difference.isEmpty() && real.progress() < simulated.requiredProgress()) {
+                isIncomplete = true;
+            }
+
+            // An exception in the process may have an outside cause, such as a missing file, so such a result is not
+            // stored. If the log is hidden, any problem may come from an exception.
+            boolean mayHaveThrown = real.problems().anyMatch(problem -> launcher.hidesLog || !problem.isOfRequest());
+            boolean isConclusive = difference.isPresent() || !isIncomplete;
+            if (isConclusive && !mayHaveThrown) {
+                store(difference);
             }
             return difference;
         }
 
-        private Trial tryProcess(LaunchSpec launch) {
-            try (ProcessTrial next = new ProcessTrial(() -> launch, options)) {
-                return next.awaitMatchFor(firstSimulated.get());
+        private Optional<ProcessDifference> findDifference(Trial simulated, Trial real) {
+            TrialComparison trials = new TrialComparison(simulated, real);
+            Optional<Problem> found = trials.findDifference(this::simulate, () -> runProcess(launcher.launch.get()));
+            if (found.isEmpty()) {
+                return Optional.empty();
+            }
+
+            Problem problem = found.get();
+            boolean isOfProcess = real.has(problem);
+            if (!isOfProcess && isCausedByLeftoverFiles(problem)) {
+                return Optional.empty();
+            }
+            String symptom = symptomOf(problem, isOfProcess);
+            return Optional.of(new ProcessDifference(symptom, isOfProcess, needsRealTime(problem, isOfProcess)));
+        }
+
+        /** Makes an in-process trial. If the process's log is hidden, logged exceptions cannot be compared. */
+        private Trial simulate(SimulatedTrial variant) {
+            Trial trial = variant.run(inProcessPlayer(), options);
+            return launcher.hidesLog ? trial.without(Problem.Type.LOGGED_EXCEPTION) : trial;
+        }
+
+        private Trial runProcess(LaunchSpec launch) {
+            try (ProcessTrial process = new ProcessTrial(() -> launch, options)) {
+                return process.awaitMatchFor(firstSimulated.get());
             }
         }
 
-        /** Whether a process has the problem too, once its folder has the files that simulated nodes have left. */
-        private boolean followsFromLeftovers(Problem problem) {
+        /**
+         * Whether an in-process problem comes from files that earlier simulated nodes have left behind. To find out,
+         * this starts a process in a folder with copies of those files, and sees whether that process has it too.
+         */
+        private boolean isCausedByLeftoverFiles(Problem problem) {
             if (!(sim.runtime(request) instanceof SharedJvm)) {
-                return false; // other Java uses relative names in this JVM only if its process has the same folder
+                // Other Java programs may use relative file names in-process only if their process has the same folder.
+                return false;
             }
-            LaunchSpec launch = start.launch.get();
-            try (TemporaryFolder copy = TemporaryFolder.create("maelstrom-parity-")) {
-                LaunchSpec inCopy = new LaunchSpec(launch.words(), copy.path(), launch.environment());
-                return player().nodes().leftovers().copyTo(copy.path()) && !tryProcess(inCopy).gotPast(problem);
+            LaunchSpec launch = launcher.launch.get();
+            try (TemporaryFolder folder = TemporaryFolder.create("maelstrom-parity-")) {
+                boolean hasLeftovers = inProcessPlayer().nodes().leftovers().copyTo(folder.path());
+                if (!hasLeftovers) {
+                    return false;
+                }
+                Trial withLeftovers = runProcess(new LaunchSpec(launch.words(), folder.path(), launch.environment()));
+                return !withLeftovers.gotPast(problem);
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
         }
 
-        private ProcessDifference describe(Problem problem, boolean isReal) {
-            String cause = LoggedNodeErrors.cause(problem.text()).filter(_ -> isReal).map(". "::concat).orElse("");
-            boolean needsRealTime = false;
-            if (sim.programs().runtime(request) instanceof Preloaded processes) { // they may differ from real ones, too
-                Trial trial =
-                        SimulatedTrial.FIRST.run(
-                                new Player(sim.programs().nodesOf(processes), context.patience()), options);
-                needsRealTime = isReal ? !trial.has(problem) : trial.hasFailed() && !trial.gotPast(problem);
+        /** Returns the problem's text for the user. An error of the process gets its likely cause, if known. */
+        private static String symptomOf(Problem problem, boolean isOfProcess) {
+            String symptom = Printable.brief(problem.text());
+            Optional<String> cause = LoggedNodeErrors.cause(problem.text());
+            if (isOfProcess && cause.isPresent()) {
+                symptom += ". " + cause.get();
             }
-            return new ProcessDifference(
-                    (Printable.brief(problem.text()) + cause).replaceFirst("\\.$", ""), isReal, needsRealTime);
+            return symptom.replaceFirst("\\.$", "");
+        }
+
+        /**
+         * Whether processes in virtual time also differ from the real process, so that only real time helps. This makes
+         * one more trial, with such processes.
+         */
+        private boolean needsRealTime(Problem problem, boolean isOfProcess) {
+            if (!(sim.programs().runtime(request) instanceof Preloaded processes)) {
+                return false;
+            }
+            Player player = new Player(sim.programs().nodesOf(processes), context.patience());
+            Trial inVirtualTime = SimulatedTrial.FIRST.run(player, options);
+            if (isOfProcess) {
+                return !inVirtualTime.has(problem);
+            }
+            return inVirtualTime.hasFailed() && !inVirtualTime.gotPast(problem);
         }
     }
 }

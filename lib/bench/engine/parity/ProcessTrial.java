@@ -12,128 +12,173 @@ import bench.program.BuildException;
 import bench.run.TestOptions;
 import bench.run.TestRun;
 import bench.run.Testbed;
+import bench.workload.model.QuietRun.Transport;
 
 /**
- * Makes a {@link Trial} on processes, in real time and on a thread of its own. Its timeouts count only the time in
- * which the processes are idle, so they mean the same on a busy machine.
+ * Starts a program's nodes as real processes, sends them the requests of a {@link TrialClient}, and records the
+ * outcomes as a {@link Trial}. The trial runs in real time on a thread of its own, from the constructor on.
+ *
+ * <p>Its timeouts count only the time in which the processes are idle, so they mean the same on a busy machine.
  */
 final class ProcessTrial implements AutoCloseable {
 
+    /** How often the trial's thread checks whether the processes are idle. */
     private static final long TICK_MILLIS = 100;
-    private static final Duration POLL = Duration.ofMillis(5);
 
-    /** A node has this long for init on upstream Maelstrom. A process that has computed for longer counts as idle. */
+    /** How often a waiting caller checks the trial's progress. */
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+
+    /**
+     * The trial ends when the processes have been idle for this long after a request. A process that has used more
+     * processor time than this counts as idle. It is the time that upstream Maelstrom gives a node for init.
+     */
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    /** For a request that simulated nodes leave unanswered. Nearly always the process does too, and the user waits. */
+    /**
+     * How long to wait for a reply at the point where the simulated nodes have failed. It is short, because the process
+     * nearly always fails there too, and the user is waiting.
+     */
     private static final long SHORT_GRACE_MILLIS = 500;
 
-    /** If they have thrown an exception that the process has not shown, a difference is more likely. */
+    /** The wait if only the simulated nodes have thrown an exception, which makes a difference more likely. */
     private static final long LONG_GRACE_MILLIS = 2_000;
 
     private final TrialRecorder recorder = new TrialRecorder();
     private final List<Node> nodes = new ArrayList<>();
     private final Thread thread;
 
-    /** Since the last expected reply, and since the last request. */
-    private volatile Idleness sinceReply = new Idleness(0, 0);
+    /** The idle time since the last expected reply. The trial's thread writes it, and the caller's thread reads it. */
+    private volatile IdleTime sinceReply = new IdleTime(0, 0);
 
-    private Idleness sinceRequest = new Idleness(0, 0);
+    /** The idle time since the last request. Only the trial's thread uses it. */
+    private IdleTime sinceRequest = new IdleTime(0, 0);
 
-    /** For how long the processes have been idle while a counter of replies or requests had this value. */
-    private record Idleness(int counter, long millis) {
+    /**
+     * How long the processes have been idle since a count, of replies or of requests, last changed.
+     *
+     * @param count the current value of that count
+     */
+    private record IdleTime(int count, long millis) {
 
-        Idleness tick(int now, boolean isIdle) {
-            return new Idleness(now, now != counter ? 0 : millis + (isIdle ? TICK_MILLIS : 0));
+        IdleTime afterTick(int newCount, boolean isIdle) {
+            if (newCount != count) {
+                return new IdleTime(newCount, 0);
+            }
+            return isIdle ? new IdleTime(count, millis + TICK_MILLIS) : this;
         }
     }
 
+    /** @param launch is called on the trial's thread, so the caller does not wait for it */
     ProcessTrial(Supplier<LaunchSpec> launch, TestOptions options) {
         thread = Thread.ofPlatform().daemon().name("process-trial").start(() -> run(launch, options));
     }
 
+    // ---- on the trial's thread ----
+
     private void run(Supplier<LaunchSpec> launch, TestOptions options) {
         EventLoop loop = new EventLoop(new EventLoop.Clock.Wall());
         try (NodeDisks disks = NodeDisks.temporary()) {
-            Node.Launcher processes =
-                    ProcessNode.launcher(
-                            loop,
-                            launch.get(),
-                            disks::of,
-                            (node, line) -> recorder.record(loop.now(), new Event.Log(node, line)));
-            Node.Launcher launcher =
-                    (id, output) -> {
-                        nodes.add(processes.launch(id, output));
-                        return nodes.getLast();
-                    };
-            watch(loop);
-            Duration forTimers = SimulatedTrial.FOR_TIMERS.multipliedBy(2);
-            Testbed bed = new Testbed(options, loop, launcher, new WallClocks(), false, recorder).withoutTimeouts();
-            recorder.ended(
-                    new TestRun(bed, TestRun.Observer.NOBODY)
-                            .drivenBy(to -> new TrialClient(recorder, to, Duration.ZERO).run(options, forTimers))
-                            .run());
+            Node.Launcher launcher = launcher(loop, launch.get(), disks);
+            scheduleTick(loop);
+
+            boolean isSimulated = false;
+            Testbed bed =
+                    new Testbed(options, loop, launcher, new WallClocks(), isSimulated, recorder).withoutTimeouts();
+            TestRun run =
+                    new TestRun(bed, TestRun.Observer.NOBODY).drivenBy(transport -> sendRequests(transport, options));
+            recorder.runEnded(run.run());
         } catch (CancellationException | BuildException _) {
-            // The trial has all that happened until now.
+            // The recorder keeps what has happened so far, and that is the trial's result.
         }
     }
 
-    private void watch(EventLoop loop) {
-        loop.after(
-                TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS),
-                () -> {
-                    boolean isIdle = nodes.stream().noneMatch(node -> node.isStarved(TIMEOUT));
-                    Trial trial = recorder.trial();
-                    sinceReply = sinceReply.tick(trial.progress(), isIdle);
-                    sinceRequest = sinceRequest.tick(trial.outcomes().size(), isIdle);
-                    boolean hasCrashed = trial.problems().anyMatch(problem -> problem.type() == Problem.Type.CRASH);
-                    if (hasCrashed || sinceRequest.millis >= TIMEOUT.toMillis()) {
-                        throw new CancellationException("no reply will come");
-                    }
-                    watch(loop);
-                });
+    /** Returns a launcher that passes the log of each process to the recorder, and adds the process to the nodes. */
+    private Node.Launcher launcher(EventLoop loop, LaunchSpec launch, NodeDisks disks) {
+        Node.Launcher processes =
+                ProcessNode.launcher(
+                        loop, launch, disks::of, (id, line) -> recorder.record(loop.now(), new Event.Log(id, line)));
+        return (id, output) -> {
+            Node node = processes.launch(id, output);
+            nodes.add(node);
+            return node;
+        };
     }
 
-    /** Waits until the processes have done enough to be compared with this simulated trial, and ends them. */
+    private void sendRequests(Transport transport, TestOptions options) {
+        Duration noPause = Duration.ZERO;
+        Duration timerWait = SimulatedTrial.TIMER_WAIT.multipliedBy(2); // with a margin for real time
+        new TrialClient(recorder, transport, noPause).run(options, timerWait);
+    }
+
+    private void scheduleTick(EventLoop loop) {
+        loop.after(TimeUnit.MILLISECONDS.toNanos(TICK_MILLIS), () -> tick(loop));
+    }
+
+    /** Counts the idle time, and cancels the run if a node has crashed or the timeout has passed. */
+    private void tick(EventLoop loop) {
+        boolean isIdle = nodes.stream().noneMatch(node -> node.isStarved(TIMEOUT));
+        Trial trial = recorder.trial();
+        sinceReply = sinceReply.afterTick(trial.progress(), isIdle);
+        sinceRequest = sinceRequest.afterTick(trial.outcomes().size(), isIdle);
+
+        boolean hasCrashed = trial.problems().anyMatch(problem -> problem.type() == Problem.Type.CRASH);
+        if (hasCrashed || sinceRequest.millis >= TIMEOUT.toMillis()) {
+            throw new CancellationException("no reply will come");
+        }
+        scheduleTick(loop);
+    }
+
+    // ---- on the caller's thread ----
+
+    /** Waits until the processes can be compared with a simulated trial. Then kills them, and returns their trial. */
     Trial awaitMatchFor(Trial simulated) {
-        await(trial -> {
-            if (simulated.problems().allMatch(trial::has)) {
-                return trial.progress() >= simulated.requiredProgress();
-            }
-            return simulated.hasFailed()
-                    && trial.progress() == simulated.progress()
-                    && !trial.has(Trial.Flag.COMPLETE)
-                    && hasIdled(simulated.throwsMoreThan(trial) ? LONG_GRACE_MILLIS : SHORT_GRACE_MILLIS);
-        });
+        awaitEndOr(real -> isComparable(real, simulated));
         close();
         return recorder.trial();
     }
 
-    /** Whether the processes get through all requests without a longer wait. */
+    /**
+     * Whether more waiting would show nothing new. Either the processes have had all the problems of the simulated
+     * nodes and have got far enough, or they have stopped answering where the simulated nodes failed.
+     */
+    private boolean isComparable(Trial real, Trial simulated) {
+        if (simulated.problems().allMatch(real::has)) {
+            return real.progress() >= simulated.requiredProgress();
+        }
+        boolean isAtFailure = simulated.hasFailed() && real.progress() == simulated.progress();
+        if (!isAtFailure || real.has(Trial.Flag.COMPLETE)) {
+            return false;
+        }
+        return hasIdledSinceReply(simulated.throwsMoreThan(real) ? LONG_GRACE_MILLIS : SHORT_GRACE_MILLIS);
+    }
+
+    /** Waits for the processes, and returns whether they answered all requests without ever being idle for long. */
     boolean completesPromptly() {
-        await(trial -> trial.has(Trial.Flag.COMPLETE) || hasIdled(SHORT_GRACE_MILLIS));
+        awaitEndOr(trial -> trial.has(Trial.Flag.COMPLETE) || hasIdledSinceReply(SHORT_GRACE_MILLIS));
         return recorder.trial().has(Trial.Flag.COMPLETE);
     }
 
-    private boolean hasIdled(long millis) {
-        Idleness idleness = sinceReply;
-        return idleness.counter == recorder.trial().progress() && idleness.millis >= millis;
+    private boolean hasIdledSinceReply(long millis) {
+        IdleTime idle = sinceReply;
+        boolean isUpToDate = idle.count == recorder.trial().progress(); // a reply may have come since the last tick
+        return isUpToDate && idle.millis >= millis;
     }
 
-    private void await(Predicate<Trial> condition) {
+    /** Waits until the trial's thread has ended, or the trial so far meets a condition. */
+    private void awaitEndOr(Predicate<Trial> condition) {
         try {
             while (thread.isAlive() && !condition.test(recorder.trial())) {
-                thread.join(POLL);
+                thread.join(POLL_INTERVAL);
             }
         } catch (InterruptedException e) {
             throw new CancellationException("interrupted");
         }
     }
 
-    /** Kills the processes, as upstream Maelstrom does, and returns when their logs are read. */
+    /** Kills the processes, as upstream Maelstrom does, and returns when their logs have been read. */
     @Override
     public void close() {
         thread.interrupt();
-        await(_ -> false);
+        awaitEndOr(_ -> false);
     }
 }

@@ -11,51 +11,72 @@ import bench.run.TestOption;
 import bench.run.TestOptions;
 import bench.run.result.RunResult;
 import bench.run.simulation.SimulatedLauncher;
+import bench.workload.model.QuietRun.Transport;
 
 /**
- * Makes a {@link Trial} in virtual time. The instances differ as real runs do: in their random numbers, the speed of
- * the machine, and the order of threads. So a problem that all of them have depends on none of these.
+ * Starts a program's nodes in virtual time, sends them the requests of a {@link TrialClient}, and records the outcomes
+ * as a {@link Trial}.
+ *
+ * <p>Each instance is one variant of that trial. The variants differ as real runs do: in their random numbers, in the
+ * speed of the machine, and in the order of threads. So a problem that all variants have depends on none of these.
  *
  * @param paceMillis    the pause before each request
- * @param serviceMillis how long a service such as lin-kv takes
- * @param slowThreads   chooses threads by their numbers, which are 1 for the main thread, and then count up
+ * @param serviceMillis the latency of services such as lin-kv
+ * @param slowThreads   selects the threads that stall by their number. The main thread is 1, and later ones count up
  */
 record SimulatedTrial(long seed, int paceMillis, int serviceMillis, IntPredicate slowThreads) {
 
-    static final SimulatedTrial FIRST = new SimulatedTrial(1, 0, 0, _ -> false);
+    private static final int MAIN_THREAD = 1;
+
+    /** The variant that is always run: nothing in it is slow. */
+    static final SimulatedTrial FIRST = withDelays(1, 0, 0);
+
+    /** The variants that are run to see whether a problem of the first one is due to chance. */
     static final List<SimulatedTrial> OTHERS =
             List.of(
-                    new SimulatedTrial(2, 10, 10, _ -> false),
-                    new SimulatedTrial(3, 100, 200, _ -> false),
-                    new SimulatedTrial(4, 300, 2_000, _ -> false),
-                    new SimulatedTrial(5, 500, 0, _ -> false),
-                    new SimulatedTrial(6, 0, 0, thread -> thread == 1),
-                    new SimulatedTrial(7, 0, 0, thread -> thread != 1),
-                    new SimulatedTrial(8, 0, 0, thread -> thread % 2 == 0),
-                    new SimulatedTrial(9, 0, 0, thread -> thread % 2 == 1));
+                    withDelays(2, 10, 10),
+                    withDelays(3, 100, 200),
+                    withDelays(4, 300, 2_000),
+                    withDelays(5, 500, 0),
+                    withSlowThreads(6, thread -> thread == MAIN_THREAD),
+                    withSlowThreads(7, thread -> thread != MAIN_THREAD),
+                    withSlowThreads(8, thread -> thread % 2 == 0),
+                    withSlowThreads(9, thread -> thread % 2 == 1));
 
-    /** Most timers fire within a second. */
-    static final Duration FOR_TIMERS = Duration.ofMillis(1_200);
+    /** How long the nodes run on after the last request. Most timers fire within a second. */
+    static final Duration TIMER_WAIT = Duration.ofMillis(1_200);
 
-    Trial run(Player player, TestOptions test) {
-        TestOptions options = test.withSeed(seed).with(TestOption.SERVICE_LATENCY, serviceMillis);
-        NodeFactory nodes =
-                player.nodes() instanceof ThreadedProgram program
-                        ? program.stallingAt(StallPlaces.inThreads(slowThreads))
-                        : player.nodes();
+    private static SimulatedTrial withDelays(long seed, int paceMillis, int serviceMillis) {
+        return new SimulatedTrial(seed, paceMillis, serviceMillis, _ -> false);
+    }
+
+    private static SimulatedTrial withSlowThreads(long seed, IntPredicate slowThreads) {
+        return new SimulatedTrial(seed, 0, 0, slowThreads);
+    }
+
+    /** Runs this variant with a player's nodes. */
+    Trial run(Player player, TestOptions baseOptions) {
+        TestOptions options = baseOptions.withSeed(seed).with(TestOption.SERVICE_LATENCY, serviceMillis);
+        NodeFactory nodes = player.nodes();
+        if (nodes instanceof ThreadedProgram program) {
+            nodes = program.stallingAt(StallPlaces.inThreads(slowThreads));
+        }
+
         TrialRecorder recorder = new TrialRecorder();
         try (NodeDisks disks = NodeDisks.temporary()) {
-            RunResult run =
-                    Simulator.runQuietly(
-                            options,
-                            new SimulatedLauncher(options, nodes, disks::of, recorder, player.patience(), List.of())
-                                    .sharing(player.longTurns()),
-                            recorder,
-                            to ->
-                                    new TrialClient(recorder, to, Duration.ofMillis(paceMillis))
-                                            .run(options, FOR_TIMERS));
-            recorder.ended(run);
-            if (!run.gaveUp() || player.fallback().isEmpty()) { // or else each run that gets there falls back by itself
+            SimulatedLauncher launcher =
+                    new SimulatedLauncher(options, nodes, disks::of, recorder, player.patience(), List.of())
+                            .sharing(player.longTurns());
+            Duration pace = Duration.ofMillis(paceMillis);
+            Consumer<Transport> client =
+                    transport -> new TrialClient(recorder, transport, pace).run(options, TIMER_WAIT);
+            RunResult run = Simulator.runQuietly(options, launcher, recorder, client);
+            recorder.runEnded(run);
+
+            // If the simulator gave up, any run that reaches the same code falls back to processes by itself. So the
+            // missing reply is not a problem.
+            boolean fallsBackToProcesses = run.gaveUp() && player.fallback().isPresent();
+            if (!fallsBackToProcesses) {
                 recorder.recordUnanswered();
             }
         }

@@ -3,24 +3,40 @@ package bench.engine.parity;
 import module java.base;
 
 /**
- * What happened after one start of the nodes, while they got the requests of a {@link TrialClient}.
+ * The record of one start of a program's nodes, during which they got a few requests, one at a time. Comparing an
+ * in-process trial with a trial of real processes shows whether the program behaves alike in both places.
  *
- * @param outcomes         that of the start, and then one for each request, also for one that is sent again
- * @param progress         how far the nodes got: 1 for their start, and 1 more for each expected reply
- * @param requiredProgress how far a process must get to be compared with this trial. The rest would take it too long
+ * @param outcomes         the outcome of the start, followed by one for each request, including retries
+ * @param progress         how far the nodes got: 1 for their start, plus 1 for each expected reply
+ * @param requiredProgress how far a real process must get to be compared with this trial. It may be less than the
+ *                         progress, because the remaining requests would take too long in real time
  */
 record Trial(List<Outcome> outcomes, int progress, int requiredProgress, Set<Flag> flags) {
 
-    /** What has gone wrong from one request to the next, and the names of the timeouts that were logged meanwhile. */
-    record Outcome(List<Problem> problems, Set<String> timeouts) {}
+    /**
+     * What happened between one request and the next.
+     *
+     * @param timeouts the place and class of each timeout exception that the nodes logged
+     */
+    record Outcome(List<Problem> problems, Set<String> timeouts) {
 
+        private Outcome without(Problem.Type type) {
+            return new Outcome(problems.stream().filter(problem -> problem.type() != type).toList(), timeouts);
+        }
+    }
+
+    /** A fact about the trial as a whole. */
     enum Flag {
         /** All requests have got their expected replies. */
         COMPLETE,
         /** The nodes have run on after the last request, so that their timers could fire. */
         WAITED_FOR_TIMERS,
-        /** A future has swallowed an exception. A process would not show that, but only what follows from it. */
+        /**
+         * The simulator has seen an exception that the program did not log, for example because a future swallowed it.
+         * A process would show only the consequences.
+         */
         HIDDEN_EXCEPTION,
+        /** The log says that the JVM itself could not start. */
         JVM_DID_NOT_START,
         /** The simulator had to stop a node that hung, which takes seconds. */
         HUNG
@@ -30,42 +46,44 @@ record Trial(List<Outcome> outcomes, int progress, int requiredProgress, Set<Fla
         return flags.contains(flag);
     }
 
+    /** Returns the problems of all outcomes, in order. */
     Stream<Problem> problems() {
         return outcomes.stream().flatMap(outcome -> outcome.problems.stream());
     }
 
+    /** Whether this trial has the same problem, at any point. */
     boolean has(Problem problem) {
         return problems().anyMatch(problem::isSameAs);
     }
 
-    /** Whether the nodes got past the point where another trial had this problem, and never had it themselves. */
+    /** Whether the nodes got past the point where another trial had a problem, and never had that problem. */
     boolean gotPast(Problem problem) {
-        return !has(problem)
-                && (progress > problem.progress()
-                        || progress == problem.progress() && has(Flag.WAITED_FOR_TIMERS) && !problem.isOfRequest());
+        if (has(problem)) {
+            return false;
+        }
+        if (progress != problem.progress()) {
+            return progress > problem.progress();
+        }
+        // Both stopped at the same request. A problem that may come from a timer was passed if the timers could fire.
+        return has(Flag.WAITED_FOR_TIMERS) && !problem.isOfRequest();
     }
 
-    /** Whether it has a crash or an exception that the other trial does not have. */
+    /** Whether this trial has a crash or an exception that the other trial does not have. */
     boolean throwsMoreThan(Trial other) {
-        return has(Flag.HIDDEN_EXCEPTION) && !other.has(Flag.HIDDEN_EXCEPTION)
-                || problems().anyMatch(problem -> !problem.isOfRequest() && !other.has(problem));
+        if (has(Flag.HIDDEN_EXCEPTION) && !other.has(Flag.HIDDEN_EXCEPTION)) {
+            return true;
+        }
+        return problems().anyMatch(problem -> !problem.isOfRequest() && !other.has(problem));
     }
 
-    /** Whether a problem has ended the requests. */
+    /** Whether a problem has ended the requests. Every problem does so, except for a logged exception. */
     boolean hasFailed() {
         return problems().anyMatch(problem -> problem.type() != Problem.Type.LOGGED_EXCEPTION);
     }
 
+    /** Returns a copy of this trial without the problems of one type. */
     Trial without(Problem.Type type) {
-        return new Trial(
-                outcomes.stream()
-                        .map(outcome ->
-                                new Outcome(
-                                        outcome.problems.stream().filter(problem -> problem.type() != type).toList(),
-                                        outcome.timeouts))
-                        .toList(),
-                progress,
-                requiredProgress,
-                flags);
+        List<Outcome> remaining = outcomes.stream().map(outcome -> outcome.without(type)).toList();
+        return new Trial(remaining, progress, requiredProgress, flags);
     }
 }

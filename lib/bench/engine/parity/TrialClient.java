@@ -7,25 +7,35 @@ import bench.workload.generator.Invocation;
 import bench.workload.model.Exchange;
 import bench.workload.model.QuietRun.Transport;
 
-/** Sends the first requests of a quiet run, without its long pauses, and records how they end. */
+/**
+ * Sends the requests of a {@link Trial}, and reports their outcomes to a {@link TrialRecorder}.
+ *
+ * <p>The requests are the first ones of the workload's quiet run, in which a model of the workload sends one request at
+ * a time, and checks each reply. This class sits between the model and the nodes. It leaves out the model's long pauses
+ * between requests, and ends the run early.
+ */
 final class TrialClient implements Transport {
 
-    /** Each model has sent every type of request by then. */
+    /** The trial ends at this {@linkplain Trial#progress progress}. Each model has sent every request type by then. */
     private static final int MAX_PROGRESS = 30;
 
-    /** The pauses between this many tries add up to five seconds, which is enough for an election. */
+    /** The model's pauses between this many tries of a request add up to five seconds, enough for an election. */
     private static final int MAX_TRIES = 11;
 
-    /** A node may refuse a request now and then, which the model does not allow. */
+    /** A refused request is resent at once this often. A node may refuse now and then, but the model forbids that. */
     private static final int MAX_REFUSALS = 3;
 
     private final TrialRecorder recorder;
     private final Transport nodes;
     private final Duration pace;
-    private int tries;
-    private Optional<Sent> last = Optional.empty();
 
-    private record Sent(Invocation request, Exchange exchange) {}
+    /** How often the model has tried the current request. It is 0 again once the model accepts a reply. */
+    private int tries;
+
+    /** Empty before the first request, and if the run ended during the latest one. */
+    private Optional<SentRequest> latest = Optional.empty();
+
+    private record SentRequest(Invocation request, Exchange exchange) {}
 
     /** @param pace the pause before each request */
     TrialClient(TrialRecorder recorder, Transport nodes, Duration pace) {
@@ -34,33 +44,56 @@ final class TrialClient implements Transport {
         this.pace = pace;
     }
 
-    /** @param forTimers how long the nodes run on after the last request */
-    void run(TestOptions options, Duration forTimers) {
-        recorder.started();
+    /**
+     * Sends the requests, lets the nodes' timers fire, and then repeats the last request.
+     *
+     * @param timerWait the pause before that repeated request
+     */
+    void run(TestOptions options, Duration timerWait) {
+        recorder.nodesStarted();
         options.newQuietRun().drive(this, options.without());
-        if (last.orElse(null) instanceof Sent(Invocation request, Exchange exchange)) {
-            recorder.finished(exchange, tries == 0);
-            nodes.perform(forTimers, exchange.request().node(), request).ifPresent(recorder::waitedForTimers);
+        if (latest.isEmpty()) {
+            return;
         }
+
+        SentRequest last = latest.get();
+        boolean wasAccepted = tries == 0;
+        recorder.requestsEnded(last.exchange, wasAccepted);
+
+        Optional<Exchange> repeated = nodes.perform(timerWait, last.exchange.request().node(), last.request);
+        repeated.ifPresent(recorder::waitedForTimers);
     }
 
+    /** Sends a request of the model. The model's pause applies only before a retry. Returns empty to end the run. */
     @Override
     public Optional<Exchange> perform(Duration pause, String node, Invocation request) {
         if (recorder.trial().progress() == MAX_PROGRESS || tries == MAX_TRIES) {
             return Optional.empty();
         }
-        recorder.asked(((Map<?, ?>) RequestExpectation.of(request.value()).body()).get("type").toString());
-        Optional<Exchange> exchange = nodes.perform(tries++ == 0 ? pace : pace.plus(pause), node, request);
-        for (int i = 0; i < MAX_REFUSALS && exchange.filter(Exchange::isRefused).isPresent(); i++) {
+        recorder.requestSent(typeOf(request));
+        boolean isRetry = tries > 0;
+        tries++;
+
+        Optional<Exchange> exchange = nodes.perform(isRetry ? pace.plus(pause) : pace, node, request);
+        for (int refusals = 0; refusals < MAX_REFUSALS && isRefused(exchange); refusals++) {
             exchange = nodes.perform(Duration.ZERO, node, request);
         }
-        last = exchange.map(ended -> new Sent(request, ended));
+        latest = exchange.map(ended -> new SentRequest(request, ended));
         return exchange;
     }
 
     @Override
     public void accepted(Exchange exchange) {
         tries = 0;
-        recorder.accepted(exchange);
+        recorder.replyAccepted(exchange);
+    }
+
+    private static String typeOf(Invocation request) {
+        Map<?, ?> body = (Map<?, ?>) RequestExpectation.of(request.value()).body();
+        return body.get("type").toString();
+    }
+
+    private static boolean isRefused(Optional<Exchange> exchange) {
+        return exchange.isPresent() && exchange.get().isRefused();
     }
 }

@@ -17,17 +17,23 @@ import bench.run.log.LogReader;
 import bench.run.result.RunResult;
 import bench.workload.model.Exchange;
 
-/** Lists the outcomes of a {@link Trial}, from replies and logs. One thread may read it while others record. */
+/**
+ * Builds a {@link Trial}, the list of what went wrong after one start of a program's nodes. It learns of replies from
+ * the {@link TrialClient}, and of crashes and logged exceptions from the run's journal.
+ *
+ * <p>It is thread-safe, so that one thread can read the trial so far while others record.
+ */
 final class TrialRecorder implements Journal {
 
-    /** What Java says if it cannot start on this machine, or with its options. */
-    private static final Pattern NO_JVM =
+    /** Matches what Java prints if it cannot start on this machine, or with its options. */
+    private static final Pattern JVM_START_FAILURE =
             Pattern.compile("initialization of VM|insufficient memory|Could not create the Java Virtual Machine");
 
-    /** The errors not-supported, malformed-request and crash. A correct node may reply with the others. */
-    private static final Set<Integer> FAULTY_CODES = Set.of(10, 12, 13);
+    /** Maelstrom's error codes not-supported, malformed-request and crash. A correct node may reply with any other. */
+    private static final Set<Integer> CODES_OF_BUGS = Set.of(10, 12, 13);
 
-    private static final Set<NodeError.Type> NO_REPLY =
+    /** The node errors that only say that a reply is missing. They do not count as a crash. */
+    private static final Set<NodeError.Type> MISSING_REPLY_ERRORS =
             Set.of(
                     NodeError.Type.NO_ANSWER,
                     NodeError.Type.UNUSABLE_ANSWER,
@@ -35,132 +41,166 @@ final class TrialRecorder implements Journal {
                     NodeError.Type.NO_ANSWER_AFTER_REQUEST,
                     NodeError.Type.NOT_STARTED);
 
-    /** A process must get as far as a simulated node gets in this time, and through each type of request. */
-    private static final long QUICK_NANOS = 500_000_000;
+    /** A real process must answer all the requests that a simulated node answers in its first half second. */
+    private static final long EARLY_REPLY_NANOS = 500_000_000;
 
     private final LogReader logs = new LogReader();
-    private final List<Outcome> outcomes = new ArrayList<>();
+    private final List<Outcome> earlierOutcomes = new ArrayList<>();
     private final Set<Flag> flags = EnumSet.noneOf(Flag.class);
     private final Set<String> answeredTypes = new HashSet<>();
 
-    /** These three are of the request in flight. */
-    private final List<Problem> problems = new ArrayList<>();
+    // The request in flight, and what has happened since it was sent.
+    private String currentType = "init";
+    private final List<Problem> currentProblems = new ArrayList<>();
+    private final Set<String> currentTimeouts = new HashSet<>();
 
-    private final Set<String> timeouts = new HashSet<>();
-    private String requestType = "init";
+    /** The line that describes the latest exception which only the simulator has seen, or "" if there is none. */
     private String hiddenException = "";
+
     private int progress;
     private int requiredProgress = 1;
 
-    /** All that has happened until now. The journal calls it a crash if the simulator stops a node. */
+    /** Returns the trial as far as it has got. */
     synchronized Trial trial() {
-        Trial trial =
-                new Trial(
-                        Stream.concat(outcomes.stream(), Stream.of(outcome())).toList(),
-                        progress,
-                        Math.min(progress, requiredProgress),
-                        Set.copyOf(flags));
+        List<Outcome> outcomes = Stream.concat(earlierOutcomes.stream(), Stream.of(currentOutcome())).toList();
+        Trial trial = new Trial(outcomes, progress, Math.min(progress, requiredProgress), Set.copyOf(flags));
+        // When the simulator stops a node that hangs, the journal reports a crash, but the node has not crashed.
         return trial.has(Flag.HUNG) ? trial.without(Type.CRASH) : trial;
     }
 
-    private Outcome outcome() {
-        return new Outcome(List.copyOf(problems), Set.copyOf(timeouts));
+    private Outcome currentOutcome() {
+        return new Outcome(List.copyOf(currentProblems), Set.copyOf(currentTimeouts));
     }
 
+    /** Records crashes and log lines. A change of a node's state has a reason only if the node crashed or went deaf. */
     @Override
     public synchronized void record(long nanos, Event event) {
         if (event instanceof Event.NodeChange(_, Event.State state, String why) && why != null) {
-            add(Type.CRASH, "", state == Event.State.DEAF ? "goes deaf, because " + why : why);
+            addProblem(Type.CRASH, "", state == Event.State.DEAF ? "goes deaf, because " + why : why);
         } else if (event instanceof Event.Log log) {
-            logs.readJava(nanos, log).ifPresent(thrown -> threw(thrown, HelperLine.withoutCodes(log.line())));
-            if (NO_JVM.matcher(log.line()).find()) {
+            Optional<Thrown> exception = logs.readJava(nanos, log);
+            if (exception.isPresent()) {
+                recordException(exception.get(), HelperLine.withoutCodes(log.line()));
+            }
+            if (JVM_START_FAILURE.matcher(log.line()).find()) {
                 flags.add(Flag.JVM_DID_NOT_START);
             }
         }
     }
 
-    /** An error reply of a store or a peer is part of a correct run. What the node makes of it shows in its reply. */
-    private void threw(Thrown thrown, String line) {
+    /**
+     * Records an exception. One that stands for an error reply from a service or a peer is ignored: such errors are
+     * part of a correct run, and the node's own reply shows how it has handled them.
+     */
+    private void recordException(Thrown thrown, String logLine) {
+        String subject = thrown.place() + thrown.type();
         if (thrown.fate().isHidden()) {
             flags.add(Flag.HIDDEN_EXCEPTION);
-            hiddenException = line;
+            hiddenException = logLine;
         } else if (TimeoutMatcher.STRICT.matches(thrown)) {
-            timeouts.add(thrown.place() + thrown.type());
+            currentTimeouts.add(subject);
         } else if (!thrown.isRpcError()) {
-            add(
-                    Type.LOGGED_EXCEPTION,
-                    thrown.place() + thrown.type(),
-                    "logs: " + (thrown.fate() == Thrown.Fate.PRINTED ? thrown.text() : line));
+            String text = thrown.fate() == Thrown.Fate.PRINTED ? thrown.text() : logLine;
+            addProblem(Type.LOGGED_EXCEPTION, subject, "logs: " + text);
         }
     }
 
-    private void add(Type type, String subject, String text) {
+    /** Adds a problem to the current request, unless that request has it already. */
+    private void addProblem(Type type, String subject, String text) {
         Problem problem = new Problem(type, subject, progress, text);
-        if (problems.stream().noneMatch(problem::isSameAs)) {
-            problems.add(problem);
+        if (currentProblems.stream().noneMatch(problem::isSameAs)) {
+            currentProblems.add(problem);
         }
     }
 
-    synchronized void started() {
+    /** Records that all nodes have started, which is the first step of progress. */
+    synchronized void nodesStarted() {
         progress++;
     }
 
-    synchronized void asked(String nextType) {
-        outcomes.add(outcome());
-        problems.clear();
-        timeouts.clear();
-        requestType = nextType;
+    /** Ends the outcome of the previous request, and begins that of the next. */
+    synchronized void requestSent(String type) {
+        earlierOutcomes.add(currentOutcome());
+        currentProblems.clear();
+        currentTimeouts.clear();
+        currentType = type;
     }
 
-    /** The request after the first of a type is required, too: it may read what that one has written. */
-    synchronized void accepted(Exchange exchange) {
+    /**
+     * Records that the current request has got its expected reply.
+     *
+     * <p>A real process is required to get through the early requests, and through the first request of each type. It
+     * must also answer the request after such a one, which may read what the earlier request has written.
+     */
+    synchronized void replyAccepted(Exchange exchange) {
         progress++;
-        if (answeredTypes.add(requestType) || exchange.end().time() <= QUICK_NANOS) {
+        boolean isFirstOfType = answeredTypes.add(currentType);
+        if (isFirstOfType || exchange.end().time() <= EARLY_REPLY_NANOS) {
             requiredProgress = progress + 1;
         }
     }
 
-    /** No further request follows this one: either all are through, or it has not got its expected reply. */
-    synchronized void finished(Exchange last, boolean wasAccepted) {
+    /**
+     * Records the end of the requests.
+     *
+     * @param wasAccepted true if all requests have got their expected replies, false if the last one has not
+     */
+    synchronized void requestsEnded(Exchange last, boolean wasAccepted) {
         if (wasAccepted) {
             flags.add(Flag.COMPLETE);
             return;
         }
-        String text = "answers " + requestType + " with " + last.describeReply(Clients.BY_PROCESS);
+        String text = "answers " + currentType + " with " + last.describeReply(Clients.BY_PROCESS);
         if (last.isAnswered()) {
-            add(Type.WRONG_REPLY, requestType, "wrongly " + text);
-        } else if (last.end().error() instanceof OpError.Reply(int code, String why)
-                && FAULTY_CODES.contains(code)
-                && !TimeoutMatcher.STRICT.matches(why)) {
-            add(Type.ERROR_REPLY, requestType, text);
+            addProblem(Type.WRONG_REPLY, currentType, "wrongly " + text);
+        } else if (showsBug(last.end().error())) {
+            addProblem(Type.ERROR_REPLY, currentType, text);
         }
     }
 
-    /** @param last the last request once more, after a pause */
-    synchronized void waitedForTimers(Exchange last) {
+    /** Whether an error is a reply that no correct node sends. One that reports a timeout may be due to chance. */
+    private static boolean showsBug(OpError error) {
+        return error instanceof OpError.Reply(int code, String text)
+                && CODES_OF_BUGS.contains(code)
+                && !TimeoutMatcher.STRICT.matches(text);
+    }
+
+    /**
+     * Records that the nodes' timers have had time to fire.
+     *
+     * @param repeated the last request, which was sent once more after that time
+     */
+    synchronized void waitedForTimers(Exchange repeated) {
         flags.add(Flag.WAITED_FOR_TIMERS);
-        if (last.isAnswered()) {
-            answeredTypes.add(requestType);
+        if (repeated.isAnswered()) {
+            answeredTypes.add(currentType);
         }
     }
 
-    synchronized void ended(RunResult run) {
+    /** Records the node failure that has ended the run, if there is one. */
+    synchronized void runEnded(RunResult run) {
         if (run.wasStopped()) {
             flags.add(Flag.HUNG);
-        } else if (run.failure().orElse(null) instanceof NodeFailure failure
-                && !NO_REPLY.contains(failure.mistake().type())) {
-            add(Type.CRASH, "", failure.reason());
+            return;
+        }
+        Optional<NodeFailure> failure = run.failure();
+        if (failure.isPresent() && !MISSING_REPLY_ERRORS.contains(failure.get().mistake().type())) {
+            addProblem(Type.CRASH, "", failure.get().reason());
         }
     }
 
-    /** A request without a reply is a problem if the nodes have thrown, or have never answered one of its type. */
+    /**
+     * Records a problem if the trial has ended with an unanswered request, and there is evidence of a bug: the nodes
+     * have thrown a hidden exception, or have never answered a request of this type.
+     */
     synchronized void recordUnanswered() {
         if (flags.contains(Flag.COMPLETE) || trial().hasFailed()) {
             return;
-        } else if (flags.contains(Flag.HIDDEN_EXCEPTION)) {
-            add(Type.UNANSWERED, requestType, "does not serve " + requestType + " after " + hiddenException);
-        } else if (!answeredTypes.contains(requestType)) {
-            add(Type.UNANSWERED, requestType, "never succeeds with " + requestType);
+        }
+        if (flags.contains(Flag.HIDDEN_EXCEPTION)) {
+            addProblem(Type.UNANSWERED, currentType, "does not serve " + currentType + " after " + hiddenException);
+        } else if (!answeredTypes.contains(currentType)) {
+            addProblem(Type.UNANSWERED, currentType, "never succeeds with " + currentType);
         }
     }
 }

@@ -1,12 +1,15 @@
 /**
- * Checks that a Java program does in the bench's JVM what it does in a JVM of its own, as upstream Maelstrom starts it.
- * {@link ParityCheck} starts the node twice, lists the outcomes of the same requests, and compares the lists.
+ * Checks that a Java program behaves in-process as it does in a JVM of its own, which is how upstream Maelstrom starts
+ * it. For example, a script may read a file from the user's folder. That works in-process, but upstream starts the
+ * script in the temporary folder. {@link ParityCheck} starts the node in both ways, sends it the same requests, and
+ * compares the outcomes.
  *
- * <p>One start is a {@code Trial}: {@code SimulatedTrial} makes it in virtual time, and {@code ProcessTrial} in real
- * time. In both, {@code TrialClient} sends the requests, and {@code TrialRecorder} lists their outcomes.
- * {@code TrialComparison} tells a difference from chance, and {@code ParityCache} keeps the result.
+ * <p>One start with its outcomes is a {@code Trial}. {@code SimulatedTrial} makes a trial in virtual time, and
+ * {@code ProcessTrial} in real time. In both, {@code TrialClient} sends the requests, and {@code TrialRecorder} lists
+ * their outcomes. {@code TrialComparison} separates real differences from chance, and {@code ParityCache} stores the
+ * result.
  *
- * <p>A script may, for example, read a file from the user's folder, whereas upstream starts it in the temporary folder.
- * The check does not cover code that only faults, long runs or concurrent requests reach, and a JUnit cluster has none.
+ * <p>The check does not cover code that only faults, long runs or concurrent requests reach. The test kit's JUnit
+ * clusters run without it.
  */
 package bench.engine.parity;
