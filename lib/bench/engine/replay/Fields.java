@@ -5,38 +5,51 @@ import bench.engine.replay.Snapshot.Change;
 import bench.engine.replay.Snapshot.Parts;
 
 /**
- * A copy of all fields of a script. An object that several of them share may be in it more than once.
+ * A copy of all fields of a node's script at one moment. Comparing two copies shows what the node has changed in
+ * between. An object to which several fields refer may be in the copy more than once.
  *
- * @param origins the object of which each part is a copy; compares by identity
+ * @param values  the copy of each field, by its name
+ * @param origins maps each part of the copy to the object that it was copied from. The map compares by identity
  */
 public record Fields(Parts values, Map<Snapshot, Object> origins) {
 
     private static final BinaryOperator<String> SHORTER = BinaryOperator.minBy(Comparator.comparingInt(String::length));
 
-    /** How they differ from an earlier copy. A change to a shared object is listed once, under its shortest name. */
+    /**
+     * Returns how these fields differ from an earlier copy. A change to a shared object is listed only once, under its
+     * shortest path. For example, if {@code n0.log} and {@code n0.raft.log} are one list, only the first is listed.
+     *
+     * @param node the name of the node, with which each path begins
+     */
     public Stream<Change> changesSince(Fields earlier, String node) {
-        Map<Object, String> names = new IdentityHashMap<>();
-        List<Change> all =
-                values.changesSince(
-                                earlier.values,
-                                node,
-                                (before, now, path) -> {
-                                    changedObject(earlier, before, now)
-                                            .ifPresent(object -> names.merge(object, path, SHORTER));
-                                    return true;
-                                })
-                        .toList();
-        return all.size() < 2
-                ? all.stream()
-                : values.changesSince(
-                        earlier.values,
-                        node,
-                        (before, now, path) ->
-                                changedObject(earlier, before, now).map(names::get).orElse(path).equals(path));
+        // The first pass lists all changes, and finds the shortest path of each object that was modified.
+        Map<Object, String> shortestPaths = new IdentityHashMap<>();
+        Snapshot.Filter collectPaths =
+                (before, now, path) -> {
+                    modifiedObject(earlier, before, now)
+                            .ifPresent(object -> shortestPaths.merge(object, path, SHORTER));
+                    return true;
+                };
+        List<Change> changes = values.changesSince(earlier.values, node, collectPaths).toList();
+        if (changes.size() <= 1) {
+            return changes.stream();
+        }
+
+        // The second pass skips a modified object wherever it appears under another path.
+        Snapshot.Filter isShortestPath =
+                (before, now, path) -> {
+                    Optional<String> shortest = modifiedObject(earlier, before, now).map(shortestPaths::get);
+                    return shortest.isEmpty() || shortest.get().equals(path);
+                };
+        return values.changesSince(earlier.values, node, isShortestPath);
     }
 
-    /** Empty if a field has got another object. That is a change of this field, whoever else has the object. */
-    private Optional<Object> changedObject(Fields earlier, Snapshot before, Snapshot now) {
-        return Optional.ofNullable(origins.get(now)).filter(object -> object == earlier.origins.get(before));
+    /**
+     * Returns the object of which both snapshots are copies, so that it was modified in place. Returns empty if the
+     * field was assigned another object. That is a change of this field alone, whichever other fields share the object.
+     */
+    private Optional<Object> modifiedObject(Fields earlier, Snapshot before, Snapshot now) {
+        Object origin = origins.get(now);
+        return origin == earlier.origins.get(before) ? Optional.ofNullable(origin) : Optional.empty();
     }
 }

@@ -1,7 +1,7 @@
 package bench.engine.replay;
 
 import module java.base;
-import bench.engine.replay.NodeTrace.Step;
+import bench.engine.replay.NodeTimeline.Step;
 import bench.engine.replay.ReplayPlan.Scope;
 import bench.engine.replay.Turn.Trigger;
 import bench.history.Cause;
@@ -18,40 +18,55 @@ import bench.node.stack.Wait;
 import bench.run.simulation.SimulatedLauncher;
 
 /**
- * Gives one node the inputs that it got in a run, and checks that it sends the same messages in the same order.
+ * Replays one node: gives it the inputs that it got in the original run, checks that it sends the same messages in the
+ * same order, and records each {@link Turn}. A node that sends anything else has <em>diverged</em>, and is stopped.
  *
- * <p>An input comes at its original time, or later if the node has yet to send something that came before it. Each read
- * of the clock takes virtual time, so loading a hook can delay a node's timers by some milliseconds.
+ * <p>An input is delivered at its original time, or later if the node has not yet sent a message that came before that
+ * input. A node can be late because each read of the clock takes virtual time. So loading the hook that records the
+ * stacks can delay the node's timers by some milliseconds.
  */
 final class NodeReplay {
 
     /** How late a node may be with its last message. */
     private static final long GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final String id;
-    private final Deque<Step> remaining;
-    private final SimulatedLauncher launcher;
-    private final Runnable onEnd;
-    private final Set<Long> repeated = new HashSet<>();
-    private final ReplayPlan plan;
-    private final RecordedStacks stacks;
-    private final NodeDisks disks;
-    private final Map<Cause, Event.Send> inputs = new HashMap<>();
+    /** Stands for the id of an invalid line on stdout, which never became a message. */
+    private static final long REFUSED_LINE = -1;
 
-    /** By the number of each task that waits. */
+    private final String id;
+    private final ReplayPlan plan;
+    private final SimulatedLauncher launcher;
+    private final NodeDisks disks;
+    private final RecordedStacks stacks;
+    private final Runnable onEnd;
+
+    /** The inputs that the node has yet to get, and the outputs that it has yet to repeat, in their original order. */
+    private final Deque<Step> remaining;
+
+    private final Set<Long> repeatedMessages = new HashSet<>();
+
+    /** The messages that the node has been given, by the cause that stands for their arrival. */
+    private final Map<Cause, Event.Send> receivedMessages = new HashMap<>();
+
+    /** What each waiting task waits for, by the task's number. */
     private final Map<Long, Wait> waits = new HashMap<>();
 
-    /** The message that the node is given at the moment. */
-    private Optional<Cause> delivery = Optional.empty();
-
-    /** What the node had when it was killed, until its next init. */
-    private Optional<NodeState> beforeKill = Optional.empty();
-
-    private boolean isRestarting;
+    /** Empty while the node is not running: before its start, and after a kill. */
     private Optional<SimulatedNode> node = Optional.empty();
+
+    /** The arrival of the message that is being delivered right now, or null. */
+    private Cause currentDelivery;
+
+    /** The node's state when it was killed. It is kept until the next init, to show what the restart has lost. */
+    private Optional<NodeState> stateBeforeKill = Optional.empty();
+
+    /** Whether the current turn handles the first init after a kill. */
+    private boolean isRestarting;
+
     private boolean hasDiverged;
     private boolean isOver;
 
+    /** @param onEnd is called when the node has finished its steps, has diverged, or has run out of time */
     NodeReplay(
             String id,
             ReplayPlan plan,
@@ -61,31 +76,39 @@ final class NodeReplay {
             Runnable onEnd) {
         this.id = id;
         this.plan = plan;
-        this.remaining = new ArrayDeque<>(plan.steps.get(id));
-        this.stacks = stacks;
-        this.disks = disks;
         this.launcher = launcher;
+        this.disks = disks;
+        this.stacks = stacks;
         this.onEnd = onEnd;
+        this.remaining = new ArrayDeque<>(plan.stepsOf(id));
     }
 
+    // ---- inputs ----
+
+    /** Schedules all inputs, and the end of this replay, on the event loop. */
     void schedule() {
-        remaining.stream().filter(step -> !step.isOwn()).forEach(this::schedule);
+        for (Step step : remaining) {
+            if (!step.isOutput()) {
+                scheduleInput(step);
+            }
+        }
         launcher.loop.at(remaining.getLast().nanos() + GRACE_NANOS, this::end);
     }
 
-    /** A client's request has no latency, so a timer for the same moment was set before it, and fires first. */
-    private void schedule(Step input) {
-        boolean isRequest = input.event() instanceof Event.Send send && Message.isClient(send.src());
-        launcher.loop.at(input.nanos(), isRequest ? () -> launcher.loop.soon(this::advance) : this::advance);
+    private void scheduleInput(Step input) {
+        boolean isClientRequest = input.event() instanceof Event.Send send && Message.isClient(send.src());
+        if (isClientRequest) {
+            // A request has no latency, so in the original run, a timer for the same moment was set earlier and fired
+            // first. Going to the back of the queue keeps that order.
+            launcher.loop.at(input.nanos(), () -> launcher.loop.soon(this::advance));
+        } else {
+            launcher.loop.at(input.nanos(), this::advance);
+        }
     }
 
-    /** Applies the inputs that are due. */
+    /** Applies the inputs whose time has come, up to the next output that the node must repeat first. */
     void advance() {
-        while (!isOver
-                && !hasDiverged
-                && !remaining.isEmpty()
-                && !remaining.peek().isOwn()
-                && remaining.peek().nanos() <= launcher.loop.now()) {
+        while (!isOver && !hasDiverged && isInputReady()) {
             apply(remaining.remove().event());
         }
         if (hasDiverged || remaining.isEmpty()) {
@@ -93,14 +116,14 @@ final class NodeReplay {
         }
     }
 
+    private boolean isInputReady() {
+        Step next = remaining.peek();
+        return next != null && !next.isOutput() && next.nanos() <= launcher.loop.now();
+    }
+
     private void apply(Event input) {
         if (input instanceof Event.Send send) {
-            Cause arrival = new Cause.Arrival(send.id());
-            inputs.put(arrival, send);
-            delivery = Optional.of(arrival);
-            node.orElseThrow()
-                    .receive(new Message(send.id(), send.src(), send.dest(), Body.of(send.body()), send.claimedSrc()));
-            delivery = Optional.empty();
+            deliver(send);
             return;
         }
         switch (((Event.NodeChange) input).state()) {
@@ -108,118 +131,189 @@ final class NodeReplay {
             case PAUSED -> node.orElseThrow().pause();
             case RESUMED -> node.orElseThrow().resume();
             default -> {
-                beforeKill = beforeKill.or(() -> node.map(_ -> state()));
+                if (stateBeforeKill.isEmpty() && node.isPresent()) {
+                    stateBeforeKill = Optional.of(readState());
+                }
                 kill();
             }
         }
     }
 
+    private void deliver(Event.Send send) {
+        Cause arrival = new Cause.Arrival(send.id());
+        receivedMessages.put(arrival, send);
+
+        Message message = new Message(send.id(), send.src(), send.dest(), Body.of(send.body()), send.claimedSrc());
+        currentDelivery = arrival;
+        node.orElseThrow().receive(message);
+        currentDelivery = null;
+    }
+
     private void start() {
         waits.clear();
         stacks.beginTurn(id, new TurnRecorder(id, launcher.loop.now(), Trigger.START, plan.replayBudget()));
-        SimulatedNode started = launcher.launch(id, this::hear);
+        SimulatedNode started = launcher.launch(id, this::checkOutput);
         endTurn();
+
         node = Optional.of(started);
-        started.onWakeUp(plan.replayBudget()::spendOnTurn); // in place of the budget of a run
+        started.onWakeUp(plan.replayBudget()::spendOnTurn); // replaces the work budget of an ordinary run
         started.onSwitch(this::switchTo);
         started.afterTurn(this::endTurn);
     }
 
-    private void switchTo(Cause cause, Task task) {
-        Optional<TurnRecorder> blank = stacks.recorder(id).filter(last -> last.isBlank() && last.cause().equals(cause));
-        if (blank.isEmpty()) {
-            endTurn();
-        }
-        Trigger trigger =
-                new Trigger(
-                        cause,
-                        task,
-                        delivery.equals(Optional.of(cause)),
-                        Optional.ofNullable(waits.remove(task.number())));
-        blank.ifPresentOrElse(recorder -> recorder.reassign(trigger), () -> beginTurn(trigger));
+    /** Applies a clock fault to the node, if it is running. */
+    void skew(long leapNanos, int percent) {
+        node.ifPresent(running -> running.skew(leapNanos, percent));
     }
 
-    private void endTurn() {
-        Optional<Turn> turn = stacks.recorder(id).filter(_ -> !hasDiverged).map(last -> last.end(isRestarting));
-        turn.ifPresent(ended -> ended.waitsFor().ifPresent(wait -> waits.put(ended.task().number(), wait)));
-        stacks.endTurn(id, turn);
-        isRestarting = false;
+    // ---- outputs ----
+
+    /** Compares a line that the node has printed with the next step of the original run. */
+    private void checkOutput(StdoutLine line) {
+        if (hasDiverged || remaining.isEmpty()) {
+            return;
+        }
+        hasDiverged = !matches(line, remaining.peek());
+        if (!hasDiverged) {
+            Step step = remaining.remove();
+            long messageId = step.event() instanceof Event.Send send ? send.id() : REFUSED_LINE;
+            repeatedMessages.add(messageId);
+            stacks.recorder(id).ifPresent(recorder -> recorder.sent(messageId));
+        }
+        launcher.loop.soon(this::advance);
+    }
+
+    private static boolean matches(StdoutLine line, Step expected) {
+        if (!expected.isOutput()) {
+            return false;
+        }
+        if (expected.event() instanceof Event.Send send) {
+            return send.dest().equals(line.dest()) && send.body().equals(line.body().text());
+        }
+        // The node went deaf here, and the journal lacks the invalid line that caused it. That line's stack is later
+        // looked up by the node error, so a different line is not found.
+        return true;
+    }
+
+    // ---- turns ----
+
+    /**
+     * Begins a new turn, because the node turns to another cause or task. If the current turn has the same cause and
+     * has done nothing yet, the new task takes it over instead.
+     */
+    private void switchTo(Cause cause, Task task) {
+        Optional<TurnRecorder> current = stacks.recorder(id);
+        if (current.isPresent() && current.get().isBlank() && current.get().cause().equals(cause)) {
+            current.get().reassign(wake(cause, task));
+        } else {
+            endTurn();
+            beginTurn(wake(cause, task));
+        }
+    }
+
+    /** Ends a task's wait, if it was waiting, and returns the trigger of its turn. */
+    private Trigger wake(Cause cause, Task task) {
+        Optional<Wait> endedWait = Optional.ofNullable(waits.remove(task.number()));
+        boolean isDelivery = cause.equals(currentDelivery);
+        return new Trigger(cause, task, isDelivery, endedWait);
     }
 
     private void beginTurn(Trigger trigger) {
-        Optional<Event.Send> input = Optional.ofNullable(inputs.get(trigger.cause()));
-        isRestarting =
-                beforeKill.isPresent() && input.isPresent() && Header.of(input.get().body()).type().equals("init");
+        Optional<Event.Send> input = Optional.ofNullable(receivedMessages.get(trigger.cause()));
+        isRestarting = stateBeforeKill.isPresent() && input.isPresent() && isInit(input.get());
+
         TurnRecorder recorder = new TurnRecorder(id, launcher.loop.now(), trigger, plan.replayBudget());
-        boolean isWanted =
-                !plan.isAfterTrace(launcher.loop.now())
-                        && (input.isPresent() ? plan.watches(input.get()) : watchesTimer());
-        boolean isOnTrail = plan.isOnTrail(launcher.loop.now());
-        boolean readsLines = (isWanted || isOnTrail) && (isMain(trigger) || plan.stateBudget().allowsTurn());
-        if (!readsLines) {
-            recorder.skipLines();
+        watchIfUseful(recorder, trigger, input);
+        if (isRestarting) {
+            stateBeforeKill = Optional.empty();
         }
-        if (readsLines || isOnTrail && plan.stateBudget().allowsTrail()) {
-            recorder.watchState(
-                    this::state,
-                    plan.stateBudget(),
-                    isRestarting ? beforeKill : Optional.empty(),
-                    plan.scope() != Scope.SAMPLE);
-        }
-        beforeKill = isRestarting ? Optional.empty() : beforeKill;
         stacks.beginTurn(id, recorder);
     }
 
-    private NodeState state() {
+    private static boolean isInit(Event.Send message) {
+        return Header.of(message.body()).type().equals("init");
+    }
+
+    /**
+     * Decides how often the node's state is read during a turn: after each line, only before and after the turn, or
+     * not at all. Reading is costly, so that depends on how much the turn matters, and on the budget that is left.
+     *
+     * @param input the message that has caused the turn; empty for a timer
+     */
+    private void watchIfUseful(TurnRecorder recorder, Trigger trigger, Optional<Event.Send> input) {
+        StateBudget budget = plan.stateBudget();
+        boolean isOnTrail = plan.isOnTrail(launcher.loop.now());
+
+        boolean readsEachLine = false;
+        if (mattersToTrace(input) || isOnTrail) {
+            readsEachLine = isMain(trigger) || budget.admitTurn();
+        }
+        if (!readsEachLine) {
+            recorder.skipLines();
+        }
+
+        boolean readsState = readsEachLine || (isOnTrail && budget.allowsTrail());
+        if (readsState) {
+            Optional<NodeState> baseline = isRestarting ? stateBeforeKill : Optional.empty();
+            boolean describesChanges = plan.scope() != Scope.SAMPLE;
+            recorder.watchState(this::readState, budget, baseline, describesChanges);
+        }
+    }
+
+    private boolean mattersToTrace(Optional<Event.Send> input) {
+        if (plan.isAfterTrace(launcher.loop.now())) {
+            return false;
+        }
+        if (input.isPresent()) {
+            return plan.watches(input.get());
+        }
+        // The turn is that of a timer. In a large run, it matters only if it sends a message of the trace.
+        return switch (plan.scope()) {
+            case WHOLE -> true;
+            case SAMPLE -> false;
+            case SELECTION, TRAIL, FIRST_TRY -> isAboutToSend(plan::watches);
+        };
+    }
+
+    /** Whether a turn sends, receives, or continues to handle one of the trace's main messages. */
+    private boolean isMain(Trigger trigger) {
+        return isAboutToSend(plan::isMain) || isMainArrival(trigger.cause()) || isMainArrival(trigger.task().origin());
+    }
+
+    private boolean isMainArrival(Cause cause) {
+        Event.Send message = receivedMessages.get(cause);
+        return message != null && plan.isMain(message);
+    }
+
+    /** Whether one of the messages that the node is expected to send now meets a condition. */
+    private boolean isAboutToSend(Predicate<Event.Send> condition) {
+        return remaining.stream()
+                .takeWhile(step -> step.isOutput() && step.nanos() <= launcher.loop.now())
+                .anyMatch(step -> step.event() instanceof Event.Send send && condition.test(send));
+    }
+
+    /** Copies the node's fields and files, and charges that work to both budgets. */
+    private NodeState readState() {
         long copiedBefore = plan.stateBudget().copied();
         NodeState state = NodeState.of(id, node.orElseThrow(), disks.ifUsed(id), plan.stateBudget());
         plan.replayBudget().spendOnReading(plan.stateBudget().copied() - copiedBefore, state.filesRead());
         return state;
     }
 
-    /** In a large run, the state is read only around timers that send a message of the trace. */
-    private boolean watchesTimer() {
-        return plan.scope() == Scope.WHOLE || plan.scope() != Scope.SAMPLE && sendsNow(plan::watches);
-    }
-
-    /** Whether a turn gets, handles or sends one of the main messages of the trace. */
-    private boolean isMain(Trigger trigger) {
-        return sendsNow(plan::isMain)
-                || Stream.of(trigger.cause(), trigger.task().origin())
-                        .filter(inputs::containsKey)
-                        .map(inputs::get)
-                        .anyMatch(plan::isMain);
-    }
-
-    private boolean sendsNow(Predicate<Event.Send> condition) {
-        return remaining.stream()
-                .takeWhile(step -> step.isOwn() && step.nanos() <= launcher.loop.now())
-                .anyMatch(step -> step.event() instanceof Event.Send send && condition.test(send));
-    }
-
-    private void hear(StdoutLine line) {
-        if (hasDiverged || remaining.isEmpty()) {
-            return;
+    /** Ends the current turn, if there is one. The turn is dropped if the node has diverged. */
+    private void endTurn() {
+        Optional<TurnRecorder> recorder = stacks.recorder(id);
+        if (recorder.isPresent() && !hasDiverged) {
+            Turn turn = recorder.get().end(isRestarting);
+            turn.waitsFor().ifPresent(wait -> waits.put(turn.task().number(), wait));
+            stacks.endTurn(id, Optional.of(turn));
+        } else {
+            stacks.endTurn(id, Optional.empty());
         }
-        hasDiverged = !repeats(line, remaining.peek());
-        if (!hasDiverged) {
-            long number = remaining.remove().event() instanceof Event.Send send ? send.id() : -1;
-            repeated.add(number);
-            stacks.recorder(id).ifPresent(recorder -> recorder.sent(number));
-        }
-        launcher.loop.soon(this::advance);
+        isRestarting = false;
     }
 
-    /** The journal lacks the line that made a node deaf. Its stack is looked up by the reason, which checks it. */
-    private static boolean repeats(StdoutLine line, Step step) {
-        return step.isOwn()
-                && (!(step.event() instanceof Event.Send send)
-                        || send.dest().equals(line.dest()) && send.body().equals(line.body().text()));
-    }
-
-    void skew(long leapNanos, int percent) {
-        node.ifPresent(running -> running.skew(leapNanos, percent));
-    }
+    // ---- the end ----
 
     private void end() {
         isOver = true;
@@ -227,6 +321,7 @@ final class NodeReplay {
         onEnd.run();
     }
 
+    /** Kills the node, if it is running. */
     void kill() {
         node.ifPresent(Node::kill);
         node = Optional.empty();
@@ -236,13 +331,13 @@ final class NodeReplay {
         return isOver;
     }
 
-    /** Whether the node has repeated all of its messages. */
-    boolean isSame() {
-        return !hasDiverged && remaining.stream().noneMatch(Step::isOwn);
+    /** Whether the node has repeated all of its planned messages, and has sent nothing else in between. */
+    boolean matchesOriginal() {
+        return !hasDiverged && remaining.stream().noneMatch(Step::isOutput);
     }
 
-    /** The numbers of the messages that it has sent again. */
-    Set<Long> repeated() {
-        return repeated;
+    /** Returns the ids of the messages that the node has sent again. */
+    Set<Long> repeatedMessages() {
+        return repeatedMessages;
     }
 }

@@ -5,53 +5,95 @@ import bench.base.text.Nouns;
 import bench.base.text.Printable;
 import bench.engine.replay.Snapshot.Change;
 import bench.node.SimulatedNode;
+import bench.program.java.HelperInternals;
 
 /**
- * A copy of what a node has at one moment.
+ * A copy of a node's fields, tasks and files at one moment of a replay. Comparing two copies shows what the node has
+ * changed in between.
  *
- * @param fields    empty unless it is a script in this JVM
- * @param isWhole   whether every change of its fields and files would show in this copy
- * @param tasks     see {@link SnapshotReader#tasksOf}
- * @param files     those on its disk, by name; empty if they are not known
+ * @param node       the node's name
+ * @param fields     empty unless the node is an in-process script
+ * @param isComplete whether nothing was left out, so that an equal copy proves that the node has changed nothing
+ * @param tasks      the node's handlers and its pending timers and waits; empty if they are unknown
+ * @param files      the files on the node's disk, by relative path; empty if they are unknown
  */
 record NodeState(
         String node,
         Optional<Fields> fields,
-        boolean isWhole,
+        boolean isComplete,
         Set<Object> tasks,
         Optional<Map<String, FileState>> files) {
+
+    /** A disk with more files is not compared at all, because comparing only some of them would mislead. */
     private static final int MAX_FILES = 100;
 
-    /** A state is read after each line, so of a larger file only the size counts. Such a file is mostly a log. */
-    private static final int MAX_COMPARED_BYTES = 4096;
+    /** Of a larger file, usually a log, only the size is compared, because the state is read after each line. */
+    private static final int MAX_HASHED_BYTES = 4096;
 
+    /** More alarms are not copied. They would be copied after each line, and a storm of calls leaves thousands. */
+    private static final int MAX_ALARMS = 500;
+
+    /** @param hash that of the content, or 0 for a file that is too large to hash */
     record FileState(long bytes, int hash) {}
 
-    /** @param disk empty if the node has not used it */
+    /**
+     * Copies the state of a running node, and charges the copied values to the budget.
+     *
+     * @param disk the node's folder, or empty if the node has not used it
+     */
     static NodeState of(String id, SimulatedNode node, Optional<Path> disk, StateBudget budget) {
-        AtomicBoolean isWhole = new AtomicBoolean(node.state().isPresent());
+        AtomicBoolean hasOmission = new AtomicBoolean();
+        Runnable onOmission = () -> hasOmission.set(true);
         Optional<Fields> fields =
-                node.state()
-                        .map(main ->
-                                SnapshotReader.fieldsOf(
-                                        main, node.handlers(), () -> isWhole.set(false), budget::spend));
-        Set<Object> tasks = SnapshotReader.tasksOf(node.handlers());
+                node.state().map(script -> SnapshotReader.fieldsOf(script, node.handlers(), onOmission, budget::spend));
+        Set<Object> tasks = tasksOf(node.handlers());
         Optional<Map<String, FileState>> files = disk.isEmpty() ? Optional.of(Map.of()) : filesOn(disk.get());
-        boolean hasNoContent = files.isPresent() && files.get().values().stream().allMatch(file -> file.bytes == 0);
-        return new NodeState(id, fields, isWhole.get() && !tasks.isEmpty() && hasNoContent, tasks, files);
+
+        boolean hasAllFields = fields.isPresent() && !hasOmission.get();
+        boolean hasOnlyEmptyFiles =
+                files.isPresent() && files.get().values().stream().allMatch(file -> file.bytes == 0);
+        boolean isComplete = hasAllFields && !tasks.isEmpty() && hasOnlyEmptyFiles;
+        return new NodeState(id, fields, isComplete, tasks, files);
     }
 
-    /** Empty if there are too many to compare, because a part of them would mislead. */
+    /**
+     * Returns a script's handlers, and the alarms of its helper library, which has one alarm for each timer and each
+     * wait. The set compares by identity. It is empty if the helper does not show its alarms, or has too many.
+     *
+     * <p>The local variables of these tasks are not copied. But they change only if a task begins, continues or ends,
+     * and then this set changes too.
+     */
+    private static Set<Object> tasksOf(Collection<?> handlers) {
+        Set<Object> tasks = Collections.newSetFromMap(new IdentityHashMap<>());
+        Optional<Collection<?>> alarms =
+                handlers.isEmpty() ? Optional.empty() : alarmsBehind(handlers.iterator().next());
+        if (alarms.isPresent() && alarms.get().size() <= MAX_ALARMS) {
+            tasks.addAll(handlers);
+            tasks.addAll(alarms.get());
+        }
+        return tasks;
+    }
+
+    /** Finds the helper's node object among the values that a handler has captured, and returns that node's alarms. */
+    private static Optional<Collection<?>> alarmsBehind(Object handler) {
+        return Reflection.capturedBy(handler)
+                .filter(value -> HelperInternals.isHandle(value.getClass()))
+                .flatMap(handle -> HelperInternals.alarmsOf(handle).stream())
+                .findFirst();
+    }
+
+    /** Returns the files on a disk, or empty if there are too many or they cannot be read. */
     private static Optional<Map<String, FileState>> filesOn(Path disk) {
-        try (Stream<Path> all = Files.walk(disk)) {
-            List<Path> files = all.filter(Files::isRegularFile).limit(MAX_FILES + 1).toList();
+        try (Stream<Path> paths = Files.walk(disk)) {
+            List<Path> files = paths.filter(Files::isRegularFile).limit(MAX_FILES + 1).toList();
             if (files.size() > MAX_FILES) {
                 return Optional.empty();
             }
+
             Map<String, FileState> states = new HashMap<>();
             for (Path file : files) {
                 long bytes = Files.size(file);
-                int hash = bytes > MAX_COMPARED_BYTES ? 0 : Arrays.hashCode(Files.readAllBytes(file));
+                int hash = bytes > MAX_HASHED_BYTES ? 0 : Arrays.hashCode(Files.readAllBytes(file));
                 states.put(disk.relativize(file).toString(), new FileState(bytes, hash));
             }
             return Optional.of(states);
@@ -60,51 +102,63 @@ record NodeState(
         }
     }
 
-    /** How many files were looked at for this copy. */
+    /** Returns how many files were looked at for this copy. If the files are unknown, it assumes the maximum. */
     int filesRead() {
         return files.map(Map::size).orElse(MAX_FILES);
     }
 
+    /** Returns what kind of state has changed since an earlier copy. */
     Turn.Change changeSince(NodeState before) {
         if (files.isPresent() && before.files.isPresent() && !files.equals(before.files)) {
             return Turn.Change.FILE;
-        } else if (!fields.map(Fields::values).equals(before.fields.map(Fields::values))) {
+        }
+        if (!fields.map(Fields::values).equals(before.fields.map(Fields::values))) {
             return Turn.Change.SOME;
         }
-        return isWhole && before.isWhole && tasks.equals(before.tasks) ? Turn.Change.NONE : Turn.Change.UNKNOWN;
+        boolean isProvenUnchanged = isComplete && before.isComplete && tasks.equals(before.tasks);
+        return isProvenUnchanged ? Turn.Change.NONE : Turn.Change.UNKNOWN;
     }
 
+    /** Returns the changes of fields since an earlier copy. There are none unless both copies have fields. */
     Stream<Change> fieldChangesSince(NodeState before) {
-        return fields.isEmpty() || before.fields.isEmpty()
-                ? Stream.empty()
-                : fields.get().changesSince(before.fields.get(), node);
+        if (fields.isEmpty() || before.fields.isEmpty()) {
+            return Stream.empty();
+        }
+        return fields.get().changesSince(before.fields.get(), node);
     }
 
-    /** The files that have shrunk or vanished. One that grows loses nothing. */
+    /** Returns the files that have shrunk or vanished since an earlier copy. A file that grows has lost nothing. */
     Stream<Change> fileLossesSince(NodeState before) {
-        Map<String, FileState> old = before.files.orElse(Map.of());
-        Map<String, FileState> now = files.orElse(old);
-        return old.keySet().stream()
+        Map<String, FileState> oldFiles = before.files.orElse(Map.of());
+        Map<String, FileState> newFiles = files.orElse(oldFiles);
+        return oldFiles.keySet().stream()
                 .sorted()
-                .filter(name -> !now.containsKey(name) || now.get(name).bytes < old.get(name).bytes)
-                .map(name ->
-                        new Change(
-                                "%s's file %s".formatted(node, Printable.text(name)),
-                                Nouns.count(old.get(name).bytes, "byte") + " → " + size(now.get(name))));
+                .filter(name -> !newFiles.containsKey(name) || newFiles.get(name).bytes < oldFiles.get(name).bytes)
+                .map(name -> describeLoss(name, oldFiles.get(name), newFiles.get(name)));
     }
 
-    private static String size(FileState file) {
-        return file == null ? "deleted" : file.bytes == 0 ? "empty" : Nouns.count(file.bytes, "byte");
+    /** @param now null if the file was deleted */
+    private Change describeLoss(String name, FileState before, FileState now) {
+        String subject = "%s's file %s".formatted(node, Printable.text(name));
+        return new Change(subject, Nouns.count(before.bytes, "byte") + " → " + describeSize(now));
     }
 
+    private static String describeSize(FileState file) {
+        if (file == null) {
+            return "deleted";
+        }
+        return file.bytes == 0 ? "empty" : Nouns.count(file.bytes, "byte");
+    }
+
+    /** Returns the value of each field as a short text, by the field's name. Empty if the fields are unknown. */
     Optional<Map<String, String>> fieldTexts() {
-        return fields.map(all -> {
-            Map<String, String> texts = new LinkedHashMap<>();
-            all.values()
-                    .parts()
-                    .forEach((name, value) ->
-                            texts.put(name, Printable.shortened(value.text(), Snapshot.MAX_FIELD_LENGTH)));
-            return texts;
-        });
+        if (fields.isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, String> texts = new LinkedHashMap<>();
+        for (Map.Entry<String, Snapshot> field : fields.get().values().parts().entrySet()) {
+            texts.put(field.getKey(), Printable.shortened(field.getValue().text(), Snapshot.MAX_FIELD_LENGTH));
+        }
+        return Optional.of(texts);
     }
 }

@@ -1,32 +1,42 @@
 package bench.engine.replay;
 
 /**
- * Limits the work of a whole replay. Recording makes a node's code up to a thousand times slower, so a node that spins
- * on the clock for a second would keep a replay busy for minutes. The work is counted, and not timed, so that a failure
- * has its source lines on every machine or on none.
+ * Limits the total work of a replay that records source lines and stacks.
  *
- * <p>The costs are estimates in nanoseconds, for a slow core. The threads of a replay take turns in spending them.
+ * <p>Recording makes a node's code up to a thousand times slower, so a node that spins on the clock for a second would
+ * keep a replay busy for minutes. The work is counted instead of timed, so that a failure gets its source lines on
+ * every machine or on none.
+ *
+ * <p>All costs are estimates in nanoseconds, for a slow core. The threads of a replay run one at a time, so spending
+ * needs no lock.
  */
 public final class ReplayBudget {
-    /** Eight seconds: twice what a {@link StateBudget} allows for following a write, the longest ordinary replay. */
+
+    /** Eight seconds: twice the longest ordinary replay, which is one that follows a write. See {@link StateBudget}. */
     private static final long MAX_NANOS = 8_000_000_000L;
 
+    /** The cost of recording that one source line was executed. */
     private static final long LINE_NANOS = 200;
+
+    /** The cost of reading one stack trace. */
     private static final long STACK_NANOS = 20_000;
 
-    /** Switching to a node and back, and keeping the record of its turn. */
+    /** The cost of switching to a node and back, and of keeping the record of its turn. */
     private static final long TURN_NANOS = 50_000;
 
-    /** What it costs to copy a node's state and compare it, apart from its values and files. */
+    /** The fixed cost of copying a node's state and comparing it with the previous copy. */
     private static final long READING_NANOS = 20_000;
 
+    /** The further cost of each value in such a copy. */
     private static final long VALUE_NANOS = 2_000;
+
+    /** The further cost of each file in such a copy. */
     private static final long FILE_NANOS = 50_000;
 
     private volatile long spentNanos;
     private Runnable whenExhausted = () -> {};
 
-    /** Sets what stops the replay. It runs once, perhaps on a thread of a node, in the middle of its turn. */
+    /** Sets the action that stops the replay. It runs once, perhaps on a node's thread in the middle of a turn. */
     void whenExhausted(Runnable action) {
         whenExhausted = action;
     }
@@ -43,6 +53,7 @@ public final class ReplayBudget {
         spend(TURN_NANOS);
     }
 
+    /** Charges one copy of a node's state that has this many values and files. */
     void spendOnReading(long values, int files) {
         spend(READING_NANOS + values * VALUE_NANOS + files * FILE_NANOS);
     }
@@ -57,7 +68,10 @@ public final class ReplayBudget {
         }
     }
 
-    /** Whether half of it is spent. The rest is kept for the lines, and for the fields of the main steps. */
+    /**
+     * Whether half of the budget is spent. The other half is reserved for recording lines, and for copying the state
+     * around the most important turns.
+     */
     boolean isRunningShort() {
         return spentNanos > MAX_NANOS / 2;
     }

@@ -3,38 +3,61 @@ package bench.engine.replay;
 import module java.base;
 import bench.base.text.Printable;
 
-/** A copy of a value in a script, as a tree of texts. {@link SnapshotReader} makes it. */
+/**
+ * A copy of a value in a node's script, as a tree of texts. Comparing two snapshots of the same field gives the changes
+ * that a failure trace shows, such as {@code n0.seen: +7} or {@code n0.term: 1 → 2}. {@link SnapshotReader} makes them.
+ */
 public sealed interface Snapshot {
 
-    /** The longest text of a value in a change, and in a list of all fields. */
+    /** The most characters that are shown of one value, both in a change and in a list of all fields. */
     int MAX_FIELD_LENGTH = 200;
 
-    /** Fewer equal items are shorter without a count. */
+    /** From this many equal items on, a text has a count, as in {@code 7 (3×)}. Fewer are shorter written out. */
     int MIN_COUNTED_REPEATS = 3;
 
-    /** The value of an entry that a map does not have. */
+    /** Stands for the value of a key that a map does not have. It is compared by identity. */
     Snapshot NONE = new Scalar("none");
 
+    /** Returns the whole value as one line, such as {@code {term:2,log:[1,2]}}. */
+    String text();
+
+    /** A value without parts, such as a number or a string, or a placeholder for a value that was not copied. */
     record Scalar(String text) implements Snapshot {}
 
-    /** The elements of a collection or an array. Its text counts only equal neighbours, so it keeps the order. */
+    /** The elements of a collection or an array, each as its text. */
     record Items(List<String> items) implements Snapshot {
+
+        /** Returns a text such as {@code [1,0 (3×),1]}. Only equal neighbours are counted, so that the order shows. */
         @Override
         public String text() {
             StringJoiner text = new StringJoiner(",", "[", "]");
-            int start = 0;
-            for (int end = 1; end <= items.size(); end++) {
-                if (end == items.size() || !items.get(end).equals(items.get(start))) {
-                    text.add(repeated(items.get(start), end - start));
-                    start = end;
+            int runStart = 0;
+            for (int i = 1; i <= items.size(); i++) {
+                boolean runEnds = i == items.size() || !items.get(i).equals(items.get(runStart));
+                if (runEnds) {
+                    text.add(repeated(items.get(runStart), i - runStart));
+                    runStart = i;
                 }
             }
             return text.toString();
         }
     }
 
-    /** The entries of a map, or the fields of an object. */
+    /**
+     * The entries of a map, or the fields of an object.
+     *
+     * @param parts by the text of a key, or by the name of a field
+     */
     record Parts(Map<String, Snapshot> parts, boolean isMap) implements Snapshot {
+
+        static Parts ofMap(Map<String, Snapshot> entries) {
+            return new Parts(entries, true);
+        }
+
+        static Parts ofObject(Map<String, Snapshot> fields) {
+            return new Parts(fields, false);
+        }
+
         @Override
         public String text() {
             return parts.entrySet().stream()
@@ -44,17 +67,22 @@ public sealed interface Snapshot {
     }
 
     /**
-     * @param subject   the path of a value, such as {@code n0.pending["n1"]}
-     * @param isOfItems whether elements of a collection were removed and added, and not the value as a whole
+     * A difference between two snapshots at one path.
+     *
+     * @param subject    the path of the value, such as {@code n0.pending["n1"]}
+     * @param difference for the user, such as {@code +7} or {@code 1 → 2}
+     * @param isOfItems  true if elements of a collection were removed or added, false if the whole value was replaced
+     * @param removed    the texts of the removed elements, or of the old value
+     * @param added      the texts of the added elements, or of the new value
      */
     record Change(String subject, String difference, boolean isOfItems, List<String> removed, List<String> added) {
 
-        /** For a file, whose content is not read. */
+        /** Creates the change of a file, for which it is not known what was removed or added. */
         Change(String subject, String difference) {
             this(subject, difference, false, List.of(), List.of());
         }
 
-        /** Whether one path is the other, or a part of it. */
+        /** Whether a path is this change's subject, lies within that subject, or contains it. */
         public boolean overlaps(String path) {
             return isWithin(subject, path) || isWithin(path, subject);
         }
@@ -69,75 +97,96 @@ public sealed interface Snapshot {
         }
     }
 
-    String text();
-
-    /** Decides whether the changes between two different values are listed under this path. */
+    /** Selects the changes to list. It is asked at each path where two snapshots differ, from the root downwards. */
     interface Filter {
+
+        /** Whether to list the changes at and below this path. */
         boolean admits(Snapshot before, Snapshot now, String path);
     }
 
-    /** How this differs from an earlier value at the same path, such as {@code seen: +7} or {@code term: 1 → 2}. */
+    /**
+     * Returns how this value differs from an earlier one. Maps and objects are compared part by part.
+     *
+     * @param path the path of both values, such as {@code n0.seen}
+     */
     default Stream<Change> changesSince(Snapshot before, String path, Filter filter) {
         if (equals(before) || !filter.admits(before, this, path)) {
             return Stream.empty();
-        } else if (this instanceof Parts now && before instanceof Parts old) {
-            return Stream.concat(old.parts.keySet().stream(), now.parts.keySet().stream())
-                    .distinct()
-                    .flatMap(name ->
-                            now.parts
-                                    .getOrDefault(name, NONE)
-                                    .changesSince(
-                                            old.parts.getOrDefault(name, NONE),
-                                            now.isMap ? path + "[" + brief(name) + "]" : path + "." + name,
-                                            filter));
-        } else if (this instanceof Items now && before instanceof Items old) {
-            List<String> removed = surplus(old.items, now.items);
-            List<String> added = surplus(now.items, old.items);
-            String difference = signed(" −", removed) + signed(" +", added);
-            return Stream.of(
-                    new Change(
-                            path,
-                            difference.isEmpty() ? "reordered to " + brief(text()) : difference.strip(),
-                            true,
-                            removed,
-                            added));
         }
-        return Stream.of(
-                new Change(
-                        path,
-                        brief(before.text()) + " → " + brief(text()),
-                        false,
-                        before == NONE ? List.of() : List.of(before.text()),
-                        this == NONE ? List.of() : List.of(text())));
+        if (before instanceof Parts oldParts && this instanceof Parts newParts) {
+            return changesOfParts(oldParts, newParts, path, filter);
+        }
+        if (before instanceof Items oldItems && this instanceof Items newItems) {
+            return Stream.of(changeOfItems(oldItems, newItems, path));
+        }
+        return Stream.of(replacement(before, this, path));
     }
 
-    /** The items that the first list has more often than the second. */
-    private static List<String> surplus(List<String> items, List<String> others) {
-        Map<String, Integer> counts = new HashMap<>();
-        others.forEach(item -> counts.merge(item, 1, Integer::sum));
-        return items.stream().filter(item -> counts.merge(item, -1, Integer::sum) < 0).toList();
+    private static Stream<Change> changesOfParts(Parts before, Parts now, String path, Filter filter) {
+        Stream<String> names = Stream.concat(before.parts.keySet().stream(), now.parts.keySet().stream()).distinct();
+        return names.flatMap(name -> {
+            Snapshot oldPart = before.parts.getOrDefault(name, NONE);
+            Snapshot newPart = now.parts.getOrDefault(name, NONE);
+            String partPath = now.isMap ? path + "[" + brief(name) + "]" : path + "." + name;
+            return newPart.changesSince(oldPart, partPath, filter);
+        });
     }
 
-    /** The items behind a sign; empty if there are none. */
+    /** Returns a change such as {@code −3 +7,8}, or one that shows the new order if the elements are the same. */
+    private static Change changeOfItems(Items before, Items now, String path) {
+        List<String> removed = surplus(before.items, now.items);
+        List<String> added = surplus(now.items, before.items);
+        String signedItems = signed(" −", removed) + signed(" +", added);
+        String difference = signedItems.isEmpty() ? "reordered to " + brief(now.text()) : signedItems.strip();
+        return new Change(path, difference, /* isOfItems= */ true, removed, added);
+    }
+
+    /** Returns a change such as {@code 1 → 2}. */
+    private static Change replacement(Snapshot before, Snapshot now, String path) {
+        String difference = brief(before.text()) + " → " + brief(now.text());
+        List<String> removed = before == NONE ? List.of() : List.of(before.text());
+        List<String> added = now == NONE ? List.of() : List.of(now.text());
+        return new Change(path, difference, /* isOfItems= */ false, removed, added);
+    }
+
+    /** Returns the multiset difference of two lists. For example, [a, a, b] minus [a] is [a, b]. */
+    private static List<String> surplus(List<String> items, List<String> subtracted) {
+        Map<String, Integer> unmatched = countEach(subtracted);
+        List<String> surplus = new ArrayList<>();
+        for (String item : items) {
+            int left = unmatched.merge(item, -1, Integer::sum);
+            if (left < 0) {
+                surplus.add(item);
+            }
+        }
+        return List.copyOf(surplus);
+    }
+
+    /** Returns a sign followed by the items, with equal items grouped. Returns "" if there are no items. */
     private static String signed(String sign, List<String> items) {
+        if (items.isEmpty()) {
+            return "";
+        }
+        StringJoiner text = new StringJoiner(",");
+        countEach(items).forEach((item, count) -> text.add(repeated(item, count)));
+        return sign + brief(text.toString());
+    }
+
+    /** Returns how often each item occurs, in the order of the first occurrences. */
+    private static Map<String, Integer> countEach(List<String> items) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         items.forEach(item -> counts.merge(item, 1, Integer::sum));
-        return items.isEmpty()
-                ? ""
-                : sign
-                        + brief(
-                                counts.entrySet().stream()
-                                        .map(each -> repeated(each.getKey(), each.getValue()))
-                                        .collect(Collectors.joining(",")));
+        return counts;
     }
 
     private static String repeated(String item, int count) {
-        return count < MIN_COUNTED_REPEATS
-                ? String.join(",", Collections.nCopies(count, item))
-                : item + " (" + count + "×)";
+        if (count < MIN_COUNTED_REPEATS) {
+            return String.join(",", Collections.nCopies(count, item));
+        }
+        return item + " (" + count + "×)";
     }
 
-    /** A value as a change shows it. */
+    /** Returns the text of a value as a change shows it: shortened, and safe to print. */
     static String brief(String text) {
         return Printable.text(Printable.shortened(text, MAX_FIELD_LENGTH));
     }

@@ -1,5 +1,11 @@
 package bench.engine.replay;
 
+import static bench.engine.replay.Reflection.extendsJdkClass;
+import static bench.engine.replay.Reflection.hasMutableFields;
+import static bench.engine.replay.Reflection.isFinal;
+import static bench.engine.replay.Reflection.isStatic;
+import static bench.engine.replay.Reflection.nameOf;
+import static bench.engine.replay.Reflection.valueOf;
 import static bench.program.java.HelperInternals.isHandle;
 
 import module java.base;
@@ -11,149 +17,213 @@ import bench.engine.replay.Snapshot.Scalar;
 import bench.history.format.Json;
 import bench.node.jvm.StaticStateLoader;
 import bench.program.java.HelperClasses;
-import bench.program.java.HelperInternals;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
 
-/** Copies the fields of a script. It calls no method that the script defines, not even {@code toString}. */
+/**
+ * Copies the fields of a running script into {@link Snapshot}s, so that a failure trace can show how they changed. It
+ * calls no method that the script defines, not even {@code toString}, because that could change what the node does.
+ *
+ * <p>Copying begins at the <em>roots</em>: the script's instance, and the objects that its handlers have captured.
+ * A <em>component</em> is an instance of one of the script's own classes, other than a record or an enum. Components
+ * often refer to each other, as a Raft object and its Log do. So a component that fields lead to is copied only once,
+ * under its shortest path, and appears elsewhere as {@code (Log)}.
+ *
+ * <p>A value that is too large or cannot be read is an <em>omission</em>. The caller is told of omissions, because two
+ * equal copies then do not prove that nothing has changed. Objects of the helper library, lib/Maelstrom.java, are never
+ * copied. Its <em>handles</em>, such as the node object, hold no data of the script, and do not count as omissions.
+ */
 public final class SnapshotReader {
 
-    /** For each field of the script. A collection that would exceed it shows only its size. */
+    /** The most values that are copied for one top-level field. A collection that would exceed it shows its size. */
     private static final int MAX_VALUES = 3_000;
 
+    /** The most levels of nested objects and collections that are copied. */
     private static final int MAX_DEPTH = 8;
+
+    /** A longer string is shortened to this many characters. */
     private static final int MAX_TEXT_LENGTH = 1_000;
 
-    /** They are copied after each line, and a storm of calls leaves thousands waiting. */
-    private static final int MAX_ALARMS = 500;
+    /** The order for the elements of an unordered set. It is the same in every run, and puts 9 before 10. */
+    private static final Comparator<String> SHORTEST_FIRST =
+            Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder());
 
-    /** Where a node of a JSON tree has its content, if the program has brought its own Jackson or Gson. */
-    private static final Pattern JSON_CONTENT =
-            Pattern.compile(
-                    "(jackson\\.databind\\.node\\.\\w+#_(value|children)|gson\\.Json\\w+#(value|elements|members))$");
+    /** The owner of a static field. */
+    private static final Object NO_OWNER = null;
 
-    private static final ClassValue<List<Field>> FIELDS =
-            new ClassValue<>() {
-                @Override
-                protected List<Field> computeValue(Class<?> type) {
-                    return type.getModule().isNamed() || type.isInterface()
-                            ? List.of()
-                            : Stream.concat(
-                                            get(type.getSuperclass()).stream(),
-                                            Stream.of(type.getDeclaredFields())
-                                                    .filter(field -> !(field.isSynthetic() && isStatic(field)))
-                                                    .filter(Field::trySetAccessible))
-                                    .toList();
-                }
-            };
-
-    /** By class, the field that matches {@link #JSON_CONTENT}. Matching takes too long to repeat it for each copy. */
-    private static final ClassValue<Optional<Field>> JSON_CONTENT_FIELD =
-            new ClassValue<>() {
-                @Override
-                protected Optional<Field> computeValue(Class<?> type) {
-                    return FIELDS.get(type).stream()
-                            .filter(field ->
-                                    JSON_CONTENT
-                                            .matcher(field.getDeclaringClass().getName() + "#" + field.getName())
-                                            .find())
-                            .findFirst();
-                }
-            };
-
-    /** Scala prefixes a private field that an inner class uses with the name of its owner: {@code a$Ids$$counter}. */
-    private static final Pattern OWNER_PREFIX = Pattern.compile("^.+\\$\\$(?=[^$])");
-
-    private final ClassLoader script;
+    private final ClassLoader scriptLoader;
     private final Runnable onOmission;
 
-    /** The objects that are copied under a name of their own. */
-    private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** The result: the copy of each top-level field, by its name. */
+    private final Map<String, Snapshot> topLevel = new LinkedHashMap<>();
 
-    /** The script's objects that are copied as a root or as the value of a field. Several fields may refer to one. */
-    private final Set<Object> components = Collections.newSetFromMap(new IdentityHashMap<>());
-
-    /** For each component, the fewest fields that lead to it from a root. */
-    private final Map<Object, Integer> depths = new IdentityHashMap<>();
-
+    /** The object from which each snapshot was copied. */
     private final Map<Snapshot, Object> origins = new IdentityHashMap<>();
-    private final Set<Field> seenStatics = new HashSet<>();
-    private final Map<String, Snapshot> named = new LinkedHashMap<>();
 
-    /** The objects on the way from the field to the current value. */
-    private final Set<Object> path = Collections.newSetFromMap(new IdentityHashMap<>());
+    /** The roots, and the values of the top-level fields. */
+    private final Set<Object> topLevelObjects = newIdentitySet();
 
+    /** The roots, and the components that have been copied as the value of a field. */
+    private final Set<Object> copiedComponents = newIdentitySet();
+
+    /** For each component, the smallest number of fields that lead to it from a root. */
+    private final Map<Object, Integer> componentDepths = new IdentityHashMap<>();
+
+    private final Set<Field> visitedStatics = new HashSet<>();
+
+    /** The objects on the way from the top-level field to the value that is being copied, including that value. */
+    private final Set<Object> path = newIdentitySet();
+
+    /** How many more values may be copied for the current top-level field. It is negative once that is exceeded. */
     private int valuesLeft;
+
     private int valuesRead;
 
-    private SnapshotReader(ClassLoader script, Runnable onOmission) {
-        this.script = script;
+    private SnapshotReader(ClassLoader scriptLoader, Runnable onOmission) {
+        this.scriptLoader = scriptLoader;
         this.onOmission = onOmission;
     }
 
     /**
-     * The fields of a script, of the objects that its handlers belong to, and the static ones of its initialized
-     * classes. A local variable that a handler has captured is named after its class, because the JVM does not keep
-     * its name.
+     * Copies the fields of a script, the fields of the objects that its handlers have captured, and the static fields
+     * of its initialized classes. A captured local variable is named after its class, because the JVM does not keep the
+     * variable's name.
      *
-     * @param main       the instance of the script, or its class if main is static
-     * @param onOmission is called for each value that could change without a change of the copy
-     * @param onCopied   gets the number of values that were read
+     * @param main       the instance of the script, or its class if the main method is static
+     * @param onOmission is called for each value that could change without a change in the copy
+     * @param onCopied   is called once, with the number of values that were read
      */
     public static Fields fieldsOf(Object main, Collection<?> handlers, Runnable onOmission, IntConsumer onCopied) {
         SnapshotReader reader = new SnapshotReader(classOf(main).getClassLoader(), onOmission);
         reader.addRoot(main);
         handlers.stream()
-                .flatMap(SnapshotReader::captured)
+                .flatMap(Reflection::capturedBy)
                 .filter(value -> !(value instanceof Constable) && !isHandle(value.getClass()))
                 .forEach(reader::addRoot);
-        if (reader.script instanceof StaticStateLoader loader) {
+        if (reader.scriptLoader instanceof StaticStateLoader loader) {
             reader.addStatics(loader);
         }
         onCopied.accept(reader.valuesRead);
-        return new Fields(new Parts(reader.named, false), reader.origins);
+        return new Fields(Parts.ofObject(reader.topLevel), reader.origins);
     }
 
+    // ---- top-level fields ----
+
+    /** Adds the fields of a root, unless it was copied already. A root of a library's class is added as a whole. */
     private void addRoot(Object root) {
-        if (!seen.add(root) || !components.add(root)) {
+        boolean isNew = topLevelObjects.add(root) && copiedComponents.add(root);
+        if (!isNew) {
             return;
         }
         if (HelperClasses.contains(root.getClass().getName())) {
             onOmission.run();
-            return;
+        } else if (isOfScript(classOf(root))) {
+            addFieldsOf(root);
+        } else {
+            addTopLevel(root.getClass().getSimpleName(), root);
         }
-        if (!isOfScript(classOf(root))) {
-            add(root.getClass().getSimpleName(), root);
-            return;
-        }
-        omitIf(extendsLibrary(classOf(root)));
-        measureDepths(root);
-        for (Field field : FIELDS.get(classOf(root))) {
-            boolean isConstant = Modifier.isFinal(field.getModifiers()) && field.getType().isPrimitive();
-            boolean isNew = isStatic(field) ? !isConstant && seenStatics.add(field) : !(root instanceof Class<?>);
-            if (isNew && admit(field, root)) {
-                add(nameOf(field), valueOf(field, root));
+    }
+
+    private void addFieldsOf(Object root) {
+        reportOmissionIf(extendsJdkClass(classOf(root)));
+        measureComponentDepths(root);
+
+        boolean hasInstance = !(root instanceof Class<?>);
+        for (Field field : Reflection.fieldsOf(classOf(root))) {
+            if (isStatic(field)) {
+                boolean isConstant = isFinal(field) && field.getType().isPrimitive();
+                if (!isConstant) {
+                    addStaticOnce(field, Reflection::nameOf);
+                }
+            } else if (hasInstance) {
+                addField(field, root, Reflection::nameOf);
             }
         }
     }
 
-    /** Searches breadth first, so that a component is copied under its shortest name. */
-    private void measureDepths(Object root) {
+    /** Adds the static fields that no root has, each with the name of its class, as in {@code Ids.counter}. */
+    private void addStatics(StaticStateLoader loader) {
+        reportOmissionIf(loader.hasLoadedLibrary()); // a library's static fields are not copied
+        for (Field field : loader.staticFields()) {
+            Object value = valueOf(field, NO_OWNER);
+            boolean isLambda = value != null && value.getClass().isHidden();
+            if (field.isEnumConstant()) {
+                reportOmissionIf(hasMutableFields(value));
+            } else if (isLambda) {
+                onOmission.run();
+            } else {
+                addStaticOnce(field, SnapshotReader::qualifiedNameOf);
+            }
+        }
+    }
+
+    private static String qualifiedNameOf(Field field) {
+        return field.getDeclaringClass().getSimpleName() + "." + nameOf(field);
+    }
+
+    private void addStaticOnce(Field field, Function<Field, String> naming) {
+        boolean isNew = visitedStatics.add(field);
+        if (isNew) {
+            addField(field, NO_OWNER, naming);
+        }
+    }
+
+    private void addField(Field field, Object owner, Function<Field, String> naming) {
+        if (isCopyable(field)) {
+            addTopLevel(naming.apply(field), valueOf(field, owner));
+        } else {
+            skip(field, owner);
+        }
+    }
+
+    private void addTopLevel(String name, Object value) {
+        topLevelObjects.add(value);
+        valuesLeft = MAX_VALUES;
+        putUnique(topLevel, name, read(value));
+        valuesRead += MAX_VALUES - valuesLeft;
+    }
+
+    /** Adds a field to a map. If its name is taken, as by a field of a superclass, a prime is appended: {@code x'}. */
+    private static void putUnique(Map<String, Snapshot> fields, String name, Snapshot value) {
+        String unique = name;
+        while (fields.containsKey(unique)) {
+            unique += "'";
+        }
+        fields.put(unique, value);
+    }
+
+    /** Whether a field is copied. Those that the compiler has added are not, nor those of a type of the helper. */
+    private static boolean isCopyable(Field field) {
+        return !field.isSynthetic() && !HelperClasses.contains(field.getType().getName());
+    }
+
+    /** Leaves a field out. That is an omission, unless the field is null, a handle, or its value is copied anyway. */
+    private void skip(Field field, Object owner) {
+        Object value = valueOf(field, owner);
+        boolean isCopiedElsewhere = topLevelObjects.contains(value) || path.contains(value);
+        reportOmissionIf(value != null && !isHandle(field.getType()) && !isCopiedElsewhere);
+    }
+
+    // ---- components ----
+
+    /** Searches breadth first from a root, to find the shortest path to each component. */
+    private void measureComponentDepths(Object root) {
         List<Object> level = List.of(root);
         for (int depth = 1; depth <= MAX_DEPTH && !level.isEmpty() && level.size() <= MAX_VALUES; depth++) {
-            List<Object> next = new ArrayList<>();
-            for (Object part : level.stream().flatMap(SnapshotReader::partsOf).toList()) {
-                if (isComponent(part) && !inheritsContent(part) && depths.putIfAbsent(part, depth) == null) {
-                    next.add(part);
+            List<Object> nextLevel = new ArrayList<>();
+            for (Object value : level.stream().flatMap(SnapshotReader::fieldValuesOf).toList()) {
+                if (isComponent(value) && !isPlainCollection(value) && !componentDepths.containsKey(value)) {
+                    componentDepths.put(value, depth);
+                    nextLevel.add(value);
                 }
             }
-            level = next;
+            level = nextLevel;
         }
     }
 
-    private static Stream<Object> partsOf(Object owner) {
-        return FIELDS.get(owner.getClass()).stream()
-                .filter(field -> !isStatic(field) && isCopied(field))
+    private static Stream<Object> fieldValuesOf(Object owner) {
+        return Reflection.fieldsOf(owner.getClass()).stream()
+                .filter(field -> !isStatic(field) && isCopyable(field))
                 .map(field -> valueOf(field, owner))
                 .filter(Objects::nonNull);
     }
@@ -162,112 +232,31 @@ public final class SnapshotReader {
         return isOfScript(value.getClass()) && !(value instanceof Record) && !(value instanceof Enum<?>);
     }
 
-    private void addStatics(StaticStateLoader loader) {
-        omitIf(loader.hasLoadedLibrary());
-        for (Field field : loader.staticFields()) {
-            if (field.isEnumConstant()) {
-                omitIf(hasVariables(valueOf(field, null)));
-            } else if (valueOf(field, null) instanceof Object lambda && lambda.getClass().isHidden()) {
-                onOmission.run();
-            } else if (seenStatics.add(field) && admit(field, null)) {
-                add(field.getDeclaringClass().getSimpleName() + "." + nameOf(field), valueOf(field, null));
-            }
+    /** Returns whether a component is copied at the current path: only if that is a shortest path, and only once. */
+    private boolean claimComponent(Object component) {
+        boolean hasShorterPath = path.size() > componentDepths.getOrDefault(component, MAX_DEPTH);
+        if (hasShorterPath) {
+            return false;
         }
+        return copiedComponents.add(component);
     }
 
-    private void add(String name, Object value) {
-        seen.add(value);
-        valuesLeft = MAX_VALUES;
-        put(named, name, read(value));
-        valuesRead += MAX_VALUES - valuesLeft;
-    }
+    // ---- values ----
 
-    /** A field that the compiler has added, or that has a type of the helper, is omitted. */
-    private static boolean isCopied(Field field) {
-        return !field.isSynthetic() && !HelperClasses.contains(field.getType().getName());
-    }
-
-    /** Whether to copy a field. If not, it reports the omission. */
-    private boolean admit(Field field, Object owner) {
-        if (isCopied(field)) {
-            return true;
-        }
-        Object value = valueOf(field, owner);
-        omitIf(value != null && !isHandle(field.getType()) && !seen.contains(value) && !path.contains(value));
-        return false;
-    }
-
-    /** Whether it inherits fields of the JDK, which are closed to reflection. */
-    private static boolean extendsLibrary(Class<?> type) {
-        return type != null
-                && type != Object.class
-                && type != Record.class
-                && (type.getModule().isNamed() || extendsLibrary(type.getSuperclass()));
-    }
-
-    /** Whether the script has given an object fields that can change. */
-    private static boolean hasVariables(Object value) {
-        return FIELDS.get(value.getClass()).stream()
-                .filter(field -> !isStatic(field))
-                .anyMatch(field ->
-                        !Modifier.isFinal(field.getModifiers()) || !(valueOf(field, value) instanceof Constable));
-    }
-
-    /**
-     * The handlers of a script, and its helper's alarms, of which each timer and each wait has one. What these tasks
-     * hold for themselves is not copied, but it changes only if one of them begins, goes on or ends, and then this set
-     * changes, too. It compares by identity, and is empty if the helper does not show its alarms, or has too many.
-     */
-    static Set<Object> tasksOf(Collection<?> handlers) {
-        Set<Object> tasks = Collections.newSetFromMap(new IdentityHashMap<>());
-        Optional<Collection<?>> alarms =
-                handlers.stream()
-                        .limit(1)
-                        .flatMap(SnapshotReader::captured)
-                        .filter(value -> isHandle(value.getClass()))
-                        .flatMap(handle -> HelperInternals.alarmsOf(handle).stream())
-                        .findFirst();
-        if (alarms.isPresent() && alarms.get().size() <= MAX_ALARMS) {
-            tasks.addAll(handlers);
-            tasks.addAll(alarms.get());
-        }
-        return tasks;
-    }
-
-    private static Class<?> classOf(Object root) {
-        return root instanceof Class<?> type ? type : root.getClass();
-    }
-
-    private static void put(Map<String, Snapshot> fields, String name, Snapshot value) {
-        if (fields.putIfAbsent(name, value) != null) {
-            put(fields, name + "'", value);
-        }
-    }
-
-    /** What a lambda holds, also through other lambdas. */
-    private static Stream<Object> captured(Object value) {
-        if (value != null && value.getClass().isHidden() && !value.getClass().getModule().isNamed()) {
-            return FIELDS.get(value.getClass()).stream().flatMap(field -> captured(valueOf(field, value)));
-        }
-        return Stream.ofNullable(value);
-    }
-
-    private static Object valueOf(Field field, Object owner) {
-        try {
-            return field.get(owner);
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
+    /** Copies any value, within the limits on size and depth. */
     private Snapshot read(Object value) {
         if (value == null) {
             return new Scalar("null");
-        } else if (--valuesLeft < 0 || path.size() == MAX_DEPTH) {
-            return omitted("…");
-        } else if (!path.add(value)) {
-            return new Scalar("…");
         }
+        valuesLeft--;
+        if (valuesLeft < 0 || path.size() == MAX_DEPTH) {
+            return omitted("…");
+        }
+        if (path.contains(value)) {
+            return new Scalar("…"); // a cycle, which omits nothing
+        }
+
+        path.add(value);
         try {
             Snapshot copy = copy(value);
             if (!(value instanceof Constable)) {
@@ -282,136 +271,163 @@ public final class SnapshotReader {
     }
 
     private Snapshot copy(Object value) {
-        if (isOfScript(value.getClass())) {
-            if (!(value instanceof Enum<?>) && !inheritsContent(value)) {
-                return object(value);
+        if (!isOfScript(value.getClass())) {
+            return copyLibraryValue(value);
+        }
+        if (value instanceof Enum<?> || isPlainCollection(value)) {
+            reportOmissionIf(hasMutableFields(value)); // only its name or its elements are copied
+            return copyLibraryValue(value);
+        }
+        return copyScriptObject(value);
+    }
+
+    /** Copies an instance of one of the script's own classes, field by field. */
+    private Snapshot copyScriptObject(Object value) {
+        // The rule of one copy does not apply inside a collection or a record.
+        boolean isReachedByFields = path.stream().allMatch(this::isComponent);
+        if (isReachedByFields) {
+            boolean isCopiedHere = claimComponent(value);
+            if (!isCopiedHere) {
+                return omitted("(" + nameOf(value.getClass()) + ")");
             }
-            omitIf(hasVariables(value));
         }
-        return libraryValue(value);
-    }
 
-    private boolean isOfScript(Class<?> type) {
-        boolean isOwn = script instanceof StaticStateLoader own ? own.isOwn(type) : type.getClassLoader() == script;
-        return isOwn
-                && !type.isArray()
-                && !type.isHidden()
-                && !HelperClasses.contains(type.getName())
-                && !JsonNode.class.isAssignableFrom(type);
-    }
-
-    /** Whether it extends a collection of the JDK, and leaves reading to that, as a cache with a limit does. */
-    private boolean inheritsContent(Object value) {
-        return (value instanceof Map<?, ?> || value instanceof Collection<?>)
-                && Stream.of(value.getClass().getMethods()).noneMatch(method -> isOfScript(method.getDeclaringClass()));
-    }
-
-    private Snapshot object(Object value) {
-        boolean hasShorterName = path.size() > depths.getOrDefault(value, MAX_DEPTH);
-        if (path.stream().allMatch(this::isComponent) && (hasShorterName || !components.add(value))) {
-            return omitted("(" + nameOf(value.getClass()) + ")");
-        }
+        reportOmissionIf(extendsJdkClass(value.getClass()));
         Map<String, Snapshot> fields = new LinkedHashMap<>();
-        omitIf(extendsLibrary(value.getClass()));
-        FIELDS.get(value.getClass()).stream()
-                .filter(field -> !isStatic(field) && admit(field, value))
-                .forEach(field -> put(fields, nameOf(field), read(valueOf(field, value))));
-        return new Parts(fields, false);
+        for (Field field : Reflection.fieldsOf(value.getClass())) {
+            if (isStatic(field)) {
+                continue;
+            }
+            if (isCopyable(field)) {
+                putUnique(fields, nameOf(field), read(valueOf(field, value)));
+            } else {
+                skip(field, value);
+            }
+        }
+        return Parts.ofObject(fields);
     }
 
-    private Snapshot libraryValue(Object value) {
+    /** Copies a value of the JDK or a JSON library through its API. An unknown type shows only its class name. */
+    private Snapshot copyLibraryValue(Object value) {
         return switch (value) {
-            case CharSequence text -> {
-                omitIf(text.length() > MAX_TEXT_LENGTH);
-                yield new Scalar('"' + Printable.shortened(text.toString(), MAX_TEXT_LENGTH) + '"');
-            }
+            case CharSequence text -> copyText(text);
             case Number _, Boolean _, Character _, UUID _, AtomicBoolean _, Duration _, Instant _ ->
                     new Scalar(value.toString());
             case Enum<?> constant -> new Scalar(constant.name());
             case Optional<?> optional -> read(optional.orElse(null));
             case AtomicReference<?> reference -> read(reference.get());
-            case BitSet bits -> items(bits.cardinality(), bits.stream().boxed(), false);
-            case Collection<?> items ->
-                    items(items.size(), items.stream(), items instanceof Set<?> && !(items instanceof SequencedSet<?>));
-            case Map<?, ?> map -> entries(map.entrySet());
-            case JsonNode json when json.isObject() -> entries(json.properties());
-            case JsonNode json when json.isArray() -> items(json.size(), json.valueStream(), false);
+            case BitSet bits -> copyInOrder(bits.cardinality(), bits.stream().boxed());
+            case Set<?> set when !(set instanceof SequencedSet<?>) -> copySorted(set.size(), set.stream());
+            case Collection<?> items -> copyInOrder(items.size(), items.stream());
+            case Map<?, ?> map -> copyEntries(map.entrySet());
+            case JsonNode json when json.isObject() -> copyEntries(json.properties());
+            case JsonNode json when json.isArray() -> copyInOrder(json.size(), json.valueStream());
             case JsonNode json when !json.isPojo() -> read(Json.read(json));
-            case Object json when jsonContent(json).orElse(null) instanceof Field field -> read(valueOf(field, json));
-            case Object array when array.getClass().isArray() ->
-                    items(
-                            Array.getLength(array),
-                            IntStream.range(0, Array.getLength(array)).mapToObj(i -> Array.get(array, i)),
-                            false);
-            default -> {
-                omitIf(!holdsNoData(value));
-                yield new Scalar("(" + nameOf(value.getClass()) + ")");
-            }
+            default -> copyByReflection(value);
         };
     }
 
-    private static Optional<Field> jsonContent(Object value) {
-        return JSON_CONTENT_FIELD.get(value.getClass());
+    private Snapshot copyText(CharSequence text) {
+        reportOmissionIf(text.length() > MAX_TEXT_LENGTH);
+        return new Scalar('"' + Printable.shortened(text.toString(), MAX_TEXT_LENGTH) + '"');
     }
 
-    /** The name that a field has in the source. */
-    private static String nameOf(Field field) {
-        String name = field.getName();
-        return name.contains("$$") ? OWNER_PREFIX.matcher(name).replaceFirst("") : name;
+    /** Copies an array, or a JSON tree of the program's own Jackson or Gson. Anything else shows only its class. */
+    private Snapshot copyByReflection(Object value) {
+        Optional<Field> jsonContent = Reflection.jsonContentOf(value.getClass());
+        if (jsonContent.isPresent()) {
+            return read(valueOf(jsonContent.get(), value));
+        }
+        if (value.getClass().isArray()) {
+            int length = Array.getLength(value);
+            return copyInOrder(length, IntStream.range(0, length).mapToObj(i -> Array.get(value, i)));
+        }
+
+        boolean holdsNoData =
+                value.getClass() == Object.class || value instanceof ObjectMapper || isHandle(value.getClass());
+        reportOmissionIf(!holdsNoData);
+        return new Scalar("(" + nameOf(value.getClass()) + ")");
     }
 
-    /** A lambda is named after its interface. */
-    private static String nameOf(Class<?> type) {
-        return (type.isHidden() && type.getInterfaces().length > 0 ? type.getInterfaces()[0] : type).getSimpleName();
+    private Snapshot copyInOrder(int size, Stream<?> items) {
+        return allOrNothing(size, () -> new Items(textsOf(items).toList()));
     }
 
-    private static boolean holdsNoData(Object value) {
-        return value.getClass() == Object.class || value instanceof ObjectMapper || isHandle(value.getClass());
+    private Snapshot copySorted(int size, Stream<?> items) {
+        return allOrNothing(size, () -> new Items(textsOf(items).sorted(SHORTEST_FIRST).toList()));
     }
 
-    private Snapshot items(int size, Stream<?> items, boolean isUnordered) {
-        Stream<String> texts = items.map(item -> read(item).text());
-        return whole(
-                size,
-                () ->
-                        new Items(
-                                (!isUnordered
-                                                ? texts
-                                                : texts.sorted(
-                                                        Comparator.comparingInt(String::length)
-                                                                .thenComparing(text -> text)))
-                                        .toList()));
+    private Stream<String> textsOf(Stream<?> items) {
+        return items.map(item -> read(item).text());
     }
 
-    private Snapshot entries(Set<? extends Map.Entry<?, ?>> entries) {
-        return whole(
-                entries.size(),
-                () -> {
-                    Map<String, Snapshot> parts = new LinkedHashMap<>();
-                    entries.forEach(entry -> parts.put(read(entry.getKey()).text(), read(entry.getValue())));
-                    omitIf(parts.size() < entries.size()); // different keys have the same text
-                    return new Parts(parts, true);
-                });
+    private Snapshot copyEntries(Set<? extends Map.Entry<?, ?>> entries) {
+        return allOrNothing(entries.size(), () -> readEntries(entries));
     }
 
-    /** A collection is copied completely or not at all, because the difference between two parts would mislead. */
-    private Snapshot whole(int size, Supplier<Snapshot> copy) {
-        Optional<Snapshot> copied = size > valuesLeft ? Optional.empty() : Optional.of(copy.get());
-        return copied.filter(_ -> valuesLeft >= 0).orElseGet(() -> omitted("(" + Nouns.count(size, "item") + ")"));
+    private Snapshot readEntries(Set<? extends Map.Entry<?, ?>> entries) {
+        Map<String, Snapshot> parts = new LinkedHashMap<>();
+        entries.forEach(entry -> parts.put(read(entry.getKey()).text(), read(entry.getValue())));
+        reportOmissionIf(parts.size() < entries.size()); // different keys had the same text
+        return Parts.ofMap(parts);
     }
 
-    private Snapshot omitted(String text) {
+    /**
+     * Returns the copy of a collection, or only its size if it exceeds the limit on values. Comparing two partial
+     * copies would show changes that never happened.
+     */
+    private Snapshot allOrNothing(int size, Supplier<Snapshot> copier) {
+        if (size <= valuesLeft) {
+            Snapshot copy = copier.get();
+            if (valuesLeft >= 0) { // the elements may have had parts of their own
+                return copy;
+            }
+        }
+        return omitted("(" + Nouns.count(size, "item") + ")");
+    }
+
+    private Snapshot omitted(String placeholder) {
         onOmission.run();
-        return new Scalar(text);
+        return new Scalar(placeholder);
     }
 
-    private void omitIf(boolean isUnread) {
-        if (isUnread) {
+    private void reportOmissionIf(boolean isOmitted) {
+        if (isOmitted) {
             onOmission.run();
         }
     }
 
-    private static boolean isStatic(Field field) {
-        return Modifier.isStatic(field.getModifiers());
+    // ---- kinds of classes ----
+
+    /** Whether the script's source declares this class. Arrays, lambdas, the helper and JSON trees do not count. */
+    private boolean isOfScript(Class<?> type) {
+        boolean isLoadedWithScript =
+                scriptLoader instanceof StaticStateLoader loader
+                        ? loader.isOwn(type)
+                        : type.getClassLoader() == scriptLoader;
+        if (!isLoadedWithScript || type.isArray() || type.isHidden()) {
+            return false;
+        }
+        return !HelperClasses.contains(type.getName()) && !JsonNode.class.isAssignableFrom(type);
+    }
+
+    /**
+     * Whether a value is a map or a collection without any public method of the script's, so that reading it runs none
+     * of the script's code. An example is an LRU cache that extends LinkedHashMap.
+     */
+    private boolean isPlainCollection(Object value) {
+        if (!(value instanceof Map<?, ?>) && !(value instanceof Collection<?>)) {
+            return false;
+        }
+        return Stream.of(value.getClass().getMethods()).noneMatch(method -> isOfScript(method.getDeclaringClass()));
+    }
+
+    /** Returns the class whose fields a root has. The root of a script with a static main method is its class. */
+    private static Class<?> classOf(Object root) {
+        return root instanceof Class<?> type ? type : root.getClass();
+    }
+
+    private static Set<Object> newIdentitySet() {
+        return Collections.newSetFromMap(new IdentityHashMap<>());
     }
 }

@@ -1,6 +1,7 @@
 package bench.engine.replay;
 
 import module java.base;
+import bench.engine.replay.NodeTimeline.Step;
 import bench.engine.sim.Player;
 import bench.history.ClockStep;
 import bench.history.Event;
@@ -20,80 +21,101 @@ import bench.run.TestRun;
 import bench.run.simulation.SimulatedLauncher;
 
 /**
- * Runs the nodes of a {@link ReplayPlan} while they record their stacks. The journal stands in for the network, the
- * clients and all other nodes. A stack counts only if its node has so far done the same as in the original run.
+ * Runs some nodes of a finished run again, while they record their stacks. A {@link ReplayPlan} says which nodes, and
+ * how far. The original run's journal stands in for the network, the clients and all other nodes.
+ *
+ * <p>A recorded stack counts only if its node has, up to that point, sent the same messages as in the original run.
  */
 public final class StackReplay {
 
-    private static final int EXACT_PERCENT = 100;
+    /** The speed of a clock that is not skewed. */
+    private static final int NORMAL_SPEED_PERCENT = 100;
 
     private final ReplayPlan plan;
     private final SimulatedLauncher launcher;
+    private final RecordedStacks stacks;
     private final Map<String, NodeReplay> nodes = new LinkedHashMap<>();
 
-    /** The journal names the target of a fault only where it begins. */
-    private final Map<FaultType, FaultTarget> targets = new HashMap<>();
+    /** The target of the latest fault of each type. The journal names a target only where a fault begins. */
+    private final Map<FaultType, FaultTarget> faultTargets = new HashMap<>();
 
     private StackReplay(ReplayPlan plan, SimulatedLauncher launcher, NodeDisks disks, RecordedStacks stacks) {
         this.plan = plan;
         this.launcher = launcher;
-        plan.steps
-                .keySet()
-                .forEach(
-                        id -> nodes.put(id, new NodeReplay(id, plan, launcher, disks, stacks, this::stopIfAllAreOver)));
-    }
-
-    /**
-     * Returns whether no node behaved differently. The replay ends early if it exhausts its {@link ReplayBudget}.
-     *
-     * @param loopingTurn the {@linkplain NodeFailure#loopingTurn turn} in which the run was given up, if it was
-     */
-    public static boolean play(
-            ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks, Optional<String> loopingTurn) {
-        NodeFactory probed = player.nodes().reportingLines();
-        Map<String, SimulatedNode> running = new HashMap<>();
-        NodeFactory recording =
-                probed.madeBy(around -> {
-                    SimulatedNode node = probed.create(around.with(stacks.listener(around.id())));
-                    running.put(around.id(), node);
-                    return node;
-                });
-        try (NodeDisks disks = NodeDisks.temporary()) {
-            StackReplay replay =
-                    new StackReplay(
-                            plan,
-                            new SimulatedLauncher(
-                                    options, recording, disks::of, Journal.NOBODY, player.patience(), List.of()),
-                            disks,
-                            stacks);
-            plan.replayBudget()
-                    .whenExhausted(() -> {
-                        replay.launcher.loop.stop();
-                        running.values().forEach(SimulatedNode::cancel); // a long turn would go on otherwise
-                    });
-            boolean endsAlike =
-                    Simulator.watch(replay.launcher, TestRun.Observer.NOBODY, replay::run, Optional::of)
-                            .flatMap(NodeFailure::loopingTurn)
-                            .equals(loopingTurn);
-            replay.nodes.forEach((id, node) -> {
-                stacks.confirm(node.repeated());
-                if (!node.isSame()) {
-                    stacks.forgetStalls(id);
-                }
-                if (!endsAlike || !node.isSame() || !plan.reachesEnd(id)) {
-                    stacks.forgetThreads(id);
-                }
-            });
-            return (endsAlike || plan.isPartial()) && replay.nodes.values().stream().allMatch(NodeReplay::isSame);
+        this.stacks = stacks;
+        for (String id : plan.nodes()) {
+            nodes.put(id, new NodeReplay(id, plan, launcher, disks, stacks, this::stopIfAllAreOver));
         }
     }
 
-    /** Faults are scheduled first, so one comes before a node's own step at the same time, such as its kill. */
+    /**
+     * Replays a plan, and returns whether all nodes behaved as in the original run. The replay ends early if it
+     * exhausts its {@link ReplayBudget}.
+     *
+     * @param stacks      receives what the nodes record
+     * @param loopingTurn the {@linkplain NodeFailure#loopingTurn turn} in which a node of the original run looped until
+     *                    the simulator gave up; empty if none did
+     */
+    public static boolean play(
+            ReplayPlan plan, TestOptions options, Player player, RecordedStacks stacks, Optional<String> loopingTurn) {
+        Map<String, SimulatedNode> startedNodes = new HashMap<>();
+        NodeFactory instrumented = player.nodes().reportingLines();
+        NodeFactory recording =
+                instrumented.madeBy(nodeContext -> {
+                    SimulatedNode node = instrumented.create(nodeContext.with(stacks.listener(nodeContext.id())));
+                    startedNodes.put(nodeContext.id(), node);
+                    return node;
+                });
+
+        try (NodeDisks disks = NodeDisks.temporary()) {
+            SimulatedLauncher launcher =
+                    new SimulatedLauncher(options, recording, disks::of, Journal.NOBODY, player.patience(), List.of());
+            StackReplay replay = new StackReplay(plan, launcher, disks, stacks);
+            plan.replayBudget().whenExhausted(() -> cancel(launcher, startedNodes.values()));
+
+            Optional<NodeFailure> failure =
+                    Simulator.watch(launcher, TestRun.Observer.NOBODY, replay::run, Optional::of);
+            boolean endsAlike = failure.flatMap(NodeFailure::loopingTurn).equals(loopingTurn);
+            replay.keepTrustworthyRecords(endsAlike);
+
+            boolean sentSameMessages = replay.nodes.values().stream().allMatch(NodeReplay::matchesOriginal);
+            return sentSameMessages && (endsAlike || plan.isPartial()); // a partial replay need not reach the loop
+        }
+    }
+
+    private static void cancel(SimulatedLauncher launcher, Collection<SimulatedNode> nodes) {
+        launcher.loop.stop();
+        nodes.forEach(SimulatedNode::cancel); // otherwise a node would finish its turn, however long that is
+    }
+
+    /**
+     * Confirms the stacks of the messages that were repeated, and drops what may differ from the original run.
+     *
+     * @param endsAlike whether both runs ended in the same loop, or both without a loop
+     */
+    private void keepTrustworthyRecords(boolean endsAlike) {
+        nodes.forEach((id, node) -> {
+            stacks.confirm(node.repeatedMessages());
+            if (!node.matchesOriginal()) {
+                stacks.forgetStalls(id);
+            }
+            boolean showsEndOfRun = endsAlike && node.matchesOriginal() && plan.reachesEnd(id);
+            if (!showsEndOfRun) {
+                stacks.forgetThreads(id);
+            }
+        });
+    }
+
+    /** Runs the event loop to its end. The result is always empty: only the simulator's watchdog reports a failure. */
     private Optional<NodeFailure> run() {
-        planKillsInsideSteps();
-        plan.surroundings.forEach(step -> launcher.loop.at(step.nanos(), () -> apply(step.event())));
+        // Faults are scheduled first, so that a fault precedes a node's step at the same time, such as its kill.
+        armKillPoints();
+        for (Step step : plan.startsAndFaults()) {
+            launcher.loop.at(step.nanos(), () -> applyStartOrFault(step.event()));
+        }
         nodes.values().forEach(NodeReplay::schedule);
         launcher.loop.soon(this::stopIfAllAreOver);
+
         try {
             launcher.loop.run();
             return Optional.empty();
@@ -102,10 +124,13 @@ public final class StackReplay {
         }
     }
 
-    /** These only stop a node. Its own steps have the kill. */
-    private void planKillsInsideSteps() {
+    /**
+     * Makes nodes halt at the places where the original run killed them in the middle of a turn. Halting is enough,
+     * because the kill itself is among the node's own steps.
+     */
+    private void armKillPoints() {
         PlannedKills kills = new PlannedKills(launcher.loop, _ -> {});
-        for (NodeTrace.Step step : plan.surroundings) {
+        for (Step step : plan.startsAndFaults()) {
             if (step.event() instanceof Event.Fault(_, _, _, KillPoint point)) {
                 kills.add(step.nanos(), point);
                 launcher.connect(kills);
@@ -119,38 +144,49 @@ public final class StackReplay {
         }
     }
 
-    /** Nodes restart in their original order, because their random numbers depend on it. */
-    private void apply(Event event) {
+    private void applyStartOrFault(Event event) {
         switch (event) {
-            case Event.NodeChange(String id, _, _) when plan.covers(id, launcher.loop.now()) -> nodes.get(id).advance();
-            case Event.NodeChange start -> launcher.skip(start.node());
+            case Event.NodeChange start -> startOrSkip(start.node());
             case Event.Fault fault -> inject(fault);
             default -> throw new IllegalArgumentException(event.toString());
         }
     }
 
+    /**
+     * Starts a node, or tells the launcher that its start is left out. The random numbers of a node depend on how many
+     * starts came before it, so every start must be counted, in the original order.
+     */
+    private void startOrSkip(String id) {
+        if (plan.covers(id, launcher.loop.now())) {
+            nodes.get(id).advance();
+        } else {
+            launcher.skip(id);
+        }
+    }
+
+    /** Applies a clock fault. Other faults need no action: a node's steps already show all that they did to it. */
     private void inject(Event.Fault fault) {
         if (fault.begins()) {
-            targets.put(fault.type(), fault.target());
+            faultTargets.put(fault.type(), fault.target());
         }
-        Consumer<FaultTarget> effect =
+        boolean affectsClock =
                 switch (fault.type()) {
-                    case CLOCK, CLOCK_BACK -> target -> setClock(target, fault.begins());
-                    // A node's own steps show all that these do to it.
-                    case PARTITION, KILL, PAUSE, LOSS, DUPLICATE, REORDER, SLOW, HOLD, DROP -> _ -> {};
+                    case CLOCK, CLOCK_BACK -> true;
+                    case PARTITION, KILL, PAUSE, LOSS, DUPLICATE, REORDER, SLOW, HOLD, DROP -> false;
                 };
-        effect.accept(targets.get(fault.type()));
+        if (affectsClock) {
+            setClock(faultTargets.get(fault.type()), fault.begins());
+        }
     }
 
+    /** @param begins true to apply a clock fault, false to end it */
     private void setClock(FaultTarget target, boolean begins) {
         if (target instanceof Skew(String id, long leapMillis, int percent) && nodes.containsKey(id)) {
-            nodes.get(id).skew(begins ? nanos(leapMillis) : 0, begins ? percent : EXACT_PERCENT);
+            long leapNanos = begins ? TimeUnit.MILLISECONDS.toNanos(leapMillis) : 0;
+            nodes.get(id).skew(leapNanos, begins ? percent : NORMAL_SPEED_PERCENT);
         } else if (target instanceof ClockStep(String id, long backMillis)) {
-            launcher.wallClocks.setLag(id, begins ? nanos(backMillis) : 0);
+            long lagNanos = begins ? TimeUnit.MILLISECONDS.toNanos(backMillis) : 0;
+            launcher.wallClocks.setLag(id, lagNanos);
         }
-    }
-
-    private static long nanos(long millis) {
-        return TimeUnit.MILLISECONDS.toNanos(millis);
     }
 }

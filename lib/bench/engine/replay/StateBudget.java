@@ -1,56 +1,79 @@
 package bench.engine.replay;
 
 /**
- * Limits how many values a replay copies from the fields of its nodes. A copy follows each line of a watched turn, so
- * without a limit, the work grows with the length of the run times the size of the state.
+ * Limits how many values a replay copies from the fields of its nodes.
+ *
+ * <p>To find the line that has changed a field, a replay copies all of a node's fields after each line. Without a
+ * limit, that work would grow with the length of the run times the size of the state. As the budget runs out, changes
+ * lose their lines, or are left out altogether.
  */
 public final class StateBudget {
-    /** About half a second on a slow core. */
+
+    /** The limit for a whole replay. Copying this many values takes about half a second on a slow core. */
     private static final long VALUES_PER_REPLAY = 250_000;
 
-    /** Enough for some lines of a node with a thousand entries. */
+    /** A turn that has begun may always copy this many values: enough for some lines of a node with 1,000 entries. */
     private static final long VALUES_PER_TURN = 15_000;
 
-    /** For following a write: some hundred turns of nodes with a few hundred entries. */
+    /** The higher limit for following a write: several hundred turns of nodes with a few hundred entries. */
     private static final long VALUES_PER_TRAIL = 2_000_000;
 
-    private final boolean isLimited;
-    private final ReplayBudget work;
+    private final long maxValues;
+    private final ReplayBudget totalWork;
     private long copied;
     private boolean hasRefused;
 
-    /** @param isLimited false if the state may be read until the work of the whole replay runs short */
-    StateBudget(boolean isLimited, ReplayBudget work) {
-        this.isLimited = isLimited;
-        this.work = work;
+    private StateBudget(long maxValues, ReplayBudget totalWork) {
+        this.maxValues = maxValues;
+        this.totalWork = totalWork;
+    }
+
+    /** Returns a budget that ends at a fixed number of values, or earlier if the replay's total work runs short. */
+    static StateBudget limited(ReplayBudget totalWork) {
+        return new StateBudget(VALUES_PER_REPLAY, totalWork);
+    }
+
+    /** Returns a budget that ends only when the replay's total work runs short. */
+    static StateBudget generous(ReplayBudget totalWork) {
+        return new StateBudget(Long.MAX_VALUE, totalWork);
     }
 
     void spend(int values) {
         copied += values;
     }
 
+    /** Returns the number of values that have been copied so far. */
     long copied() {
         return copied;
     }
 
-    /** Whether the state may be read around a turn that the trace can do without. */
-    boolean allowsTurn() {
-        boolean isSpent = isLimited && copied > VALUES_PER_REPLAY || work.isRunningShort();
-        hasRefused |= isSpent;
+    /** Returns whether the state may be copied during a turn that is not essential, and remembers a refusal. */
+    boolean admitTurn() {
+        boolean isSpent = copied > maxValues || totalWork.isRunningShort();
+        if (isSpent) {
+            hasRefused = true;
+        }
         return !isSpent;
     }
 
-    /** Whether the state may still be read around a turn in which a write may get lost, but not after its lines. */
+    /**
+     * Returns whether the state may be copied after one more line of a turn, and remembers a refusal.
+     *
+     * @param copiedBeforeTurn the value of {@link #copied} when the turn began
+     */
+    boolean admitLine(long copiedBeforeTurn) {
+        if (copied - copiedBeforeTurn <= VALUES_PER_TURN) {
+            return true;
+        }
+        return admitTurn();
+    }
+
+    /** Whether the state may at least be copied before and after a turn in which a write may get lost. */
     boolean allowsTrail() {
         return copied <= VALUES_PER_TRAIL;
     }
 
-    /** Whether the state may be read after a further line of a turn that began when this many were copied. */
-    boolean allowsLine(long copiedBefore) {
-        return copied - copiedBefore <= VALUES_PER_TURN || allowsTurn();
-    }
-
-    /** Whether changes, or their lines, were left out. */
+    /** Whether any changes, or their lines, were left out because the budget was spent. */
     public boolean hasRefused() {
         return hasRefused;
     }

@@ -8,16 +8,19 @@ import bench.node.stack.Task;
 import bench.node.stack.Wait;
 
 /**
- * What one task of a node did in a replay, from the moment at which something woke it until it waited or ended.
+ * What one task of a node did in a replay, from the moment at which something woke the task until it waited or ended.
+ * A task is a handler, a timer or a thread. Turns give a failure trace its source lines and its changes of fields.
  *
- * @param sent       the numbers of the messages that it sent; -1 for a line that the network refused
- * @param lines      those that it executed, each once; none if the language does not report them
- * @param lastBranch the last of them that decided between branches
- * @param timeout    the rpc whose time ran out
+ * @param nanos      when the turn happened; virtual time stands still during a turn
+ * @param sent       the ids of the messages that the task sent; -1 for a line on stdout that the network refused
+ * @param lines      the source lines that it executed, each once; empty if the language does not report them
+ * @param lastBranch the last of those lines that decided between branches
+ * @param timeout    present if the task caught the timeout of an rpc
  * @param effects    changes of fields, files that shrank, exceptions that it caught, and timers that it cancelled
- * @param fields     the text of each field afterwards; empty if they were not read
- * @param logged     the line that logged each text
- * @param waitsFor   what it waits for afterwards; empty if it has ended, or if its node does not report that
+ * @param change     whether it changed the node's state at all
+ * @param fields     the text of each field after the turn, by name; empty if the fields were not read
+ * @param logged     for each text that it logged, the line that did so
+ * @param waitsFor   what the task waits for after the turn; empty if it has ended, or if its node does not report that
  */
 public record Turn(
         String node,
@@ -36,25 +39,34 @@ public record Turn(
     /**
      * Why a turn began.
      *
-     * @param isDelivery whether its cause is a message that has arrived just now, and has not lain in the inbox
-     * @param endedWait  what its task had waited for
+     * @param cause      what woke the node: a message, a timer, or its start
+     * @param task       the task that runs in the turn
+     * @param isDelivery whether the cause is a message that has arrived just now, and has not waited in the inbox
+     * @param endedWait  what the task had been waiting for; empty if no wait of the task was recorded
      */
     public record Trigger(Cause cause, Task task, boolean isDelivery, Optional<Wait> endedWait) {
         static final Trigger START = new Trigger(Cause.START, Task.UNKNOWN, false, Optional.empty());
     }
 
-    /** Whether it has changed the node's fields or timers, or even a file. That is unknown unless all were read. */
+    /** How much of the node's state a turn has changed. The order matters: joined turns get the later constant. */
     public enum Change {
+        /** The whole state was read, and nothing in it has changed. */
         NONE,
+        /** No change was seen, but the state was not read, or only in part. */
         UNKNOWN,
+        /** A field has changed, or the task has set a timer or begun to wait. */
         SOME,
+        /** A file on the node's disk has changed. */
         FILE
     }
 
     /**
+     * Something that a turn did, other than sending a message.
+     *
      * @param subject what is affected, such as {@code n0.seen}
-     * @param text    such as {@code n0.seen: +7}
-     * @param change  empty unless it affects a field or a file
+     * @param text    for the user, such as {@code n0.seen: +7}
+     * @param line    the source line that caused the effect, if that is known
+     * @param change  the details, if the effect is on a field or a file
      */
     public record Effect(String subject, String text, Optional<Frame> line, Optional<Snapshot.Change> change) {
 
@@ -62,14 +74,16 @@ public record Turn(
             this(subject, text, line, Optional.empty());
         }
 
+        /** Whether this effect only adds elements to a collection, and a later one only removes those elements. */
         private boolean isUndoneBy(Effect later) {
-            return change.orElse(null) instanceof Snapshot.Change put
-                    && put.isOfItems()
-                    && put.removed().isEmpty()
-                    && later.change.orElse(null) instanceof Snapshot.Change take
-                    && take.added().isEmpty()
-                    && subject.equals(later.subject)
-                    && put.added().equals(take.removed());
+            if (change.isEmpty() || later.change.isEmpty() || !subject.equals(later.subject)) {
+                return false;
+            }
+            Snapshot.Change put = change.get();
+            Snapshot.Change take = later.change.get();
+            boolean onlyAdds = put.isOfItems() && put.removed().isEmpty();
+            boolean onlyRemoves = take.added().isEmpty();
+            return onlyAdds && onlyRemoves && put.added().equals(take.removed());
         }
 
         private Effect withLines(Function<Frame, Optional<Frame>> mapping) {
@@ -85,83 +99,94 @@ public record Turn(
         return trigger.task;
     }
 
+    /** Whether the task continues after the simulator had stalled its thread. */
     public boolean followsStall() {
         return trigger.endedWait.filter(Wait::isStall).isPresent();
     }
 
+    /** Returns what woke the node, together with the message or timer for which the task was created. */
     public Attribution attribution() {
         return new Attribution(cause(), task().origin());
     }
 
-    /** The number of the message that woke its node, if one did. */
+    /** Returns the id of the message that woke the node, or empty if something else did. */
     public OptionalLong message() {
         return cause() instanceof Cause.Arrival(long id) ? OptionalLong.of(id) : OptionalLong.empty();
     }
 
-    /** Joins the turns that a node takes in a row, at one moment, if they are equal in this respect. */
-    public static List<Turn> joined(List<Turn> turns, Function<Turn, ?> respect) {
+    /**
+     * Merges the consecutive turns of each node that happen at the same time and have equal keys. For example, with the
+     * key {@code Turn::cause}, all tasks that one message wakes become a single turn.
+     */
+    public static List<Turn> joined(List<Turn> turns, Function<Turn, ?> key) {
         List<Turn> joined = new ArrayList<>();
-        Map<String, Integer> lastOfNode = new HashMap<>();
-        for (Turn next : turns) {
-            if (lastOfNode.get(next.node) instanceof Integer last
-                    && joined.get(last).nanos == next.nanos
-                    && respect.apply(joined.get(last)).equals(respect.apply(next))) {
-                joined.set(last, joined.get(last).followedBy(next));
+        Map<String, Integer> latestIndexByNode = new HashMap<>();
+        for (Turn turn : turns) {
+            Integer index = latestIndexByNode.get(turn.node);
+            if (index != null && belongTogether(joined.get(index), turn, key)) {
+                joined.set(index, joined.get(index).followedBy(turn));
             } else {
-                lastOfNode.put(next.node, joined.size());
-                joined.add(next);
+                latestIndexByNode.put(turn.node, joined.size());
+                joined.add(turn);
             }
         }
         return joined;
     }
 
+    private static boolean belongTogether(Turn first, Turn second, Function<Turn, ?> key) {
+        return first.nanos == second.nanos && key.apply(first).equals(key.apply(second));
+    }
+
     /**
-     * Joins each turn that takes something out of a field with the turn that has put it there and so woken it, and
-     * leaves both changes out. A queue between two threads then shows no more than a call would.
+     * Hides the queues between a node's threads. If one turn puts something into a collection, and so wakes a turn that
+     * takes it out again, the two turns are merged, and both changes are dropped. The hand-over then looks like a call.
      */
     public static List<Turn> withoutQueueing(List<Turn> turns) {
         List<Turn> result = new ArrayList<>();
         for (Turn turn : turns) {
-            boolean isJoined = false;
-            for (int i = result.size() - 1; i >= 0 && !isJoined && result.get(i).nanos == turn.nanos; i--) {
-                Turn earlier = result.get(i);
-                List<Effect> queueing = earlier.queueingTo(turn);
-                isJoined = !queueing.isEmpty();
-                if (isJoined) {
-                    result.set(i, earlier.followedBy(turn).without(queueing));
-                }
-            }
-            if (!isJoined) {
-                result.add(turn);
-            }
+            mergeWithProducerOrAdd(result, turn);
         }
         return result;
     }
 
-    private List<Effect> queueingTo(Turn next) {
-        boolean wakes = node.equals(next.node) && cause().equals(next.cause()) && !next.followsStall();
-        return effects.stream()
-                .filter(_ -> wakes)
-                .flatMap(put -> next.effects.stream().filter(put::isUndoneBy).flatMap(take -> Stream.of(put, take)))
-                .toList();
+    /** Merges a turn into the latest turn of the same moment that has queued something for it, or else appends it. */
+    private static void mergeWithProducerOrAdd(List<Turn> result, Turn turn) {
+        for (int i = result.size() - 1; i >= 0 && result.get(i).nanos == turn.nanos; i--) {
+            Turn producer = result.get(i);
+            List<Effect> handOver = producer.handOverTo(turn);
+            if (!handOver.isEmpty()) {
+                result.set(i, producer.followedBy(turn).withoutEffects(handOver));
+                return;
+            }
+        }
+        result.add(turn);
     }
 
-    private Turn without(List<Effect> some) {
-        return new Turn(
-                node,
-                nanos,
-                trigger,
-                sent,
-                lines,
-                lastBranch,
-                timeout,
-                effects.stream().filter(effect -> !some.contains(effect)).toList(),
-                change,
-                fields,
-                logged,
-                waitsFor);
+    /** Returns the effects with which this turn queues something and the consumer dequeues it, if it woke the other. */
+    private List<Effect> handOverTo(Turn consumer) {
+        boolean wakesConsumer =
+                node.equals(consumer.node) && cause().equals(consumer.cause()) && !consumer.followsStall();
+        if (!wakesConsumer) {
+            return List.of();
+        }
+        List<Effect> handOver = new ArrayList<>();
+        for (Effect put : effects) {
+            for (Effect take : consumer.effects) {
+                if (put.isUndoneBy(take)) {
+                    handOver.add(put);
+                    handOver.add(take);
+                }
+            }
+        }
+        return handOver;
     }
 
+    private Turn withoutEffects(List<Effect> dropped) {
+        List<Effect> kept = effects.stream().filter(effect -> !dropped.contains(effect)).toList();
+        return new Turn(node, nanos, trigger, sent, lines, lastBranch, timeout, kept, change, fields, logged, waitsFor);
+    }
+
+    /** Returns one turn that begins as this one does, includes all that both have done, and ends as the next does. */
     public Turn followedBy(Turn next) {
         Map<String, Frame> allLogged = new HashMap<>(logged);
         allLogged.putAll(next.logged);
@@ -169,8 +194,8 @@ public record Turn(
                 node,
                 nanos,
                 trigger,
-                both(sent, next.sent),
-                both(lines, next.lines),
+                union(sent, next.sent),
+                union(lines, next.lines),
                 next.lastBranch.or(() -> lastBranch),
                 timeout.or(next::timeout),
                 Stream.concat(effects.stream(), next.effects.stream()).toList(),
@@ -180,34 +205,37 @@ public record Turn(
                 next.waitsFor);
     }
 
-    private static <T> List<T> both(List<T> first, List<T> second) {
+    private static <T> List<T> union(List<T> first, List<T> second) {
         return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
 
-    /** Replaces each line, or leaves it out. */
+    /**
+     * Returns a copy in which every source line is replaced, including those in stacks.
+     *
+     * @param mapping returns the replacement of a line, or empty to drop the line
+     */
     public Turn withLines(Function<Frame, Optional<Frame>> mapping) {
-        Map<String, Frame> mapped = new HashMap<>();
-        logged.forEach((text, line) -> mapping.apply(line).ifPresent(own -> mapped.put(text, own)));
-        UnaryOperator<List<Frame>> all = stack -> stack.stream().flatMap(line -> mapping.apply(line).stream()).toList();
-        UnaryOperator<Wait> ofWait = wait -> wait.withStacks(all);
-        Trigger start =
-                new Trigger(
-                        cause(),
-                        task().with(all.apply(task().setAt())),
-                        trigger.isDelivery,
-                        trigger.endedWait.map(ofWait));
+        UnaryOperator<List<Frame>> mapAll = frames -> frames.stream().map(mapping).flatMap(Optional::stream).toList();
+
+        Map<String, Frame> mappedLogged = new HashMap<>();
+        for (Map.Entry<String, Frame> entry : logged.entrySet()) {
+            mapping.apply(entry.getValue()).ifPresent(line -> mappedLogged.put(entry.getKey(), line));
+        }
+
+        Task mappedTask = task().with(mapAll.apply(task().setAt()));
+        Optional<Wait> mappedEndedWait = trigger.endedWait.map(wait -> wait.withStacks(mapAll));
         return new Turn(
                 node,
                 nanos,
-                start,
+                new Trigger(cause(), mappedTask, trigger.isDelivery, mappedEndedWait),
                 sent,
-                all.apply(lines),
+                mapAll.apply(lines),
                 lastBranch.flatMap(mapping),
                 timeout.map(effect -> effect.withLines(mapping)),
                 effects.stream().map(effect -> effect.withLines(mapping)).toList(),
                 change,
                 fields,
-                mapped,
-                waitsFor.map(ofWait));
+                mappedLogged,
+                waitsFor.map(wait -> wait.withStacks(mapAll)));
     }
 }
