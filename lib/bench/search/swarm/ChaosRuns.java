@@ -31,7 +31,7 @@ public final class ChaosRuns {
     private static final double OPERATIONS_PER_RUN = 400;
 
     /**
-     * A <i>busy</i> run keeps the official rate. For consensus it is this many times shorter, so that it does not cost
+     * A <i>busy</i> run keeps the official rate. For consensus, its length is divided by this, so that it does not cost
      * as much as all other runs together.
      */
     private static final int BUSY_RUN_SHORTENING = 4;
@@ -104,8 +104,9 @@ public final class ChaosRuns {
             return kinds;
         }
 
-        // Proposers collide in busy runs. The other kinds have four times as many changes of leader for the same work.
-        // Each of those is listed twice, which gives it two parts of the budget.
+        // The test allows --aim, which begins faults at critical moments. Proposers collide in the busy kind. The kinds
+        // with added latency have four times as many changes of leader for the same work, so each is listed twice,
+        // which gives it two parts of the budget.
         long busySeconds = chaos.timeLimitSeconds() / BUSY_RUN_SHORTENING;
         kinds.add(RunKind.near("busy chaos", busy(withLatency.getFirst().test(), busySeconds, official), official));
         kinds.addAll(withLatency);

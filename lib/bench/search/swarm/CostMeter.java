@@ -6,9 +6,9 @@ import bench.history.Journal;
 import bench.search.swarm.WorkBudget.Cost;
 
 /**
- * Adds up the cost of a run while its events happen, and aborts the run when that exceeds a limit. This keeps a node
- * that sends very much from using up a whole search in one large run. Costs are estimated milliseconds of processor
- * time.
+ * Adds up the cost of a run while its events happen, and aborts the run when that exceeds a limit. Otherwise, a node
+ * that sends many messages could use up the budget of a whole search in one large run. Costs are estimated milliseconds
+ * of processor time.
  */
 final class CostMeter implements Journal {
 
@@ -52,7 +52,8 @@ final class CostMeter implements Journal {
             case Event.NodeChange change when change.state() == Event.State.STARTED ->
                     spentMillis += costs.startMillis();
             case Event.Operation operation -> hasFinalRead |= operation.op().isFinal() && operation.op().isOk();
-            // Only an arrival is recorded on the simulator's own thread, where no script can catch the exception.
+            // The limit is checked only at arrivals. These are recorded on the simulator's own thread, where no script
+            // can catch the exception.
             case Event.Recv _ -> abortIfOverLimit();
             default -> {}
         }

@@ -16,6 +16,9 @@ import bench.workload.larger.Sizes;
  * transactions. The workload gives a maximum for each such {@link Dimension}. Some runs go to a maximum, and the others
  * draw every size at random. All keep the test's nodes and kinds of faults, and have {@code --allow-slow}.
  *
+ * <p>Some runs have a <i>hot node</i>, which gets all writes. The <i>overlap</i> of a run is its number of clients per
+ * node, and so the number of requests that a node may have to serve at once.
+ *
  * <p>An official run has one or two clients per node, and Kafka logs of at most 16 messages, so it misses bugs that
  * need more. No level asks for speed at the larger sizes. A node fails there only for a wrong or malformed answer, an
  * exit, lost data, an exception that leaves a request unanswered, or a request that it cannot serve even after the load
@@ -41,7 +44,7 @@ public record LargerRuns(TestOptions official) {
     /** The mean number of writes in runs with drawn sizes. The budget estimates their cost with it. */
     private static final int MEAN_DRAWN_WRITES = 200;
 
-    /** A run that costs too much is tried again with this many times fewer writes. */
+    /** A run that costs too much is tried again with its number of writes divided by this. */
     private static final int RETRY_DIVISOR = 4;
 
     /** The fewest clients per node whose requests can overlap. The search's other runs cover a single client. */
@@ -122,7 +125,7 @@ public record LargerRuns(TestOptions official) {
     private List<RunKind> withMostWrites() {
         Sizes maxima = maxima();
         boolean testsBacklog = maxima.has(Dimension.BACKLOG);
-        TestOptions singleWrites = withTxnLength(baseRun(maxima.get(Dimension.KEY_WRITES)), 1);
+        TestOptions singleWrites = withTxnLength(baseRun(maxima.get(Dimension.KEY_WRITES)), /* steps= */ 1);
         TestOptions oneKey = withClientsPerNode(singleWrites, MIN_OVERLAP);
         // Runs with faults use many keys, because later writes to the same key would cover up what a fault has lost.
         TestOptions manyKeys = withKeys(oneKey, maxima.get(Dimension.KEYS));
@@ -226,8 +229,8 @@ public record LargerRuns(TestOptions official) {
 
     /** Returns the run from which all larger runs are made: this many writes to one key, without faults. */
     private TestOptions baseRun(int writes) {
-        // withWrites replaces the time limit.
-        TestOptions fast = official.withoutFaults().stressed(1, FULL_RATE, FAULT_INTERVAL_SECONDS);
+        long placeholderSeconds = 1; // withWrites replaces the time limit
+        TestOptions fast = official.withoutFaults().stressed(placeholderSeconds, FULL_RATE, FAULT_INTERVAL_SECONDS);
         return withWrites(fast, writes)
                 .allowingSlow()
                 .reset(TestOption.AVAILABILITY, TestOption.KEY_COUNT, TestOption.MAX_WRITES_PER_KEY);
@@ -252,7 +255,7 @@ public record LargerRuns(TestOptions official) {
         return maxima().has(Dimension.TXN_LENGTH) ? run.with(TestOption.MAX_TXN_LENGTH, steps) : run;
     }
 
-    /** Gives the run a <i>hot node</i>, which gets all writes. {@link #drawHotNode} later chooses which node it is. */
+    /** Gives the run a hot node, unless it has only one node. {@link #drawHotNode} later chooses which node it is. */
     private static TestOptions withHotNode(TestOptions run) {
         List<String> nodes = run.settings().nodes();
         return nodes.size() > 1 ? run.with(TestOption.HOT_NODE, nodes.getFirst()) : run;

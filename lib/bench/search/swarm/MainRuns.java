@@ -24,9 +24,9 @@ import bench.workload.UniqueIds;
  * interval between faults in seconds. The order matters: a slow node gets only the first few kinds, so those differ
  * most. Every entry gets the same work, so a kind that is listed twice gets twice as much.
  *
- * <p>{@code atMost} caps the runs of a kind. A cap is a few times the runs that {@code Detections} needs for any buggy
- * node in {@code tests/broken}. A cap of 0 removes a kind, except in old versions of the simulator, which have no caps.
- * Released seeds depend on every number here.
+ * <p>{@code atMost} caps the runs of a kind. A cap is a few times the runs that it takes to detect any buggy node
+ * in {@code tests/broken}, as measured by the tool {@code Detections}. A cap of 0 removes a kind, except in old
+ * versions of the simulator, which have no caps. Released seeds depend on every number here.
  *
  * @param hasShortIds whether the node's random ids look too short, so that a duplicate is within reach
  */
@@ -88,7 +88,7 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
             RunKind shortened = RunKind.exactly("official, shortened", official.shortened(/* timeLimitSeconds= */ 2));
             return withCommonKinds(List.of(brief, shortened, tiny.atMost(0), fullQueues));
         }
-        int maxTinyRuns = hasFaults() ? 80 : 10; // tiny runs pay off with partitions
+        int maxTinyRuns = hasFaults() ? 80 : 10; // tiny runs find more bugs if there are partitions
         return withCommonKinds(List.of(brief, brief, tiny.atMost(maxTinyRuns), fullQueues));
     }
 
@@ -172,7 +172,7 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
     private List<RunKind> withRestarts() {
         List<RunKind> kinds = new ArrayList<>();
         kinds.add(quickRestarts().atMost(8));
-        // After a node's long absence, clients ask for other keys.
+        // In this kind, a node is down for so long that clients have moved on to other keys when it restarts.
         kinds.add(kind("slow restarts", /* seconds= */ 30, /* rate= */ 3, /* faultInterval= */ 2).atMost(14));
         if (official.canAim()) {
             // This kind has few kills, because a peer that restarts may send again what another node has lost.
@@ -181,7 +181,7 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
         return kinds;
     }
 
-    /** Returns the workload's kinds twice more on a single key, and longer runs at the official rate. */
+    /** Returns the extra kinds of a busy test: each workload kind twice on one key, and runs at the official rate. */
     private List<RunKind> forBusyTest(List<RunKind> workloadKinds) {
         List<RunKind> kinds = new ArrayList<>();
         for (RunKind kind : concat(workloadKinds, workloadKinds)) {
@@ -232,7 +232,8 @@ record MainRuns(TestOptions official, boolean hasShortIds) {
     }
 
     private RunKind veryLongPartition() {
-        int maxRuns = looksForWriteCycles() ? 1 : 3; // there, the runs on few keys find more
+        // In a search for write cycles, the runs on few keys find more bugs than this kind.
+        int maxRuns = looksForWriteCycles() ? 1 : 3;
         return kind("very long partition", /* seconds= */ 100, /* rate= */ 0.3, ENDLESS_FAULT_SECONDS).atMost(maxRuns);
     }
 

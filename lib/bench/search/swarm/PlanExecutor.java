@@ -14,8 +14,9 @@ import bench.workload.larger.Dimension;
 import bench.workload.larger.Sizes;
 
 /**
- * Simulates single runs of a {@link SwarmPlan}. A run beyond the sizes of the official test is metered, and stopped if
- * it costs too much. This class changes neither the plan nor the budget, so several threads may use it at once.
+ * Simulates single runs of a {@link SwarmPlan}. A run that is larger than the official test has a {@link CostMeter},
+ * which stops it if it costs too much. This class changes neither the plan nor the budget, so several threads may use
+ * it at once.
  */
 record PlanExecutor(SwarmPlan plan, WorkBudget budget) {
 

@@ -47,7 +47,10 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     private static final int SINGLE_USE_KEYS_RUNS = 4;
     private static final int RECOVERY_RUNS = 4;
 
-    /** Runs of each kind with stalls. A rare race fails one run in about ten, or in five with four clients per node. */
+    /**
+     * The runs of each kind in which threads stall. A rare race fails about one run in ten, or one in five if each node
+     * has four clients.
+     */
     private static final int STALL_RUNS = 15;
 
     /**
@@ -89,8 +92,8 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     }
 
     /**
-     * Whether most of the work goes to chaos runs. The main kinds show a simple bug in their first runs, and only aimed
-     * chaos reaches the deep bugs of consensus.
+     * Whether most of the work goes to chaos runs. The main kinds show a simple bug in their first runs. The deep bugs
+     * of consensus need chaos runs with {@code --aim}, which begins faults at critical moments.
      */
     private boolean favoursChaos() {
         return official.canAim() && ChaosRuns.needsConsensus(official);
@@ -123,7 +126,10 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
         return Collections.nCopies(STALL_RUNS, kinds).stream().flatMap(List::stream).toList();
     }
 
-    /** Returns two kinds in which threads stall. The first often moves on to a new key, whose first use often races. */
+    /**
+     * Returns two kinds in which threads stall. If the workload has keys, the first kind replaces each key after a few
+     * writes, because many races happen at the first use of a key.
+     */
     private List<RunKind> stallKinds(String name, TestOptions run) {
         RunKind plain = RunKind.near(name, run.withoutFaults(), official);
         RunKind newKeys = plain;
@@ -181,7 +187,7 @@ record RunTable(TestOptions official, Player player, CostModel costs, boolean ha
     /**
      * Returns the slice for repeats of the official test. Repeats detect nothing that denser runs miss, except for an
      * exceeded limit. So newer versions spend little on them if the test has no limits. At a level, they are then
-     * replaced by one aimed fault of up to 100 s, after which clients go on while the nodes catch up.
+     * replaced by one run with an aimed fault of up to 100 s, after which clients go on while the nodes catch up.
      */
     private BudgetSlice officialRepeatsOrLongFault() {
         boolean hasLimits = !official.limits().none();

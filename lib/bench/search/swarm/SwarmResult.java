@@ -20,7 +20,7 @@ import bench.workload.larger.Sizes;
  * @param leftOut how many runs of the plan were skipped after large messages had used up their part of the budget
  * @param reached the largest size that any valid run had, in each dimension
  * @param failures the runs that failed, in the order of the plan
- * @param warnings the {@link LargerRuns} that failed in a test without requirements, where they do not decide
+ * @param warnings the {@link LargerRuns} that failed in a test without {@code --require}, which they cannot fail
  * @param excused the first valid run in which an exception left a request unanswered, and was tolerated only because
  *     its text suggests a timeout
  * @param raftFindings the notes of valid runs about Raft: rules that were no longer checked, and needless elections

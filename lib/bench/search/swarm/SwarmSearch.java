@@ -26,7 +26,7 @@ import bench.workload.UniqueIds;
  */
 public final class SwarmSearch {
 
-    /** How many runs are in the pool at a time, from the next one to be counted on. Their outcomes wait in memory. */
+    /** How many runs may be submitted and not yet counted. This limits the outcomes that wait in memory. */
     private static final int WINDOW_SIZE = 64;
 
     private static final SearchProgress NO_PROGRESS = (_, _) -> {};
@@ -178,7 +178,8 @@ public final class SwarmSearch {
     private void submitWindow(int end, Predicate<RunKind> isAllowed, SimulationPool pool) {
         int windowEnd = Math.min(end, nextIndex + WINDOW_SIZE);
         if (windowEnd == plan.size() && pool.size() > 1) {
-            // The last run may be a long repeat of the official test. It starts early, so that it does not end alone.
+            // The last run may be a long repeat of the official test. It starts early, so that the other threads are
+            // not idle while it finishes.
             submit(windowEnd - 1, isAllowed, pool);
         }
         for (int index = nextIndex; index < windowEnd; index++) {

@@ -9,8 +9,8 @@ import bench.search.swarm.SwarmResult.Failure;
 import bench.workload.larger.Sizes;
 
 /**
- * Adds up the outcomes of randomized runs to a {@link SwarmResult}, which describes the fields of this class. It must
- * get the outcomes in the order of the plan, from one thread at a time.
+ * Adds up the outcomes of a search's randomized runs. It must get them in the order of the search's plan, and from one
+ * thread at a time. The counters and lists become the components of a {@link SwarmResult}, and are documented there.
  */
 final class SwarmTally {
     private final Optional<IdEntropyEstimator> shortIds;

@@ -169,7 +169,10 @@ final class WorkBudget {
         return creditMillis.get(kind) > 0;
     }
 
-    /** Whether large messages have used up their part of the budget. A kind is then sure of only its first run. */
+    /**
+     * Whether large messages have used up their part of the budget. Kinds then lose their guaranteed runs, and run only
+     * while they have credit.
+     */
     boolean hasSpentBytes() {
         return official.follows(Rule.COUNT_BYTES) && spentSizeMillis > LARGE_MESSAGES_FRACTION * costs.searchMillis();
     }
