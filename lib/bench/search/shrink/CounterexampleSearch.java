@@ -121,8 +121,8 @@ public final class CounterexampleSearch {
     }
 
     /**
-     * Whether a few seconds from the middle of the run can stand for all of it. They cannot if the expected replies
-     * depend on earlier requests, or if the bug may need a certain amount of data.
+     * Whether a window of a few seconds from the middle of the run can replace the whole run. It cannot if the expected
+     * replies depend on earlier requests, or if the bug may need a certain amount of data.
      */
     private boolean allowsRunWindows() {
         return !originalScenario.hasOwnRequests() && !originalScenario.follows(Rule.SHRINK_SIZES);
@@ -163,7 +163,8 @@ public final class CounterexampleSearch {
      * @param recorder has seen a replay of the original scenario, if that {@linkplain #needsFingerprints was needed}
      */
     private TestOptions removeSteps(MessageFaultRecorder recorder) {
-        // Numbers of messages shift when operations are removed, so message faults now go by fingerprints.
+        // A stored scenario identifies a faulty message by its number, which shifts when operations are removed. So
+        // candidates identify the message by its fingerprint, which says what caused it.
         Plan plan = originalScenario.plan().withMishaps(List.of()).withCausalMishaps(recorder.messageFaults());
         TestOptions fingerprinted = originalScenario.withPlan(plan);
         Evidence evidence = Evidence.of(originalScenario, originalRun, originalRun.cause(), recorder::deliveryTimes);
@@ -220,7 +221,7 @@ public final class CounterexampleSearch {
     }
 
     /**
-     * Adds the post-recovery requests to a shrunk scenario for good, and shrinks it once more. These requests may show
+     * Makes the post-recovery requests a part of a shrunk scenario, and shrinks it once more. These requests may show
      * the bug by themselves, without the earlier requests for which they were added.
      */
     private void shrinkWithPostRecoveryRequests(TestOptions shrunk) {

@@ -18,13 +18,15 @@ import bench.workload.Workload;
 import bench.workload.generator.Invocation;
 
 /**
- * Adds requests that a correct cluster must serve to each candidate while a failure of liveness is shrunk.
+ * Keeps a failure of liveness meaningful while it is shrunk, by adding requests that a correct cluster must serve.
  *
- * <p>Without them, "no write ever succeeds" would shrink to a single write that a correct node fails, too: during a
- * fault or an election, in a conflict, or on a follower. A <i>post-recovery request</i> has none of these excuses. It
- * comes after all faults and elections, and conflicts with no other request. A candidate gets one for each kind of
- * request that it has, and on every node if there may be a leader. So a cluster that was only hindered by faults
- * passes, and a cluster that has the bug still fails.
+ * <p>Otherwise, "no write ever succeeds" would shrink to a single write that a correct node fails, too: during a fault
+ * or an election, in a conflict, or on a follower. A <i>post-recovery request</i> has none of these excuses. It comes
+ * after all faults and elections, and conflicts with no other request.
+ *
+ * <p>Each smaller scenario that the shrinker tries, called a <i>candidate</i>, gets such a request for each kind of
+ * request that it has. If there may be a leader, every node gets that request. So a cluster that was only hindered by
+ * faults passes, and a cluster that has the bug still fails.
  */
 final class PostRecoveryRequests {
 
@@ -116,6 +118,7 @@ final class PostRecoveryRequests {
 
         long recoveredNanos = recoveredNanos(plan);
         Set<Plan.Call> postRecoveryCalls = postRecoveryCallsAmong(calls, recoveredNanos);
+
         long lastCallNanos = plan.calls().stream().mapToLong(Plan.Call::nanos).max().orElse(0);
         long nextNanos = Math.max(recoveredNanos, lastCallNanos + PAUSE_NANOS);
         for (List<Plan.Call> callsOfKind : kindsToServe(candidate, calls)) {
@@ -141,7 +144,7 @@ final class PostRecoveryRequests {
         return Optional.of(candidate.withPlan(plan.withCalls(followedByFinalReads(calls, finalReads))));
     }
 
-    /** Returns the index of the first of the final reads with which the calls end, or their count if there are none. */
+    /** Returns the index at which the trailing final reads begin, or the number of calls if there are none. */
     private static int startOfFinalReads(List<Plan.Call> calls) {
         int start = calls.size();
         while (start > 0 && calls.get(start - 1).isFinal()) {
@@ -201,7 +204,10 @@ final class PostRecoveryRequests {
         return nanos;
     }
 
-    /** Returns the last calls, as far back as they come after the recovery and cannot conflict with the call before. */
+    /**
+     * Returns the trailing calls that already qualify as post-recovery requests: each comes after the recovery, and
+     * cannot conflict with the call before it.
+     */
     private Set<Plan.Call> postRecoveryCallsAmong(List<Plan.Call> calls, long recoveredNanos) {
         Set<Plan.Call> postRecoveryCalls = new HashSet<>();
         for (int i = calls.size() - 1; i >= 0; i--) {

@@ -20,7 +20,8 @@ import bench.workload.generator.Invocation;
  * copy to see whether it still fails.
  *
  * <p>A call is given by its index in the scenario's plan. A <i>message fault</i> is the loss, duplication or delay of a
- * single message; {@link Plan} calls it a mishap. Only the message faults that go by fingerprints are changed here.
+ * single message; {@link Plan} calls it a mishap. This class changes only the message faults that identify their
+ * message by a {@link Fingerprint}, and not by a number.
  */
 final class Reductions {
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -89,7 +90,8 @@ final class Reductions {
 
     /** Returns what a call asks to write. */
     static Stream<KeyAccess> writes(Workload workload, Plan.Call call) {
-        // A workload finds the accesses in an entry of a history. Only the entry's name and value matter for that.
+        // A workload finds the accesses in an entry of a history. Only the entry's name and value matter for that,
+        // so its index, time and process are 0.
         Invocation request = call.invocation();
         Op entry = new Op(0, 0, Op.Type.INVOKE, 0, request.f(), request.value(), /* error= */ null, List.of());
         return workload.accesses(entry).stream().filter(KeyAccess::isWrite);
@@ -146,7 +148,7 @@ final class Reductions {
         return withMishaps(scenario, without(scenario.plan().causalMishaps(), removed));
     }
 
-    /** Keeps only the faults that are active at some time in this span, and those of the messages sent in it. */
+    /** Keeps only the faults that are active during this span, and the message faults of messages sent during it. */
     static TestOptions withFaultsDuring(TestOptions scenario, long beginNanos, long endNanos) {
         Plan plan = scenario.plan();
         List<List<Plan.FaultChange>> faults =

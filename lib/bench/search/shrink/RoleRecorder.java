@@ -8,8 +8,8 @@ import bench.net.Header;
 import bench.net.Message;
 
 /**
- * Records the role of each node in a run: which messages it sends to whom, and which replies it waits with. The
- * shrinker compares roles to see whether a program still works in the same way on fewer nodes.
+ * Records the role of each node in a run: which messages it sends to whom, and which of its replies to clients come
+ * only after a wait. The shrinker compares roles to see whether a program works the same way on fewer nodes.
  */
 final class RoleRecorder implements Journal {
     /**

@@ -21,7 +21,7 @@ final class RunWindows {
     /** The choices for how many calls a window keeps before each call of the proof. */
     private static final List<Integer> CALLS_BEFORE_PROOF = List.of(6, 12, 24);
 
-    /** A window keeps this many times fewer calls after each call of the proof than before it. */
+    /** The ratio of the calls that a window keeps before each call of the proof to those that it keeps after it. */
     private static final int BEFORE_TO_AFTER_RATIO = 3;
 
     private static final long SECOND_NANOS = 1_000_000_000;
@@ -48,7 +48,7 @@ final class RunWindows {
     /**
      * Returns the windows to try, which are drawn lazily and are the same each time.
      *
-     * @param scenario the failing run. Its message faults must go by fingerprints, and not by numbers
+     * @param scenario the failing run. Its message faults must identify messages by fingerprints, and not by numbers
      * @param evidence must have a proof
      */
     static Stream<TestOptions> of(TestOptions scenario, Evidence evidence) {

@@ -19,7 +19,8 @@ import bench.workload.generator.Invocation;
  * quiet time in which the nodes recover, a <i>final phase</i> reads what they have kept. Shrinking can remove any of
  * that, so this class restores it.
  *
- * <p>Whoever shortens the scenario of a quiet run by hand must likewise keep the retries of a stale read or a refusal.
+ * <p>A quiet run, which has no faults, repeats a request after a stale read or a refusal. Its scenario is fair only
+ * with these retries, so a user who shortens it by hand must keep them.
  */
 public final class ScenarioRepair {
 
@@ -181,8 +182,8 @@ public final class ScenarioRepair {
     }
 
     /**
-     * Adds an end to each fault that lacks one. A run that a node broke may have ended during a fault. The fault goes
-     * on for a while after the last step, so that the node has time to break the run again.
+     * Adds an end to each fault that lacks one. A fault has no end if a node, for example by crashing, ended the run
+     * during it. The fault goes on for a while after the last step, so that the node has time to do that again.
      */
     static Plan withFaultsEnded(Plan plan) {
         long endNanos = recoveredNanos(plan);

@@ -18,7 +18,10 @@ final class ShrinkBudget {
     /** The budget pays for this many candidates whose nodes loop or hang until a watchdog stops them. */
     private static final int MAX_STOPPED_RUNS = 3;
 
-    /** If a bug needs a certain size, finding that size within a factor of two costs this many original runs. */
+    /**
+     * Some bugs need a certain size, such as a number of writes. Finding that size within a factor of two costs about
+     * as much as this many runs of the original test.
+     */
     private static final int SIZE_SEARCH_RUNS = 6;
 
     /** The search for a size gets at most this many times the usual budget, because the user waits for the trace. */

@@ -22,7 +22,7 @@ import bench.search.RecordedRun;
  *
  * @param nodeErrors a key for each error of a node: an invalid message for which it was disconnected, a handler that
  *     failed, or an exception that it logged. The same error has an equal key in every run
- * @param protocolViolations the codes of the other ways in which nodes let clients down, such as by not replying
+ * @param protocolViolations the codes of the findings about the client protocol, such as a missing reply
  * @param earlyEnd how a node ended the run early; empty if none did
  * @param exceededLimits the names of the limits that the run exceeded; empty if anything else is wrong with the run
  * @param isStuck whether the run fails because a request was never served, although it was repeated
