@@ -31,7 +31,7 @@ public final class SeedPool implements AutoCloseable {
     /** What a thread of this pool has thrown, after which no new piece begins. Null if all is well. */
     private volatile Throwable error;
 
-    /** The one of the series' checks that has failed, and so has failed the first run. Null if none has. */
+    /** The one-time check of the series that has failed, or null if none has. Its failure counts for the first run. */
     private volatile Series.Run failedCheck;
 
     /** Receives results. The threads of all workers call it concurrently. */
@@ -131,8 +131,9 @@ public final class SeedPool implements AutoCloseable {
     }
 
     /**
-     * Makes the run with this number. The first run of a series also stands for the series' one-time checks, so it
-     * fails if one of them does. A failed check outranks a limit that the run itself has exceeded.
+     * Makes the run with this number. After the first run of a series, this also makes the series' one-time checks,
+     * such as the official run of a level. The first run fails if one of the checks does. A failed check outranks a
+     * limit that the run itself has exceeded.
      */
     private Tally runWithChecks(Worker worker, long number) throws IOException, InterruptedException {
         Tally result = simulate(worker, number, series.runs().apply(number));
@@ -197,8 +198,8 @@ public final class SeedPool implements AutoCloseable {
             if (e.wasReady) {
                 return Optional.empty();
             }
-            String lastWords = e.lastLine.isEmpty() ? "" : ", and said: " + e.lastLine;
-            throw new IOException("a process that should run seeds ended" + lastWords);
+            String lastOutput = e.lastLine.isEmpty() ? "" : ", and said: " + e.lastLine;
+            throw new IOException("a process that should run seeds ended" + lastOutput);
         }
     }
 

@@ -18,7 +18,10 @@ public final class SimulationPool implements AutoCloseable {
     private final ThreadLocal<Player> players;
     private final ThreadPoolExecutor threads;
 
-    /** How many carriers of virtual threads this pool has added to the JVM. Guarded by {@code this}. */
+    /**
+     * How many carriers this pool has added to the JVM. A carrier is a platform thread on which virtual threads run.
+     * Guarded by {@code this}.
+     */
     private int addedCarriers;
 
     /** @param newPlayer is called once by each thread, before its first task */

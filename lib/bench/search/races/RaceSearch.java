@@ -30,7 +30,7 @@ import bench.search.pool.SimulationPool;
  */
 public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration nodeTimeout) {
 
-    /** All runs together start about this many nodes. That is their largest cost, so large clusters get fewer runs. */
+    /** All runs together start about this many nodes. Starting a node costs most, so large clusters get fewer runs. */
     private static final int NODE_STARTS = 10;
 
     private static final int MAX_RUNS = 3;
@@ -119,7 +119,7 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration no
         return List.copyOf(distinct);
     }
 
-    /** Returns how the first run broke, or empty if any run has worked. */
+    /** Describes how a node ended the first run early. Returns empty if any run has worked. */
     private static Optional<String> whyNoRunWorked(List<Run> runs) {
         if (runs.stream().anyMatch(Run::hasWorked)) {
             return Optional.empty();
@@ -153,7 +153,8 @@ public record RaceSearch(LaunchSpec launch, RaceBuild.Binary binary, Duration no
         NodeFactory ordinaryNodes = ExternalSimNode.patchedGo(launch);
         return ordinaryNodes.madeBy(context -> {
             LaunchSpec raceLaunch = raceLaunch(logFolder, startCount.incrementAndGet());
-            return ExternalSimNode.patchedGo(raceLaunch).create(context.withoutStalls()); // it has stalls of its own
+            // The race build stalls its goroutines by itself, so it needs no stalls from the simulator.
+            return ExternalSimNode.patchedGo(raceLaunch).create(context.withoutStalls());
         });
     }
 

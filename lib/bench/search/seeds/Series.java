@@ -7,11 +7,11 @@ import bench.run.TestOptions;
  * An endless sequence of numbered runs, of which {@code --seeds} or a soak makes a range. A number means the same run
  * on every machine.
  *
- * <p>Some things need to be checked only once, such as the quiet run of a level. They have no numbers of their own.
- * Instead, the first run of the range fails if one of them does.
+ * <p>Some checks are needed only once, such as the quiet run of a level, which sends one request at a time.
+ * These checks have no numbers of their own. Instead, the first run of the range fails if one of them does.
  *
  * @param runs gives the run for each number, from 1
- * @param first the number of the run that also stands for the checks and the objection
+ * @param first the number of the run that is reported as failed if a check fails, or if there is an objection
  * @param checks the quiet or official runs that a node must pass once
  * @param objection a failure that is known without any failing run, such as ids that are too short; empty if none is
  */
@@ -34,7 +34,7 @@ public record Series(LongFunction<Run> runs, long first, List<Run> checks, Optio
          */
         VARIANT,
 
-        /** A randomized run. As in the search of a test, it fails only if it shows a bug, and not without a verdict. */
+        /** A randomized run. It fails only if it shows a bug; a run that comes to no verdict is not a failure. */
         SEARCH,
 
         /** A randomized run of a node whose ids are so long that a single duplicate is reported as possible chance. */

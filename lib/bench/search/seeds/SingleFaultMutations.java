@@ -29,7 +29,7 @@ public final class SingleFaultMutations implements Journal {
     /** A late message arrives this soon after some other event, and so most likely before the next event. */
     private static final long AFTER_EVENT_NANOS = 1_000;
 
-    /** How often the unchanged scenario is run at most, if it keeps breaking. */
+    /** How often the unchanged scenario is run at most, if a node keeps ending the run early. */
     private static final int MAX_RECORDING_TRIES = 3;
 
     /** For each link, as "src dest", how many messages were sent on it. A scenario names a message by this number. */
@@ -82,9 +82,11 @@ public final class SingleFaultMutations implements Journal {
     }
 
     /**
-     * Runs the scenario and records its messages, and tries again if the run breaks. A broken run lacks messages, so no
-     * variant would lose them. If the node is to blame, the variants break, too. But a busy machine may break only this
-     * run, and the remaining variants would then all pass.
+     * Runs the scenario and records its messages. Tries again if the run breaks, which means that a node ends it early.
+     *
+     * <p>A broken run lacks the later messages, so no variant would test their loss. That does no harm if the node is
+     * to blame, because the variants then break, too. But a busy machine may break only this run, and the few variants
+     * that result from it would all pass.
      */
     private static SingleFaultMutations recordMessages(TestOptions scenario, Player player) {
         for (int tries = 1; ; tries++) {
@@ -109,7 +111,7 @@ public final class SingleFaultMutations implements Journal {
         }
     }
 
-    /** Returns a loss and a delay for each message that was sent from the begin on, and before the limit. */
+    /** Returns a loss and a delay for each message sent from {@code beginNanos} until {@code limitNanos}. */
     private List<Mishap> messageFaults(long beginNanos, long limitNanos) {
         RandomGenerator random = new SplittableRandom(messagesByContent.size());
         List<Long> timesBeforeLimit = List.copyOf(eventTimes.headSet(limitNanos));
