@@ -117,7 +117,8 @@ public final class BinParser {
 
         // A folder named node or ruby must not hide the interpreter, unless the folder is a Go program.
         boolean isPlainFolder = Files.isDirectory(file) && GoSource.of(file, nodeArgs).isEmpty();
-        if (!Files.exists(file) || (isPlainFolder && context.onPath(command).isPresent())) {
+        boolean hidesInstalledProgram = isPlainFolder && context.onPath(command).isPresent();
+        if (!Files.exists(file) || hidesInstalledProgram) {
             Path installed =
                     context.onPath(command).orElseThrow(() -> BinAdvice.missingCommand(command, args, context));
             return new Program.Executable(installed, nodeArgs);
@@ -125,11 +126,13 @@ public final class BinParser {
         return ofPath(file, nodeArgs, context);
     }
 
+    /** Returns the typed arguments with absolute file names, after {@code --silent} if the command needs that. */
     private static List<String> nodeArguments(String command, List<String> args, Context context) {
         Stream<String> silent = BinAdvice.NEED_SILENT.contains(command) ? Stream.of("--silent") : Stream.of();
         return Stream.concat(silent, args.stream().map(arg -> absoluteIfFile(arg, context))).toList();
     }
 
+    /** Parses what follows {@code jbang}: ignored flags, a script or an alias, and then the node's arguments. */
     private static Program ofJBang(List<String> jbangArgs, Context context) {
         List<String> scriptAndArgs = jbangArgs.stream().dropWhile(IGNORED_JBANG_ARGUMENTS::contains).toList();
         if (scriptAndArgs.isEmpty()) {
@@ -169,6 +172,7 @@ public final class BinParser {
         return new Program.JavaFile(alias.script(context), usesAliasArguments ? alias.arguments() : args);
     }
 
+    /** Returns the program at a path: a JBang script, a runnable jar, Go source code, or else an executable. */
     private static Program ofPath(Path file, List<String> args, Context context) {
         if (file.toString().endsWith(".java")) {
             return ofScript(file, args);

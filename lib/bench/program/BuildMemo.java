@@ -27,6 +27,7 @@ public interface BuildMemo {
 
     /** Returns a memo that assumes that no source changes. Threads that need the same build wait for the first. */
     static BuildMemo ofFixedSources() {
+        // Each reference holds null until its build has succeeded, and also serves as the lock for that build.
         Map<List<?>, AtomicReference<Object>> results = new ConcurrentHashMap<>();
         return new BuildMemo() {
             @Override

@@ -38,6 +38,7 @@ public final class ExecDiagnostics {
                 .or(() -> usualInterpreter(file, context));
     }
 
+    /** Whether a file is executable, and nothing is known that would keep the system from starting it. */
     private static boolean startsDirectly(Path file, Context context) {
         return Files.isExecutable(file)
                 && StartProblems.inFile(file, context).isEmpty()

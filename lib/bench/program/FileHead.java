@@ -39,7 +39,7 @@ record FileHead(String text) {
     /** The offset of the field {@code e_machine} in an ELF header; see elf(5). */
     private static final int ELF_MACHINE_OFFSET = 18;
 
-    /** The processors for the values EM_X86_64 and EM_AARCH64 of that field. */
+    /** Maps two values of {@code e_machine}, EM_X86_64 and EM_AARCH64, to the names that Java uses. */
     private static final Map<Character, String> ELF_PROCESSORS = Map.of('\u003E', "amd64", '\u00B7', "aarch64");
 
     static FileHead of(Path file) {
@@ -61,7 +61,7 @@ record FileHead(String text) {
         return SELF_STARTING.matcher(text).matches();
     }
 
-    /** Whether an invisible BOM precedes such a first line, so that the system does not recognize the line. */
+    /** Whether a BOM precedes the line that starts the interpreter, so that the system does not recognize the line. */
     boolean hasBomBeforeFirstLine() {
         return BOM_BEFORE_FIRST_LINE.matcher(text).matches();
     }

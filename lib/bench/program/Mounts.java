@@ -5,9 +5,8 @@ import module java.base;
 /** Reads Linux's mount table, to find out whether a file system allows programs to start. */
 final class Mounts {
 
-    /** A line of the table has these fields: device, mount point, type, options. See fstab(5). */
+    // A line of the table has these fields: device, mount point, type, options. See fstab(5).
     private static final int MOUNT_POINT_FIELD = 1;
-
     private static final int OPTIONS_FIELD = 3;
 
     /** How the table writes a space in a path. */
@@ -25,7 +24,10 @@ final class Mounts {
         }
     }
 
-    /** Returns the options of the mount that holds a file. A later mount hides an earlier one at or above its place. */
+    /**
+     * Returns the options of the mount that holds a file. If several mount points contain the file, the deepest one
+     * counts: {@code /home} rather than {@code /}. Of two mounts at the same point, the later one hides the earlier.
+     */
     private static List<String> mountOptions(Path realFile, List<String> table) {
         String[] visible = null;
         for (String line : table) {

@@ -27,7 +27,7 @@ public final class NodeRecognizer {
     private static final Pattern TOOL_NAME =
             Pattern.compile("(?i)(.*[^a-z])?(tests?|spec|bench|check|setup)([^a-z].*)?");
 
-    /** Matches names such as {@code main.py} and {@code index.js}. Such a file may leave the protocol to others. */
+    /** Matches names such as {@code main.py} and {@code index.js}. The protocol may then be in an imported file. */
     private static final Pattern ENTRY_POINT_NAME =
             Pattern.compile("(?i)(maelstrom[-_])?(_*main_*|index|app|server|node)(\\.\\w+)?");
 
@@ -59,6 +59,7 @@ public final class NodeRecognizer {
         }
     }
 
+    /** Looks for the protocol wherever this kind of program keeps its code. */
     private static boolean hasContentOfNode(Found program) throws IOException {
         Path file = program.file();
         if (Files.isDirectory(file)) { // only a Go program is a folder

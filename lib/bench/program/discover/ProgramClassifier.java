@@ -33,6 +33,9 @@ record ProgramClassifier(Path searchedFolder, Context context) {
     /** How much of a file is searched for the two patterns above. This bounds the time per file. */
     private static final int HEAD_BYTES = 10_000;
 
+    /** The command prefix of a program that needs no interpreter or runtime in front of its file. */
+    private static final List<String> NO_PREFIX = List.of();
+
     /** Returns the program that a file is or belongs to, or empty if there is none. A folder may be a Go program. */
     Optional<Found> classify(Path file) throws IOException {
         String name = file.getFileName().toString();
@@ -46,9 +49,10 @@ record ProgramClassifier(Path searchedFolder, Context context) {
         return name.endsWith(".java") ? classifyJava(file) : classifyOther(file);
     }
 
+    /** Classifies a Go file or a folder. Below the top, only a file with {@code func main} stands for its program. */
     private Optional<Found> classifyGo(Path fileOrFolder) {
-        boolean isIgnoredByGo =
-                Files.isRegularFile(fileOrFolder) && !GoPackage.isInPackage(fileOrFolder); // a test, say
+        // Go leaves some files out of a build, such as tests.
+        boolean isIgnoredByGo = Files.isRegularFile(fileOrFolder) && !GoPackage.isInPackage(fileOrFolder);
         if (isIgnoredByGo || GoSource.of(fileOrFolder, List.of()).isEmpty()) {
             return Optional.empty();
         }
@@ -60,7 +64,7 @@ record ProgramClassifier(Path searchedFolder, Context context) {
             return Optional.empty(); // each of the files is a program of its own
         }
         Path program = isAtTop ? fileOrFolder : GoSource.programPath(fileOrFolder);
-        return Optional.of(found(List.of(), program, Sign.CERTAIN));
+        return Optional.of(found(NO_PREFIX, program, Sign.CERTAIN));
     }
 
     private static boolean isFolderWithSeveralMains(Path fileOrFolder) {
@@ -71,16 +75,16 @@ record ProgramClassifier(Path searchedFolder, Context context) {
     private Optional<Found> classifyJava(Path file) throws IOException {
         boolean isPartOfProject = !isAtTop(file) && JAVA_PACKAGE.matcher(LenientText.head(file, HEAD_BYTES)).find();
         if (!isPartOfProject) {
-            return Optional.of(found(List.of(), file, Sign.CERTAIN));
+            return Optional.of(found(NO_PREFIX, file, Sign.CERTAIN));
         }
-        return NodeRecognizer.hasMain(file) ? Optional.of(found(List.of(), file, Sign.UNBUILT)) : Optional.empty();
+        return NodeRecognizer.hasMain(file) ? Optional.of(found(NO_PREFIX, file, Sign.UNBUILT)) : Optional.empty();
     }
 
     private Optional<Found> classifyOther(Path file) {
         Optional<List<String>> commandPrefix = ExecDiagnostics.commandPrefix(file, context);
         if (commandPrefix.isEmpty()) {
             boolean needsBuild = ExecDiagnostics.isUnbuilt(file, context);
-            return needsBuild ? Optional.of(found(List.of(), file, Sign.UNBUILT)) : Optional.empty();
+            return needsBuild ? Optional.of(found(NO_PREFIX, file, Sign.UNBUILT)) : Optional.empty();
         }
         if (isTestScript(file)) {
             return Optional.empty();
@@ -89,6 +93,7 @@ record ProgramClassifier(Path searchedFolder, Context context) {
         return Optional.of(found(commandPrefix.get(), file, sign));
     }
 
+    /** Whether a file lies directly in the searched folder. */
     private boolean isAtTop(Path file) {
         return file.getParent().equals(searchedFolder);
     }
@@ -99,7 +104,7 @@ record ProgramClassifier(Path searchedFolder, Context context) {
                 && Files.isRegularFile(Path.of(file.toString().replaceFirst("\\.dll$", "")));
     }
 
-    /** Whether a script starts Maelstrom. A node may quote that command, too, but also mentions the protocol. */
+    /** Whether a script runs {@code maelstrom test}. A node that quotes this command also mentions the protocol. */
     private static boolean isTestScript(Path file) {
         String head = LenientText.headOrEmpty(file, HEAD_BYTES);
         return MAELSTROM_TEST.matcher(head).find() && !NodeRecognizer.mentionsProtocol(head);

@@ -52,7 +52,7 @@ public final class ProgramFinder {
             return new Found(arguments.getLast(), file, command, sign, source);
         }
 
-        /** Returns a label for the user: this path of the file, and the program's name if the file has another name. */
+        /** Returns a label for the user: the given path, followed by the program's name if that is not the file's. */
         public String shownAt(Path path) {
             return name.equals(file.getFileName().toString()) ? path.toString() : path + " " + name;
         }
@@ -78,7 +78,7 @@ public final class ProgramFinder {
 
     private ProgramFinder() {}
 
-    /** Whether a folder is the top of a project, and so belongs to one person and not to a whole class. */
+    /** Whether a folder is the top of one project, as opposed to a folder with the submissions of many students. */
     public static boolean isProject(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
             return files.anyMatch(file -> PROJECT_FILE.matcher(file.getFileName().toString()).matches());
@@ -123,7 +123,13 @@ public final class ProgramFinder {
         return find(top, folder, ProjectWalker.filesBelow(folder), context);
     }
 
-    /** Returns the programs among a folder's files, sorted by path, and then those that manifests declare. */
+    /**
+     * Returns the programs among a folder's files, sorted by path, and then those that manifests declare.
+     *
+     * @param top    the repository's top folder, up to which Python's environments and modules are looked for
+     * @param folder the folder in which the search began
+     * @param files  the files that the search has found
+     */
     private static List<Found> find(Path top, Path folder, List<Path> files, Context context) throws IOException {
         ProgramClassifier classifier = new ProgramClassifier(folder, context);
         Map<Path, Found> programsByFile = new TreeMap<>();

@@ -3,7 +3,7 @@ package bench.program.discover;
 import module java.base;
 import bench.base.io.FileTree;
 
-/** Lists the files of a repository, without the folders in which the user's own programs are not to be expected. */
+/** Lists the files of a repository. It skips folders that are unlikely to hold the user's own programs. */
 final class ProjectWalker extends SimpleFileVisitor<Path> {
 
     /** Folders with parts of programs, dependencies, intermediate build files, tests, tools, or results of runs. */
@@ -64,12 +64,13 @@ final class ProjectWalker extends SimpleFileVisitor<Path> {
 
     @Override
     public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) {
-        return folder.equals(top) || !isSkipped(folder) ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
+        boolean isSearched = folder.equals(top) || !isSkipped(folder);
+        return isSearched ? FileVisitResult.CONTINUE : FileVisitResult.SKIP_SUBTREE;
     }
 
     @Override
     public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-        if (!FileTree.isFinderFile(file)) {
+        if (!FileTree.isFinderFile(file)) { // metadata that macOS leaves behind
             files.add(file);
         }
         return files.size() < MAX_FILES ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;

@@ -44,6 +44,7 @@ public record GoBuild(Context context, Cache cache) {
         return requireBinary(source);
     }
 
+    /** Returns the first lines of a failed build's output, for the user. */
     private String compilerErrors(GoCommand.Result result, GoPackage source) {
         return result.errors()
                 .lines()
@@ -72,6 +73,8 @@ public record GoBuild(Context context, Cache cache) {
         if (!System.getProperty("os.name").equals("Linux")) { // on macOS, cgo may open a dialog to install a compiler
             throw new NotSimulatableException("can load the library for virtual time only on Linux");
         }
+
+        // In a package's folder, Go finds the added file by itself. A list of files must name it.
         Path firstTarget = Path.of(source.targets().getFirst());
         boolean targetsAreFiles = firstTarget.toString().endsWith(".go");
         Path cgoFile = targetsAreFiles ? firstTarget.resolveSibling(CGO_FILE_NAME) : firstTarget.resolve(CGO_FILE_NAME);
@@ -135,7 +138,7 @@ public record GoBuild(Context context, Cache cache) {
         return result;
     }
 
-    /** Returns the binary of a successful build. Go also builds a library without an error, but not as a binary. */
+    /** Returns the binary of a successful build. Building a library also succeeds, but gives no executable. */
     private Path requireBinary(GoPackage source) throws IOException {
         Path binary = binary(source);
         if (!Files.isExecutable(binary)) {

@@ -65,12 +65,14 @@ public record GoBuildInfo(
         List<Path> files = userFiles(binary);
         Path source = files.stream().filter(GoSource::hasMain).findFirst().map(GoSource::programPath).orElse(null);
         List<String> flags = FLAG.matcher(binary).results().map(GoBuildInfo::unquotedFlag).toList();
+
         boolean isUnchanged = areUnchangedSince(Files.getLastModifiedTime(program), files);
         boolean isCurrent = source != null && isUnchanged && !UNREPEATABLE_FLAG.matcher(binary).find();
         boolean looksForRaces = binary.contains(RACE_FLAG);
         return Optional.of(new GoBuildInfo(name, source, flags, isCurrent, looksForRaces, files));
     }
 
+    /** Returns a match of {@link #FLAG} as one argument for {@code go build}, without quotes and escapes. */
     private static String unquotedFlag(MatchResult flag) {
         String quoted = flag.group("quoted");
         String value = quoted == null ? flag.group("plain") : quoted.replaceAll("\\\\(.)", "$1");
@@ -90,9 +92,9 @@ public record GoBuildInfo(
     private static List<Path> userFiles(String binary) {
         Set<String> files = sourceFiles(binary);
         Optional<String> standardLibrary = standardLibraryFolder(files);
-        String excludedPrefix = standardLibrary.orElse(MODULE_CACHE);
         return files.stream()
-                .filter(file -> !file.startsWith(excludedPrefix) && !file.contains(MODULE_CACHE))
+                .filter(file -> standardLibrary.isEmpty() || !file.startsWith(standardLibrary.get()))
+                .filter(file -> !file.contains(MODULE_CACHE))
                 .map(Path::of)
                 .toList();
     }
@@ -110,7 +112,7 @@ public record GoBuildInfo(
         return files;
     }
 
-    /** Returns a prefix such as {@code /opt/go/src/}. */
+    /** Returns the folder with the sources of Go's standard library, such as {@code /opt/go/src/}. */
     private static Optional<String> standardLibraryFolder(Set<String> files) {
         return files.stream()
                 .filter(file -> file.endsWith(RUNTIME_FILE))

@@ -17,12 +17,13 @@ public record GoCommand(Context context, Path go, Map<String, String> environmen
     /** Matches the lines of stderr that are not errors: the heading of a package, download progress, blank lines. */
     private static final Pattern NOT_AN_ERROR = Pattern.compile("# .*|go: downloading .*|\\s*");
 
-    /** Go's default is 100. Go's tools end soon, so they can use more memory and collect garbage less often. */
+    /** The value for GOGC, whose default is 100. Go's tools end soon, so they need to collect garbage less often. */
     private static final String GC_TARGET_PERCENT = "400";
 
     /** How the command ended, with its stdout and its stderr. */
     public record Result(boolean isSuccess, String out, String errors) {
 
+        /** Returns the first line of stderr that reports an error. */
         public String firstError() {
             return errors.lines()
                     .filter(NOT_AN_ERROR.asMatchPredicate().negate())

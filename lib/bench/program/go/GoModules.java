@@ -52,7 +52,7 @@ public final class GoModules {
             String moduleFolders = command.run(List.of("list", "-m", "-f", "{{.Dir}}")).out();
             return moduleFolders.lines().anyMatch(folder -> FileTree.isSameFile(Path.of(folder), module));
         } catch (IOException e) {
-            return false; // the module then counts as a library, whose source lines reports leave out
+            return false; // the module then counts as a library, so reports do not show its source lines
         }
     }
 

@@ -23,7 +23,10 @@ record CompiledHelper(Path source, Path jar) {
     /** Matches the declaration of a type whose name begins with "Maelstrom", as those of all helper classes do. */
     private static final Pattern HELPER_LIKE_TYPE = Pattern.compile("\\b(class|interface|record|enum)\\s+Maelstrom");
 
-    /** Returns the classes if compiling the script's helper with these libraries and options would give the same. */
+    /**
+     * Returns the precompiled helper if a script can use it: compiling the script's copy of the helper, with these
+     * libraries and options, would give the same classes. Otherwise returns empty.
+     */
     static Optional<CompiledHelper> of(Context context, Sources sources, List<Path> classpath, List<String> options)
             throws IOException {
         Optional<Path> jar = context.installation().built("lib/helper.jar");

@@ -15,7 +15,10 @@ final class GarbageCollector {
     /** The bench's choice for nodes. */
     static final String SERIAL = "-XX:+UseSerialGC";
 
-    /** Takes the variables, the patterns to look for in them, and the command without and with {@link #SERIAL}. */
+    /**
+     * The end of a launcher script. Its four placeholders are the variables with JVM options, the patterns that select
+     * a collector, the command without {@link #SERIAL}, and the command with that option.
+     */
     private static final String SCRIPT_TEMPLATE =
             """
             case "$%s" in

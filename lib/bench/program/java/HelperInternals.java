@@ -12,10 +12,11 @@ import module java.base;
  */
 public final class HelperInternals {
 
+    /** The classes of <em>handles</em>: the objects through which a script calls the helper, such as its node. */
     private static final Set<String> HANDLES =
             Set.of("Maelstrom$Node", "Maelstrom$Kv", "Maelstrom$KvClient", "MaelstromKv");
 
-    /** The chain of fields that leads to a node's alarms: {@code events.alarms}, or {@code alarms} in older helpers. */
+    /** The fields that lead to a node's scheduled wake-ups: {@code events.alarms}, or {@code alarms} in old helpers. */
     private static final ClassValue<List<Field>> FIELDS_TO_ALARMS =
             new ClassValue<>() {
                 @Override
@@ -88,7 +89,8 @@ public final class HelperInternals {
 
     /**
      * Returns the helper's method in which a thread is waiting, such as {@code node.rpc}, or empty if there is none.
-     * That is the nearest caller of {@code await} that a script knows by name, so no lambda or variant of await.
+     * That is the nearest caller of {@code await}. Lambdas and other methods named {@code await...} are skipped,
+     * because the author of a script does not know them.
      */
     public static Optional<String> waitingCall(StackTraceElement[] stack) {
         return Stream.of(stack)

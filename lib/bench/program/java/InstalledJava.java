@@ -82,7 +82,10 @@ public record InstalledJava(Optional<Path> file, JavaCommand command) {
         return version.find() ? Integer.parseInt(version.group("feature")) : UNKNOWN_VERSION;
     }
 
-    /** Returns the Java version that the main class needs; unknown if it is missing, which a node's start reports. */
+    /**
+     * Returns the Java version that the main class needs, or {@link #UNKNOWN_VERSION} if that class is missing.
+     * Starting a node reports a missing class.
+     */
     private int neededVersion() throws IOException {
         String mainClassFile = command.mainClass().replace('.', '/') + ".class";
         for (Path entry : command.classpath()) {

@@ -27,7 +27,7 @@ final class JavaArgumentParser {
     private final Map<String, String> environment;
     private final Path workingFolder;
 
-    // What the options so far have said.
+    // The results of the options that have been parsed so far.
     private final List<String> options = new ArrayList<>();
     private String classpathText;
     private boolean startsJar;
@@ -46,7 +46,7 @@ final class JavaArgumentParser {
      * @throws IOException if a jar cannot be read
      */
     Optional<JavaCommand> parse() throws IOException {
-        while (remaining.size() > 1 && remaining.peek().startsWith("-") && !isUnsupported(remaining.peek())) {
+        while (hasNextOption()) {
             parseOption(remaining.remove());
         }
         String jarOrClass = remaining.poll();
@@ -58,6 +58,11 @@ final class JavaArgumentParser {
         }
         List<Path> classpath = ClassPaths.withDependencies(ClassPaths.expand(classpathText, workingFolder));
         return Optional.of(command(classpath, jarOrClass));
+    }
+
+    /** Whether a supported option comes next. The last argument is never an option: a jar or a class must follow. */
+    private boolean hasNextOption() {
+        return remaining.size() > 1 && remaining.peek().startsWith("-") && !isUnsupported(remaining.peek());
     }
 
     private static boolean isUnsupported(String argument) {
@@ -95,7 +100,8 @@ final class JavaArgumentParser {
     private JavaCommand command(List<Path> classpath, String mainClass) {
         String binaryName = mainClass.strip().replace('/', '.'); // Java also accepts org/example/Main
         List<String> programArgs = List.copyOf(remaining);
-        return new JavaCommand(
-                classpath, binaryName, programArgs, options, environment, Optional.empty(), Optional.empty());
+        Optional<Build.Jdk> noOtherJdk = Optional.empty();
+        Optional<Path> noFolder = Optional.empty();
+        return new JavaCommand(classpath, binaryName, programArgs, options, environment, noOtherJdk, noFolder);
     }
 }

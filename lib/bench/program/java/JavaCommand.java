@@ -36,6 +36,9 @@ public record JavaCommand(
     /** Matches JBang's {@code //JAVA 21} and {@code //JAVA 21+}. */
     private static final Pattern JAVA_DIRECTIVE = Pattern.compile("(?m)^//JAVA\\s+(?<version>\\d{1,3})(?<plus>\\+?)");
 
+    /** Turns off the optimizing JIT compiler, which trades peak speed for less work at the start. */
+    private static final String QUICK_COMPILER_ONLY = "-XX:TieredStopAtLevel=1";
+
     /** Returns the command of a JBang script. */
     public static JavaCommand of(Build build, List<String> args, Context context) throws IOException {
         Optional<Build.Jdk> otherJdk = runsOnOurJdk(build) ? Optional.empty() : Optional.of(build.jdk());
@@ -80,8 +83,8 @@ public record JavaCommand(
                     ? ofJava(executable, arguments, environment, context)
                     : ofGradleScript(executable, arguments, environment, context);
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-            return Optional
-                    .empty(); // a broken jar, say: the command then runs as a process, and Java reports the error
+            // A jar may be broken, for example. The command then runs as a process, and Java reports the error.
+            return Optional.empty();
         }
     }
 
@@ -117,8 +120,8 @@ public record JavaCommand(
         try {
             return new JavaArgumentParser(args, environment, folder).parse().map(command -> command.inFolder(folder));
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
-            return Optional
-                    .empty(); // a missing jar, say: the script then runs as a process, and Java reports the error
+            // A jar may be missing, for example. The script then runs as a process, and Java reports the error.
+            return Optional.empty();
         }
     }
 
@@ -136,8 +139,9 @@ public record JavaCommand(
     }
 
     /**
-     * Returns the JDK of a {@code java} executable, if the user has chosen one that is not the bench's. The java
-     * on the PATH is no such choice, even under its absolute path, because commands are stored in that form.
+     * Returns the JDK of a {@code java} executable, if the user has chosen one that is not the bench's. The java on
+     * the PATH does not count as a choice, even if it is named by its absolute path, because parsing {@code --bin}
+     * turns a plain {@code java} into that path.
      */
     private static Optional<Build.Jdk> otherJdk(Path java, Context context) {
         if (!java.isAbsolute() || context.onPath("java").equals(Optional.of(java))) {
@@ -161,7 +165,7 @@ public record JavaCommand(
 
     /** Returns the command line that starts the program on the bench's JDK, without the program's arguments. */
     public List<String> startOnOurJdk() {
-        List<String> java = List.of(Build.Jdk.current().java().toString(), "-XX:TieredStopAtLevel=1");
+        List<String> java = List.of(Build.Jdk.current().java().toString(), QUICK_COMPILER_ONLY);
         List<String> program = List.of("-cp", Compiler.join(classpath), mainClass);
         return Stream.of(java, options, program).flatMap(List::stream).toList();
     }

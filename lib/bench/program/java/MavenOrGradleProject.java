@@ -4,7 +4,7 @@ import module java.base;
 import bench.base.Context;
 
 /**
- * A Maven or Gradle project whose folder or source file the user has given to {@code --bin}. This class words the
+ * A Maven or Gradle project whose folder or source file the user has given to {@code --bin}. This class writes the
  * advice to build the project first.
  *
  * <p>The bench cannot compile such a source file by itself, and neither can JBang. Neither knows what the project's

@@ -50,6 +50,8 @@ public enum BuildTool {
             Pattern.compile("\"dependencies\"\\s*:\\s*\\{\\s*\"|\"(typescript|ts-node|tsx)\"\\s*:");
 
     private final Pattern manifestName;
+
+    /** The command lines that build a project, in order. They are split at spaces, and no shell is involved. */
     private final List<String> commands;
 
     BuildTool(String manifestName, String... commands) {
@@ -101,7 +103,10 @@ public enum BuildTool {
         return this == MAKE && outer == CMAKE;
     }
 
-    /** Whether a program may depend on this tool's build: it is a source file, or may be a script for the result. */
+    /**
+     * Whether a program may depend on this tool's build. That holds for a source file in the tool's language, and for a
+     * script that may start what the tool has built.
+     */
     public boolean isNeededFor(Found program) {
         return isInLanguageOfTool(program) || mayBeStartScript(program);
     }
@@ -135,7 +140,7 @@ public enum BuildTool {
             return runAll(manifest, context.with("JAVA_HOME", System.getProperty("java.home")));
         }
 
-        // A Gradle project without start scripts has no task installDist, and makes its jars instead.
+        // A Gradle project without start scripts has no task installDist. Try the tasks for jars until one exists.
         if (this == GRADLE) {
             for (String task : GRADLE_JAR_TASKS) {
                 if (mentions(error, UNKNOWN_GRADLE_TASK)) {

@@ -107,6 +107,7 @@ enum AllowedCommand {
         return lines.allMatch("(?s)" + form);
     }
 
+    /** Writes one value of an argument in the form that {@link #haveForm} describes. */
     private static String asPartOfLine(String value) {
         return Values.fields(value.replaceAll("\\s", "_")).map(field -> field + " ").collect(Collectors.joining());
     }
@@ -116,7 +117,10 @@ enum AllowedCommand {
         return haveForm(args, form) && ownFields(args).allMatch(this::isOperandOrAllowedOption);
     }
 
-    /** Returns the possible arguments of this command itself. In {@code exec java -ea}, the option belongs to java. */
+    /**
+     * Returns the possible arguments of this command itself, after the shell has split them into fields. In
+     * {@code exec java -ea}, the option belongs to java, and is left out.
+     */
     private Stream<String> ownFields(List<Values> args) {
         boolean runsAnotherCommand = this == SOURCE || this == SHELL || this == EXEC || this == PREFIX;
         if (!runsAnotherCommand) {

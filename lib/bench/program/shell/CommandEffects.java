@@ -90,8 +90,9 @@ final class CommandEffects {
         return paths.normalized(folder).mapKnown(ShellPaths::gitWorkTree);
     }
 
+    /** Models {@code echo} and {@code printf}. After Java has started, they may only print to the node's stderr. */
     private void echo(String name, List<Values> args, Values operand) {
-        if (streams.isReadBack() && name.equals("printf") && AllowedCommand.haveForm(args, TIME_FORMAT)) {
+        if (streams.isReadBack() && printsTime(name, args)) {
             variables.readVaryingValue();
         }
         cursor.require(!mayHaveStartedJava() || streams.leadsToNodeStderr(Slot.STDOUT), AFTER_JAVA);
@@ -103,6 +104,11 @@ final class CommandEffects {
         }
     }
 
+    private static boolean printsTime(String name, List<Values> args) {
+        return name.equals("printf") && AllowedCommand.haveForm(args, TIME_FORMAT);
+    }
+
+    /** Models {@code date}. Its output differs between starts, which matters only if the script reads that output. */
     private void date() {
         if (streams.isReadBack()) {
             variables.readVaryingValue();
@@ -114,7 +120,10 @@ final class CommandEffects {
         variables.assign(operand.flatMap(this::asAssignment));
     }
 
-    /** Turns a bare name into an assignment. A variable keeps its value after {@code export}, but not after local. */
+    /**
+     * Turns an operand without a value into an assignment. A variable keeps its value after {@code export NAME}, and
+     * loses it after {@code local NAME}, so the result allows both.
+     */
     private Values asAssignment(String operand) {
         boolean isBareName = operand.matches("\\w+");
         if (!isBareName) {
@@ -124,6 +133,7 @@ final class CommandEffects {
         return Values.of(operand + "=").concat(keptOrLost);
     }
 
+    /** Records that the current line starts Java. This must be the only start, and the node's stdout must be unused. */
     private void startJava() {
         if (mayHaveStartedJava()) {
             throw new Refusal(javaLine(), "starts Java, and another start can follow");
@@ -132,7 +142,7 @@ final class CommandEffects {
         if (hasPrintedOnEveryPath) {
             throw new Refusal(lineIn(Slot.PRINTED_AT), "prints to stdout");
         }
-        cursor.require(streams.carryOnlyMessages(), "changes the stdin or stdout of Java");
+        cursor.require(streams.hasCleanMessageStreams(), "changes the stdin or stdout of Java");
 
         mayRedirectStderr |= !streams.leadsToNodeStderr(Slot.STDERR);
         recordCurrentLineIn(Slot.JAVA_AT);
@@ -157,7 +167,10 @@ final class CommandEffects {
         state.set(slot, Values.of(cursor.line().toString()));
     }
 
-    /** Returns one of the lines in a slot. It takes the last value, because "", which means no line, sorts first. */
+    /**
+     * Returns one of the lines that {@link #recordCurrentLineIn} has stored in a slot. A path without such a line adds
+     * the value "", which sorts first, so this method takes the last value.
+     */
     private String lineIn(Slot slot) {
         return state.get(slot).all().last();
     }

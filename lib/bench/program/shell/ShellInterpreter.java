@@ -101,7 +101,8 @@ final class ShellInterpreter {
     private void followPipeline(List<Command> stages) {
         for (int i = 0; i < stages.size(); i++) {
             Command stage = stages.get(i);
-            Slot pipedStream = i == stages.size() - 1 ? Slot.STDIN : Slot.STDOUT;
+            boolean isLastStage = i == stages.size() - 1;
+            Slot pipedStream = isLastStage ? Slot.STDIN : Slot.STDOUT;
             state.inSubshell(() -> {
                 streams.connectToPipe(pipedStream);
                 follow(stage);
@@ -146,6 +147,10 @@ final class ShellInterpreter {
         }
     }
 
+    /**
+     * Expands a command's name and arguments. Words that only affect a log may depend on the time or on a random
+     * number: the text of an {@code echo} that the script does not read back, and the folders of {@code mkdir}.
+     */
     private List<Values> expandCommand(List<Word> words) {
         AllowedCommand command = literalCommand(words.getFirst()).orElse(null);
         boolean printsToLog = command == AllowedCommand.ECHO && !streams.isReadBack();
@@ -201,7 +206,11 @@ final class ShellInterpreter {
 
     // ---- Calling functions and programs ----
 
-    /** Passes each name that an expanded command may have to the callee, with the remaining arguments. */
+    /**
+     * Follows an expanded command once for each possible value of its name, and merges the results.
+     *
+     * @param callee follows one call, given the name and the arguments
+     */
     private void dispatch(List<Values> command, BiConsumer<String, List<Values>> callee) {
         if (command.isEmpty()) {
             return;
@@ -232,7 +241,8 @@ final class ShellInterpreter {
             alternatives.add(() -> enter(function.definedAt(), () -> followFunctionBody(function.body())));
         }
         boolean mayBeUndefined = state.get(definedMarker(name)).mayBe("");
-        if (alternatives.isEmpty() || (mayBeUndefined && !paths.onPath(name).isEmpty())) {
+        boolean mayBeProgram = alternatives.isEmpty() || (mayBeUndefined && !paths.onPath(name).isEmpty());
+        if (mayBeProgram) {
             alternatives.add(() -> callProgram(name, args));
         }
         state.branch(alternatives, Runnable::run);
@@ -359,7 +369,11 @@ final class ShellInterpreter {
         state.withJumpTarget(Jump.RETURN, () -> followFilesNamed(name, _ -> {}));
     }
 
-    /** Follows each file that a name may refer to. A bare name is also looked for on the PATH. */
+    /**
+     * Follows each file that a name may refer to. A bare name is also looked for on the PATH.
+     *
+     * @param onFirstLine is called with each file's first line, before the file's commands are followed
+     */
     private void followFilesNamed(String name, Consumer<String> onFirstLine) {
         boolean isBareName = !name.contains("/");
         Set<String> files = new TreeSet<>(paths.absolute(Values.of(name)).all());

@@ -94,7 +94,7 @@ record ShellStreams(ShellState state) {
     }
 
     /** Whether a program that starts now gets the node's stdin and stdout, and its stderr stays out of the messages. */
-    boolean carryOnlyMessages() {
+    boolean hasCleanMessageStreams() {
         boolean readsNodeStdin = state.get(Slot.STDIN).isAlways(NODE_STDIN);
         boolean mayLogToNodeStdout = state.get(Slot.STDERR).mayBe(NODE_STDOUT);
         return readsNodeStdin && printsToNodeStdout() && !mayLogToNodeStdout;

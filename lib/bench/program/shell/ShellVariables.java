@@ -12,6 +12,9 @@ import bench.program.shell.ShellSyntax.Word;
  * <p>A value is <em>varying</em> if it depends on the time or on a random number. Comparing two starts of the script
  * may not reveal that, since {@code $(date +%F)} changes only once a day. What happens depends on where such a value
  * goes: an assignment makes its variable varying, too; a log may contain it; and any other use is refused.
+ *
+ * <p>The node's <em>disk</em> is the folder whose files survive a restart. A script that uses this folder has to run at
+ * each start of each node.
  */
 final class ShellVariables {
 
@@ -25,6 +28,7 @@ final class ShellVariables {
     /** The name of the variable with the path of the node's disk. */
     private final String diskVariable;
 
+    /** The variables that may hold a varying value. At first, these are the shell's clocks and random numbers. */
     private final Set<String> varying =
             new TreeSet<>(Set.of("EPOCHSECONDS", "EPOCHREALTIME", "SECONDS", "RANDOM", "SRANDOM"));
 
@@ -32,7 +36,7 @@ final class ShellVariables {
     private Runnable onVaryingValue;
 
     /**
-     * Starts with no varying variables but the shell's own.
+     * Creates the variables of one reading of a script.
      *
      * @param outputOf follows a command substitution, and returns what that may print
      */
