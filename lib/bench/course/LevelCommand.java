@@ -5,33 +5,46 @@ import bench.base.Context;
 import bench.course.Catalogue.Challenge;
 import bench.verify.TestSpec;
 
-/** Writes the {@code challenge} command that tests a program on a level. */
+/** Writes the {@code maelstrom challenge} command that tests a program on a level, for the user to copy. */
 public record LevelCommand(Context context, Challenge level) {
 
     /**
-     * The command for the elections of a Raft, which every level of its workload tests alike. It has the level that
-     * was tried last, or else one with hints for Raft. Empty if no level has this workload.
+     * Returns the command to suggest for testing the leader elections of a Raft node, or empty if no level has this
+     * workload.
+     *
+     * <p>All levels of a workload test elections in the same way, so any of them would do. The first choice is the
+     * level that the user tried last, and the second choice is a level that has hints for Raft.
      */
     public static Optional<LevelCommand> forElections(Context context, String workload, Progress progress) {
-        Comparator<Challenge> bestFirst =
-                Comparator.comparing((Challenge level) -> !level.level().equals(progress.last()))
-                        .thenComparing(level -> !Lesson.of(level.level(), true).isRaft());
+        // False sorts before true, so each key is false for the preferred level.
+        Comparator<Challenge> lastTriedFirst = Comparator.comparing(level -> !level.level().equals(progress.last()));
+        Comparator<Challenge> raftHintsFirst = Comparator.comparing(level -> !hasRaftLesson(level));
+
         return Catalogue.levels().stream()
                 .filter(level -> level.workload().equals(workload))
-                .min(bestFirst)
+                .min(lastTriedFirst.thenComparing(raftHintsFirst))
                 .map(level -> new LevelCommand(context, level));
     }
 
+    private static boolean hasRaftLesson(Challenge level) {
+        boolean checksRaft = true;
+        return Lesson.of(level.level(), checksRaft).isRaft();
+    }
+
     /**
-     * The arguments after {@code maelstrom}. Those of the nodes are left out if the program's header gives the same.
+     * Returns the arguments that follow {@code maelstrom}, such as {@code challenge 3c broadcast.java --seed 7}. The
+     * arguments for the nodes are left out if a {@link LevelHeader} comment in the program already supplies them.
      *
-     * @param choice the options that choose among the runs of the level
+     * @param runOptions the options that select particular runs of the level, such as a seed
      */
-    public List<String> arguments(TestSpec spec, List<String> choice) throws IOException {
+    public List<String> arguments(TestSpec spec, List<String> runOptions) throws IOException {
         List<String> arguments = new ArrayList<>(List.of("challenge", level.level(), spec.bin()));
-        arguments.addAll(LevelHeader.of(spec.options(), List.of()).options());
-        arguments.addAll(choice);
-        if (!spec.args().equals(level.headerOf(context, spec.bin()).args())) {
+        List<String> addedChecks = LevelHeader.of(spec.options(), List.of()).options();
+        arguments.addAll(addedChecks);
+        arguments.addAll(runOptions);
+
+        List<String> nodeArgsInHeader = level.headerOf(context, spec.bin()).args();
+        if (!spec.args().equals(nodeArgsInHeader)) {
             arguments.add("--");
             arguments.addAll(spec.args());
         }

@@ -9,111 +9,144 @@ import bench.run.TestOptions;
 import bench.verify.TestSpec;
 
 /**
- * What a program asks for at one level, in comments such as {@code // test 7c: --invariants raft -- 1740}. Any
- * option there but that one and {@code --power-loss} is ignored,
- * because a program must not change the test of its level.
+ * The settings that a program requests for one level, in comments at the top of its source file. For example:
  *
- * @param args           the arguments of the nodes
- * @param powerLossPlace the file and line that have {@code --power-loss}, if the header was read from a program
+ * <pre>
+ * // test 7c: --invariants raft -- 1740
+ * </pre>
+ *
+ * <p>Such a comment can add {@code --invariants raft} and {@code --power-loss} to the level's test, and pass arguments
+ * to the nodes after {@code --}. All other options are ignored, because a program must not change its level's test.
+ *
+ * @param checksRaft     whether the header has {@code --invariants raft}
+ * @param losesPower     whether the header has {@code --power-loss}
+ * @param args           the command-line arguments for the nodes
+ * @param powerLossPlace the file and line that have {@code --power-loss}, for an error message. Empty if no line has
+ *                       that option, or if the header was not read from a file
  */
 public record LevelHeader(boolean checksRaft, boolean losesPower, List<String> args, Optional<String> powerLossPlace) {
 
+    /** The header of a program that requests nothing. */
     public static final LevelHeader NONE = new LevelHeader(false, false, List.of());
 
-    private static final String OPTION = TestOption.INVARIANTS.toString();
+    private static final String INVARIANTS = TestOption.INVARIANTS.toString();
     private static final String POWER_LOSS = TestOption.POWER_LOSS.toString();
-    private static final String LINE = "\\s*(?://|#)\\s*(?i:test %s):\\s*(%s)";
-    private static final String ONLY_ARGS = "--\\s.+";
-    private static final String OPTIONS_FIRST = "-(?!-\\s).+";
 
-    /** An option before any {@code --}. Other lines with options are not even split, so their quotes do not matter. */
-    private static final Pattern WITH_OPTION =
-            Pattern.compile("(?:(?!--\\s)\\S++\\s++)*?(?:" + OPTION + "|" + POWER_LOSS + ")(?:[=\\s].*)?");
+    /** The regex for a comment {@code // test LEVEL: CONTENT}, or the same after {@code #}. Group 1 is the content. */
+    private static final String COMMENT_FORMAT = "\\s*(?://|#)\\s*(?i:test %s):\\s*(%s)";
 
+    /** Content that has only arguments for the nodes, such as {@code -- 1740}. */
+    private static final String ONLY_NODE_ARGS = "--\\s.+";
+
+    /** Content that begins with an option, such as {@code --power-loss -- 1740}. */
+    private static final String BEGINS_WITH_OPTION = "-(?!-\\s).+";
+
+    /** Matches content that mentions one of the two supported options before any {@code --}. */
+    private static final Pattern MENTIONS_SUPPORTED_OPTION =
+            Pattern.compile("(?:(?!--\\s)\\S++\\s++)*?(?:" + INVARIANTS + "|" + POWER_LOSS + ")(?:[=\\s].*)?");
+
+    /** Creates a header that does not come from a file. */
     public LevelHeader(boolean checksRaft, boolean losesPower, List<String> args) {
         this(checksRaft, losesPower, args, Optional.empty());
     }
 
-    /** The header that would ask for what this test has. */
-    public static LevelHeader of(TestOptions test, List<String> args) {
-        return new LevelHeader(test.checksRaft(), test.has(TestOption.POWER_LOSS), args);
+    /** Returns the header that would request the settings of an existing test. */
+    public static LevelHeader of(TestOptions options, List<String> args) {
+        return new LevelHeader(options.checksRaft(), options.has(TestOption.POWER_LOSS), args);
     }
 
+    /** Reads and combines all of a program's comments for one level. Returns {@link #NONE} if it is not a file. */
     public static LevelHeader read(String level, Path program) throws IOException {
         if (!Files.isRegularFile(program)) {
             return NONE;
         }
+
         boolean checksRaft = false;
         Optional<String> powerLossPlace = Optional.empty();
-        List<String> args = new ArrayList<>();
-        for (OwnTest.Line line : OwnTest.linesInHead(program, pattern(level, OPTIONS_FIRST))) {
-            if (!WITH_OPTION.matcher(line.text()).matches()) {
-                continue;
+        List<String> nodeArgs = new ArrayList<>();
+        for (OwnTest.Line line : OwnTest.linesInHead(program, commentPattern(level, BEGINS_WITH_OPTION))) {
+            if (!MENTIONS_SUPPORTED_OPTION.matcher(line.text()).matches()) {
+                continue; // before the line is split into arguments, so that bad quoting in it is no error
             }
-            Arguments words = new Arguments(line.words());
-            boolean namesPowerLoss = words.options().contains(POWER_LOSS);
-            if (checksRaft(line) || namesPowerLoss) {
-                checksRaft |= checksRaft(line);
-                args.addAll(words.args());
+            Arguments arguments = new Arguments(line.words());
+            boolean asksForRaft = asksForRaft(arguments, line.place());
+            boolean asksForPowerLoss = arguments.options().contains(POWER_LOSS);
+            if (asksForRaft) {
+                checksRaft = true;
             }
-            if (namesPowerLoss) {
+            if (asksForPowerLoss) {
                 powerLossPlace = Optional.of(line.place());
             }
+            if (asksForRaft || asksForPowerLoss) {
+                nodeArgs.addAll(arguments.args());
+            }
         }
-        args.addAll(new Arguments(OwnTest.argumentsInHead(program, pattern(level, ONLY_ARGS))).args());
-        return new LevelHeader(checksRaft, powerLossPlace.isPresent(), List.copyOf(args), powerLossPlace);
+
+        List<String> withoutOptions = OwnTest.argumentsInHead(program, commentPattern(level, ONLY_NODE_ARGS));
+        nodeArgs.addAll(new Arguments(withoutOptions).args());
+        return new LevelHeader(checksRaft, powerLossPlace.isPresent(), List.copyOf(nodeArgs), powerLossPlace);
     }
 
-    private static Pattern pattern(String level, String content) {
-        return Pattern.compile(LINE.formatted(level, content));
+    private static Pattern commentPattern(String level, String contentRegex) {
+        return Pattern.compile(COMMENT_FORMAT.formatted(level, contentRegex));
     }
 
-    private static boolean checksRaft(OwnTest.Line line) {
-        Arguments words = new Arguments(line.words());
-        if (words.without(OPTION).equals(words)) {
-            return false; // its name is only quoted
+    /**
+     * Whether the arguments of a comment include {@code --invariants raft}.
+     *
+     * @param place the file and line of the comment
+     * @throws BuildException if {@code --invariants} has any other value
+     */
+    private static boolean asksForRaft(Arguments arguments, String place) {
+        boolean hasOption = !arguments.without(INVARIANTS).equals(arguments);
+        if (!hasOption) {
+            return false; // the line may still mention the option, inside a quoted argument
         }
-        String value = words.value(OPTION).orElse("");
+
+        String value = arguments.value(INVARIANTS).orElse("");
         if (!value.equals(TestOption.RAFT)) {
-            throw new BuildException(
-                    line.place()
-                            + ": "
-                            + Arguments.invalid(OPTION, value, UsageException.oneOf(value, List.of(TestOption.RAFT))));
+            String allowedValues = UsageException.oneOf(value, List.of(TestOption.RAFT));
+            throw new BuildException(place + ": " + Arguments.invalid(INVARIANTS, value, allowedValues));
         }
         return true;
     }
 
-    /** The options that it adds to the level's command. */
+    /** Returns the options that this header adds to the level's command. */
     public List<String> options() {
-        List<String> options = new ArrayList<>(checksRaft ? List.of(OPTION, TestOption.RAFT) : List.of());
-        options.addAll(losesPower ? List.of(POWER_LOSS) : List.of());
+        List<String> options = new ArrayList<>();
+        if (checksRaft) {
+            options.addAll(List.of(INVARIANTS, TestOption.RAFT));
+        }
+        if (losesPower) {
+            options.add(POWER_LOSS);
+        }
         return options;
     }
 
-    public TestOptions addTo(TestOptions test) {
-        TestOptions checked = checksRaft ? test.with(TestOption.INVARIANTS, TestOption.RAFT) : test;
-        return losesPower ? checked.with(TestOption.POWER_LOSS, true) : checked;
+    /** Returns a test's options together with those of this header. */
+    public TestOptions addTo(TestOptions options) {
+        TestOptions withRaft = checksRaft ? options.with(TestOption.INVARIANTS, TestOption.RAFT) : options;
+        return losesPower ? withRaft.with(TestOption.POWER_LOSS, true) : withRaft;
     }
 
+    /** Returns a test with this header's options added, and with this header's arguments for the nodes. */
     public TestSpec addTo(TestSpec spec) {
         requireKillsForPowerLoss(spec.options());
         return spec.withOptions(addTo(spec.options())).withArgs(args);
     }
 
     /**
-     * Refuses a line that sets {@code --power-loss} for a test without kills. That is a mistake in the program, and not
-     * in the command, so a command that tests several levels or programs goes on with the others.
+     * Rejects a comment that sets {@code --power-loss} for a test that never kills a node.
      *
-     * @throws BuildException with the file and line
+     * @throws BuildException with the comment's file and line. It is not a {@link UsageException}, because the error is
+     *     in the program and not in the command: a command that tests several levels or programs continues with the
+     *     others
      */
-    public void requireKillsForPowerLoss(TestOptions test) {
-        if (powerLossPlace.isPresent() && !test.allowsPowerLoss()) {
-            throw new BuildException(
-                    powerLossPlace.get()
-                            + ": "
-                            + POWER_LOSS
-                            + " needs kills, and this level has "
-                            + "none. Remove the option here, and set it for level 7d or 8");
+    public void requireKillsForPowerLoss(TestOptions options) {
+        if (powerLossPlace.isPresent() && !options.allowsPowerLoss()) {
+            String problem = POWER_LOSS + " needs kills, and this level has none.";
+            String advice = "Remove the option here, and set it for level 7d or 8";
+            throw new BuildException(powerLossPlace.get() + ": " + problem + " " + advice);
         }
     }
 }

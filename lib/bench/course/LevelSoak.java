@@ -17,14 +17,17 @@ import bench.verify.TestSpec;
 import bench.verify.plan.SeriesPlanner;
 
 /**
- * The soak of one level. Its {@link #command} names it in JSON lines, where it must mean the same runs for ever.
+ * Describes a soak test of one level: a long series of numbered runs of one program, made by {@code maelstrom soak}.
  *
- * @param bin        empty for the solution in this repository
- * @param faults     those to try besides the level's; empty for all faults and latencies
- * @param searchSeed the seed of the level's search. Without one, the runs are fixed variants of the official run
- * @param simVersion the version of its runs, and so of its search
- * @param checksRaft whether every run has {@code --invariants raft}, whatever the program's header says by now
- * @param losesPower likewise for {@code --power-loss}
+ * <p>A soak stores its results as JSON lines, in which it is identified by its {@link #command}. A later release can
+ * continue the same file, so a stored command must keep meaning the same runs forever.
+ *
+ * @param bin        the program to test; empty for the solution in this repository
+ * @param faults     the faults to try besides the level's own, separated by commas; empty for all faults and latencies
+ * @param searchSeed the seed of the level's randomized search; empty if the runs are fixed variants of the official run
+ * @param simVersion the simulator version of the runs, which also determines the search
+ * @param checksRaft whether every run has {@code --invariants raft}, even if the program's header has changed since
+ * @param losesPower whether every run has {@code --power-loss}, even if the program's header has changed since
  */
 public record LevelSoak(
         Challenge level,
@@ -37,126 +40,149 @@ public record LevelSoak(
 
     public static final String DEFAULT_SEED = "1";
 
-    /** Reads a {@link #command}. Empty if it names no level. */
+    /** The simulator version that a stored command means if it names none. */
+    private static final int FIRST_SIM_VERSION = 1;
+
+    /** Parses what {@link #command} has returned. Returns empty if the argument after {@code soak} is not a level. */
     public static Optional<LevelSoak> parse(List<String> command) {
-        Arguments words = new Arguments(command);
-        return command.stream()
-                .skip(1)
-                .findFirst()
-                .flatMap(Catalogue::named)
-                .map(level -> {
-                    TestOptions given = CommandReader.optionsIn(words.without("--nemesis", "--bin").all());
-                    return new LevelSoak(
-                            level,
-                            words.value("--bin"),
-                            words.value("--nemesis"),
-                            words.value("--search-seed"),
-                            given.get(TestOption.SIM_VERSION),
-                            given.checksRaft(),
-                            given.has(TestOption.POWER_LOSS));
-                });
-    }
-
-    /** Such as {@code soak echo --nemesis kill --bin my_echo.java --search-seed 1 --sim-version 2}. */
-    public List<String> command() {
-        List<String> words = new ArrayList<>(List.of("soak", level.name()));
-        faults.ifPresent(list -> words.addAll(List.of("--nemesis", list)));
-        bin.ifPresent(program -> words.addAll(List.of("--bin", program)));
-        searchSeed.ifPresent(seed -> words.addAll(List.of("--search-seed", seed)));
-        if (simVersion > 1) {
-            words.addAll(List.of("--sim-version", Integer.toString(simVersion)));
+        Optional<Challenge> level = command.size() < 2 ? Optional.empty() : Catalogue.named(command.get(1));
+        if (level.isEmpty()) {
+            return Optional.empty();
         }
-        words.addAll(new LevelHeader(checksRaft, losesPower, List.of()).options());
-        return words;
+
+        Arguments arguments = new Arguments(command);
+        TestOptions options = CommandReader.optionsIn(arguments.without("--nemesis", "--bin").all());
+        LevelSoak soak =
+                new LevelSoak(
+                        level.get(),
+                        arguments.value("--bin"),
+                        arguments.value("--nemesis"),
+                        arguments.value("--search-seed"),
+                        options.get(TestOption.SIM_VERSION),
+                        options.checksRaft(),
+                        options.has(TestOption.POWER_LOSS));
+        return Optional.of(soak);
     }
 
-    /** This soak, and then what earlier releases ran for the same command. The first of them had no search. */
+    /**
+     * Returns the command that identifies this soak, such as
+     * {@code soak echo --nemesis kill --bin my_echo.java --search-seed 1 --sim-version 2}.
+     */
+    public List<String> command() {
+        List<String> command = new ArrayList<>(List.of("soak", level.name()));
+        faults.ifPresent(names -> command.addAll(List.of("--nemesis", names)));
+        bin.ifPresent(program -> command.addAll(List.of("--bin", program)));
+        searchSeed.ifPresent(seed -> command.addAll(List.of("--search-seed", seed)));
+        if (simVersion > FIRST_SIM_VERSION) {
+            command.addAll(List.of("--sim-version", Integer.toString(simVersion)));
+        }
+        command.addAll(new LevelHeader(checksRaft, losesPower, List.of()).options());
+        return command;
+    }
+
+    /**
+     * Returns this soak, followed by the soaks that earlier releases ran for the same typed command, newest first. The
+     * caller looks among them for a soak that a results file has already begun.
+     */
     public Stream<LevelSoak> withEarlierVersions() {
-        return Stream.concat(
-                IntStream.iterate(simVersion, version -> version > 0, version -> version - 1)
-                        .mapToObj(version -> asOf(version, searchSeed)),
-                Stream.of(asOf(1, Optional.empty())));
+        List<LevelSoak> soaks = new ArrayList<>();
+        for (int version = simVersion; version >= FIRST_SIM_VERSION; version--) {
+            soaks.add(withVersionAndSeed(version, searchSeed));
+        }
+        soaks.add(withVersionAndSeed(FIRST_SIM_VERSION, Optional.empty())); // the earliest soaks had no search
+        return soaks.stream();
     }
 
-    private LevelSoak asOf(int version, Optional<String> seed) {
+    private LevelSoak withVersionAndSeed(int version, Optional<String> seed) {
         return new LevelSoak(level, bin, faults, seed, version, checksRaft, losesPower);
     }
 
-    /** How many runs it takes until one kills nodes. Empty if none ever does. */
+    /** Returns the number of the first run that kills nodes, or empty if no run ever does. */
     public OptionalInt runsUntilKills() {
-        if (official().killsNodes()) {
+        if (officialRun().killsNodes()) {
             return OptionalInt.of(1); // the official run is checked first
         }
         if (searchSeed.isEmpty()) {
             return variants().firstRunWithKills();
         }
-        // The level's own search adds no kills, and the further faults get the runs with even numbers.
-        OptionalInt further = new Variants(runsWithFurtherFaults()).firstRunWithKills();
-        return further.isPresent() ? OptionalInt.of(2 * further.getAsInt()) : OptionalInt.empty();
+
+        // The level's own search adds no kills. It alternates with the runs that have extra faults, which get the even
+        // numbers.
+        OptionalInt amongExtraRuns = new Variants(runsWithExtraFaults()).firstRunWithKills();
+        return amongExtraRuns.isPresent() ? OptionalInt.of(2 * amongExtraRuns.getAsInt()) : OptionalInt.empty();
     }
 
-    /** What a table calls it. */
+    /** Returns the soak's name in a table of results, such as {@code 1 echo, my_echo.java, with kill}. */
     public String title() {
-        String more =
-                furtherFaults().isEmpty()
-                        ? ""
-                        : furtherFaults().stream()
-                                .map(FaultType::toString)
-                                .collect(Collectors.joining(", ", ", with ", ""));
-        return level.level()
-                + " "
-                + level.name()
-                + bin.map(", "::concat).orElse("")
-                + (faults.isEmpty() ? ", with all faults" : more)
-                + (checksRaft ? ", with Raft's rules" : "")
-                + (losesPower ? ", with power loss" : "")
-                + searchSeed
-                        .filter(seed -> !seed.equals(DEFAULT_SEED))
-                        .map(seed -> ", seed " + seed + "v" + simVersion)
-                        .orElse("");
+        List<String> parts = new ArrayList<>();
+        parts.add(level.level() + " " + level.name());
+        bin.ifPresent(parts::add);
+
+        List<String> extraFaultNames = extraFaults().stream().map(FaultType::toString).toList();
+        if (faults.isEmpty()) {
+            parts.add("with all faults");
+        } else if (!extraFaultNames.isEmpty()) {
+            parts.add("with " + String.join(", ", extraFaultNames));
+        }
+        if (checksRaft) {
+            parts.add("with Raft's rules");
+        }
+        if (losesPower) {
+            parts.add("with power loss");
+        }
+        if (searchSeed.isPresent() && !searchSeed.get().equals(DEFAULT_SEED)) {
+            parts.add("seed " + searchSeed.get() + "v" + simVersion);
+        }
+        return String.join(", ", parts);
     }
 
-    /** The test of the level, as every other command has it. */
+    /** Returns the level's usual test of the program, with this soak's options, on the simulator. */
     public TestSpec spec(Context context) throws IOException {
-        String solution =
-                Platform.relative(context.absoluteFolder(), context.home().toAbsolutePath().resolve(level.script()));
-        TestSpec test =
-                level.benchSpec(
-                        context,
-                        bin.orElse(ShellWords.join(List.of(solution))),
-                        Long.parseLong(searchSeed.orElse(DEFAULT_SEED)));
-        return test.withOptions(withOwnOptions(test.options()))
+        Path solution = context.home().toAbsolutePath().resolve(level.script());
+        String relativeSolution = Platform.relative(context.absoluteFolder(), solution);
+        String program = bin.orElse(ShellWords.join(List.of(relativeSolution)));
+        long seed = Long.parseLong(searchSeed.orElse(DEFAULT_SEED));
+
+        TestSpec spec = level.benchSpec(context, program, seed);
+        return spec.withOptions(withSoakOptions(spec.options()))
                 .withEngine(EngineKind.SIM)
                 .with(TestSpec.Policy.STATELESS);
     }
 
+    /** Returns the runs of this soak. */
     public Series series(SeriesPlanner planner) throws IOException {
-        return searchSeed.isEmpty() ? planner.soak(variants()) : planner.search(runsWithFurtherFaults());
+        return searchSeed.isEmpty() ? planner.soak(variants()) : planner.search(runsWithExtraFaults());
     }
 
-    private List<TestOptions> runsWithFurtherFaults() {
-        return Variants.withFaults(official(), furtherFaults());
+    private List<TestOptions> runsWithExtraFaults() {
+        return Variants.withFaults(officialRun(), extraFaults());
     }
 
-    /** The runs of a soak without a search. They go beyond the level's conditions, where its requirements only warn. */
+    /**
+     * Returns the runs of a soak that has no search. They go beyond the level's conditions, and there a violation of
+     * the level's requirements is only a warning.
+     */
     public Variants variants() {
-        return faults.isEmpty() ? Variants.of(official()) : Variants.asked(official(), furtherFaults());
+        return faults.isEmpty() ? Variants.of(officialRun()) : Variants.asked(officialRun(), extraFaults());
     }
 
-    private TestOptions official() {
-        return withOwnOptions(CommandReader.parse(level.options()));
+    private TestOptions officialRun() {
+        return withSoakOptions(CommandReader.parse(level.options()));
     }
 
-    private TestOptions withOwnOptions(TestOptions test) {
-        return test.with(TestOption.SIM_VERSION, simVersion)
-                .with(TestOption.INVARIANTS, checksRaft ? TestOption.RAFT : null)
+    /** Overrides the three options that the soak's command fixes, whatever the program's header has set. */
+    private TestOptions withSoakOptions(TestOptions options) {
+        String invariants = checksRaft ? TestOption.RAFT : null;
+        return options.with(TestOption.SIM_VERSION, simVersion)
+                .with(TestOption.INVARIANTS, invariants)
                 .with(TestOption.POWER_LOSS, losesPower);
     }
 
-    private SequencedSet<FaultType> furtherFaults() {
+    /** Returns the requested faults that the official run does not have already, in the order of the request. */
+    private SequencedSet<FaultType> extraFaults() {
         return Stream.of(faults.orElse("").split(","))
                 .flatMap(name -> FaultType.named(name.strip()).stream())
-                .filter(fault -> !official().nemesis().contains(fault))
+                .filter(fault -> !officialRun().nemesis().contains(fault))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
     }
 }

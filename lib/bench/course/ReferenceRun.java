@@ -9,14 +9,17 @@ import bench.verify.TestService;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 
-/** The official run of a level with this project's own solution. It prints nothing, and leaves no files. */
+/** Tests one of this project's own solutions on the official run of its level, for example to measure its cost. */
 public final class ReferenceRun {
 
     private ReferenceRun() {}
 
-    public static TestResult of(Context context, Solution ours, long seed) throws IOException, InterruptedException {
-        String solution = context.home().resolve(ours.script()).toAbsolutePath().toString();
-        TestSpec spec = Catalogue.require(ours.level()).benchSpec(context, solution, seed).with(Policy.ONCE);
+    /** Makes the run, without a search, and returns its result. It prints nothing, and leaves no files behind. */
+    public static TestResult of(Context context, Solution solution, long seed)
+            throws IOException, InterruptedException {
+        String script = context.home().resolve(solution.script()).toAbsolutePath().toString();
+        TestSpec spec = Catalogue.require(solution.level()).benchSpec(context, script, seed).with(Policy.ONCE);
+
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
             return new TestService(context.in(scratch.path())).run(spec, TestListener.NONE);
         }

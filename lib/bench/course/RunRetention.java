@@ -25,8 +25,8 @@ public record RunRetention(Path store) {
     /** An older best run that is larger loses its journal and logs, which are most of its size. */
     private static final long MAX_BEST_BYTES = 5_000_000;
 
-    /** The file in a run's folder that names the level of which it is the best run. */
-    private static final String BEST = ".best-of-";
+    /** The best run of a level is marked by an empty file in its folder, such as {@code .best-of-3d}. */
+    private static final String BEST_MARK_PREFIX = ".best-of-";
 
     private static final Comparator<Figures> BEST_FIRST =
             Comparator.comparing(Figures::msgsPerOp, Comparator.nullsLast(Double::compare))
@@ -34,25 +34,29 @@ public record RunRetention(Path store) {
 
     /** Makes a run the best of its level, unless an earlier one has fewer messages, or as many and a lower latency. */
     public void markPassed(Path run, String level) throws IOException {
-        String mark = BEST + level;
+        String mark = BEST_MARK_PREFIX + level;
         Files.writeString(run.resolve(mark), "");
         List<Path> ranked =
-                ownRuns().stream()
-                        .filter(each -> Files.exists(each.resolve(mark)))
+                disposableRuns().stream()
+                        .filter(candidate -> Files.exists(candidate.resolve(mark)))
                         .sorted(Comparator.comparing(RunRetention::metrics, BEST_FIRST))
                         .toList();
         ranked.stream().skip(1).forEach(beaten -> FileTree.delete(beaten.resolve(mark)));
     }
 
-    /** @param shown the run whose result is on the screen, which stays whatever its age and size */
+    /**
+     * Deletes the runs that are neither recent nor the best of a level, and trims large best runs.
+     *
+     * @param shown the run whose result is on the screen, which stays whatever its age and size
+     */
     public void prune(Optional<Path> shown) {
         int count = 0;
         long totalBytes = 0;
-        for (Path run : ownRuns()) {
+        for (Path run : disposableRuns()) {
             long bytes = FileTree.size(run);
             count++;
             totalBytes += bytes;
-            boolean isRecent = count == 1 || count <= MAX_RECENT_RUNS && totalBytes <= MAX_RECENT_BYTES;
+            boolean isRecent = count == 1 || (count <= MAX_RECENT_RUNS && totalBytes <= MAX_RECENT_BYTES);
             if (isRecent || shown.equals(Optional.of(run))) {
                 continue;
             }
@@ -66,11 +70,11 @@ public record RunRetention(Path store) {
 
     /** Whether {@code watch} keeps this run as the best of a level. */
     public static boolean isBest(Path run) {
-        return FileTree.children(run).anyMatch(file -> file.getFileName().toString().startsWith(BEST));
+        return FileTree.children(run).anyMatch(file -> file.getFileName().toString().startsWith(BEST_MARK_PREFIX));
     }
 
-    /** Newest first. */
-    private List<Path> ownRuns() {
+    /** Returns the folders of the runs that this class may delete, newest first. */
+    private List<Path> disposableRuns() {
         return StoredRun.allIn(store).stream()
                 .map(StoredRun::folder)
                 .filter(Store::isDisposable)

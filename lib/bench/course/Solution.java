@@ -4,49 +4,62 @@ import module java.base;
 import bench.base.Context;
 import bench.base.io.LenientText;
 import bench.base.io.Resource;
+import bench.course.Catalogue.Challenge;
 import bench.program.java.HelperClasses;
 import bench.program.java.Sources;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
+import com.github.difflib.patch.Patch;
 
 /**
- * The simplest solution of a level, from {@code solutions.txt}.
+ * One of this project's scripts, which a learner can read as the solution of a level.
  *
- * @param script   its path in the project
- * @param buildsOn the level whose solution it changes
+ * @param level    a level such as {@code 3c}
+ * @param script   the script's path, relative to the project's root
+ * @param buildsOn the earlier level whose solution this one modifies; empty if it is written from scratch
  */
 public record Solution(String level, String script, Optional<String> buildsOn) {
 
-    private static final int CONTEXT_LINES = 2;
+    /** How many unchanged lines a diff shows before and after each change. */
+    private static final int DIFF_CONTEXT_LINES = 2;
 
+    /** Returns the simplest solution of a level, according to {@code solutions.txt}. */
     public static Solution of(String level) {
-        return Resource.text("bench/course/solutions.txt")
-                .lines()
-                .map(line -> List.of(line.split(" ")))
-                .filter(row -> row.getFirst().equals(level))
-                .map(row -> new Solution(level, row.get(1), row.stream().skip(2).findFirst()))
-                .findFirst()
-                .orElseThrow();
+        // A row has the form "3b lib/examples/flooding.java 3a". The third column is optional.
+        String[] row =
+                Resource.text("bench/course/solutions.txt")
+                        .lines()
+                        .map(line -> line.split(" "))
+                        .filter(columns -> columns[0].equals(level))
+                        .findFirst()
+                        .orElseThrow();
+        Optional<String> buildsOn = row.length > 2 ? Optional.of(row[2]) : Optional.empty();
+        return new Solution(level, row[1], buildsOn);
     }
 
-    /** The solution of the whole challenge, if this is the simpler one of its last level. */
+    /**
+     * Returns the full solution, which is the script that solves all levels of a challenge, such as
+     * {@code broadcast.java}. It is offered as an alternative to the simplest solution of the challenge's last level.
+     * For any other solution, or if the two scripts are the same, the result is empty.
+     */
     public Optional<Solution> full() {
-        String official = Catalogue.require(level).script();
-        boolean isLast =
-                Catalogue.levels().stream()
-                        .filter(each -> each.script().equals(official))
-                        .toList()
-                        .getLast()
-                        .level()
-                        .equals(level);
-        return Optional.of(new Solution(level, official, Optional.empty()))
-                .filter(_ -> isLast && !official.equals(script) && equals(of(level)));
+        String fullScript = Catalogue.require(level).script();
+        List<Challenge> levelsOfChallenge =
+                Catalogue.levels().stream().filter(challenge -> challenge.script().equals(fullScript)).toList();
+        boolean isLastLevel = levelsOfChallenge.getLast().level().equals(level);
+        if (!isLastLevel || fullScript.equals(script)) {
+            return Optional.empty();
+        }
+
+        boolean isSimplestSolution = equals(Solution.of(level));
+        return isSimplestSolution ? Optional.of(new Solution(level, fullScript, Optional.empty())) : Optional.empty();
     }
 
-    /** The script and the files that it includes, without the helper. */
+    /** Returns the text of the script and of the files that it includes, except for the helper library. */
     public String source(Context context) throws IOException {
+        Path scriptFile = context.home().resolve(script).toAbsolutePath();
         List<String> texts = new ArrayList<>();
-        for (Path file : Sources.mentionedBy(context.home().resolve(script).toAbsolutePath(), context)) {
+        for (Path file : Sources.mentionedBy(scriptFile, context)) {
             if (!HelperClasses.containsFile(file.getFileName().toString())) {
                 texts.add(LenientText.read(file));
             }
@@ -54,14 +67,15 @@ public record Solution(String level, String script, Optional<String> buildsOn) {
         return String.join("\n", texts);
     }
 
-    /** How its code differs from that of an earlier solution, as a unified diff; empty if it does not. */
+    /** Returns the lines of a unified diff from an earlier solution to this one; none if their code is the same. */
     public List<String> changesSince(Solution earlier, Context context) throws IOException {
-        List<String> before = earlier.code(context);
-        return UnifiedDiffUtils.generateUnifiedDiff(
-                earlier.script, script, before, DiffUtils.diff(before, code(context)), CONTEXT_LINES);
+        List<String> before = earlier.codeLines(context);
+        Patch<String> changes = DiffUtils.diff(before, codeLines(context));
+        return UnifiedDiffUtils.generateUnifiedDiff(earlier.script, script, before, changes, DIFF_CONTEXT_LINES);
     }
 
-    private List<String> code(Context context) throws IOException {
+    /** Returns the source without its unindented comments, which include the JBang directives. */
+    private List<String> codeLines(Context context) throws IOException {
         return source(context).lines().filter(line -> !line.startsWith("//")).toList();
     }
 }

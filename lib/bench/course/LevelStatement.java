@@ -1,0 +1,150 @@
+package bench.course;
+
+import module java.base;
+import bench.base.io.Paragraph;
+import bench.base.io.Resource;
+import bench.base.text.LineWrapper;
+import bench.check.Requirement;
+import bench.course.Catalogue.Challenge;
+import bench.finding.Finding;
+import bench.report.BeyondFlyIo;
+import bench.report.explain.FindingText;
+import bench.run.TestOption;
+import bench.run.TestOptions;
+import bench.workload.larger.Ranges;
+
+/**
+ * Composes the statement of a level: the page that tells a learner what to build, and what the test checks.
+ *
+ * <p>The page begins with what is new in the level: the task, the Java that it needs, its services, its faults and its
+ * rules. Then follow the protocol, which all levels of a challenge share, and a question to think about afterwards. The
+ * prose comes from {@code statements.txt}, and the rules are derived from the level's official test.
+ */
+record LevelStatement(Challenge challenge) {
+
+    /** The width of the page. */
+    private static final int COLUMNS = 80;
+
+    /** The width of the column on the left, which has labels such as {@code Faults:}. */
+    private static final int LABEL_COLUMNS = 12;
+
+    private static final String RULES_LABEL = "Checked:";
+
+    /** Returns the whole statement. */
+    String text() {
+        String prose = prose();
+        int questionStart = prose.indexOf("Afterwards:");
+        String task = prose.substring(0, questionStart);
+        String question = prose.substring(questionStart);
+
+        return task + stricterSection() + rulesSection() + protocolSection() + question + references();
+    }
+
+    /** Returns the level's section of {@code statements.txt}, which follows a heading such as {@code == 3a}. */
+    private String prose() {
+        String[] sections = Resource.text("bench/course/statements.txt").split("\\R== ");
+        String[] headingAndBody =
+                Stream.of(sections)
+                        .map(section -> section.split("\\R", 2))
+                        .filter(parts -> parts[0].equals(challenge.level()))
+                        .findFirst()
+                        .orElseThrow();
+        return headingAndBody[1].strip();
+    }
+
+    /** Returns the lines that say what the bench checks beyond fly.io's own test, or "" if there is nothing to say. */
+    private String stricterSection() {
+        Optional<Finding> addedChecks = BeyondFlyIo.ofTest(challenge.test());
+        if (addedChecks.isEmpty() || !challenge.isFlyIos()) {
+            return "";
+        }
+        String description = FindingText.of(addedChecks.get()).title();
+        return LineWrapper.wrap("Stricter:   " + description, LABEL_COLUMNS, COLUMNS) + "\n";
+    }
+
+    /** Returns the level's rules, each on its own lines: the new rules, the familiar ones, and the sizes of runs. */
+    private String rulesSection() {
+        Set<String> familiar = rulesOfEarlierLevels();
+        List<String> rules = rulesOf(challenge.test());
+        rules.sort(Comparator.comparing(familiar::contains)); // false sorts first
+        describeLargestRuns(challenge.test().ranges()).ifPresent(rules::add);
+
+        String indented =
+                rules.stream()
+                        .map(rule -> LineWrapper.wrap(" ".repeat(LABEL_COLUMNS) + rule, LABEL_COLUMNS, COLUMNS))
+                        .collect(Collectors.joining("\n"));
+        // The label overwrites the start of the first line's indentation.
+        return indented.replaceFirst(" ".repeat(RULES_LABEL.length()), RULES_LABEL);
+    }
+
+    private Set<String> rulesOfEarlierLevels() {
+        return Catalogue.levels().stream()
+                .takeWhile(earlier -> !earlier.level().equals(challenge.level()))
+                .flatMap(earlier -> rulesOf(earlier.test()).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns a new list with one sentence for each thing that a test checks. */
+    private static List<String> rulesOf(TestOptions test) {
+        List<String> rules = new ArrayList<>(workloadRules(test));
+
+        Double availability = test.get(TestOption.AVAILABILITY);
+        if (availability != null) {
+            rules.add("%s %% of the requests succeed.".formatted(Math.round(availability * 100)));
+        }
+        addLimit(rules, "Nodes exchange fewer than %s messages per operation.", test.limits().maxMsgsPerOp());
+        addLimit(rules, "The median latency is below %s ms.", test.limits().maxMedianMillis());
+        addLimit(rules, "The largest latency is below %s ms.", test.limits().maxLatencyMillis());
+
+        rules.addAll(test.required().stream().sorted().map(Requirement::rule).toList());
+        return rules;
+    }
+
+    /** Adds the sentence about a limit, unless the limit is null because the test does not have it. */
+    private static void addLimit(List<String> rules, String format, Double limit) {
+        if (limit != null) {
+            rules.add(format.formatted(Math.round(limit)));
+        }
+    }
+
+    /**
+     * Returns the entries of {@code checks.txt} that apply to a test. An entry's heading is a workload, either alone or
+     * followed by a consistency model or a requirement, as in {@code kafka safety}.
+     */
+    private static List<String> workloadRules(TestOptions test) {
+        String workload = test.workload();
+        Set<String> headings = new HashSet<>();
+        headings.add(workload);
+        test.get(TestOption.CONSISTENCY_MODELS).forEach(model -> headings.add(workload + " " + model));
+        test.required().forEach(requirement -> headings.add(workload + " " + requirement));
+
+        return Paragraph.read("bench/course/checks.txt").stream()
+                .filter(entry -> headings.contains(entry.headings().getFirst()))
+                .map(entry -> entry.body().getFirst())
+                .toList();
+    }
+
+    /** Returns a sentence about the largest randomized runs, or empty if the search varies no size. */
+    private static Optional<String> describeLargestRuns(Ranges ranges) {
+        String largestSizes = ranges.describeRuns(ranges.ends());
+        if (largestSizes.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("Some runs have up to " + largestSizes + ". There, a node may be slow, but not wrong.");
+    }
+
+    /** Returns the example messages, which are the workload's help page without its first paragraph. */
+    private String protocolSection() {
+        String helpPage = WorkloadPage.of(challenge.workload()).orElseThrow().text();
+        String examples = helpPage.split("\n\n", 2)[1];
+        return "\n\nRequests (>) and their replies (<):\n" + LineWrapper.reflow(examples, COLUMNS) + "\n\n";
+    }
+
+    private String references() {
+        String help = "\nSee also:   maelstrom help terms; for Java, maelstrom help helper";
+        if (!challenge.isFlyIos()) {
+            return help;
+        }
+        return help + "\nAt fly.io:  https://fly.io/dist-sys/" + challenge.level() + "/";
+    }
+}
