@@ -8,53 +8,59 @@ import bench.program.Program.GoPackage;
 import bench.program.discover.ProgramFinder.Found;
 
 /**
- * Finds the arguments with which a program chooses its workload, as in {@code node broadcast} or {@code main.py -w
- * echo}. It tries only names of workloads and levels, which it takes from the program's source and its usage message.
+ * Finds the command-line arguments that make a program serve a workload, as in {@code node broadcast} or
+ * {@code main.py -w echo}.
+ *
+ * <p>It collects words from the program's source and usage message, starts the program with those that name a workload
+ * or a level, and checks whether the program then answers that workload's requests.
+ *
+ * @param probe starts the program and sends it requests
  */
 record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
 
-    /** How a source reads its arguments, and how a program without a source here says that one is missing. */
+    /**
+     * Matches evidence that a program takes arguments: source code that reads them, such as {@code sys.argv}, or an
+     * error that a missing argument causes, such as a usage message or an index out of bounds.
+     */
     private static final Pattern READS_ARGUMENTS =
             Pattern.compile(
                     "(?i)\\b(argv|argparse|os\\.args|flag\\.string"
                             + "|env::args|deno\\.args|args\\[0]|usage:|index ?out ?of|ArrayIndexOutOfBounds)");
 
-    private static final Pattern LITERAL = Pattern.compile("(?<=[\"'])[\\w-]{1,40}(?=[\"'])");
-    private static final Pattern WORD = Pattern.compile("[\\w-]{2,40}");
+    /** Matches a single word between quotes in source code, such as the {@code echo} in {@code case "echo":}. */
+    private static final Pattern QUOTED_WORD = Pattern.compile("(?<=[\"'])[\\w-]{1,40}(?=[\"'])");
 
-    /** Any other option might name a file to write. Go's package flag declares them without their hyphens. */
-    private static final Pattern OPTION = Pattern.compile("-w|(--?)?(workload|challenge|mode)|--?type");
-
-    /** A shorter beginning of a workload's name than {@code uniq} may be any word. */
-    private static final int SHORTEST_ABBREVIATION = 4;
-
-    private static final int SOURCE_BYTES = 1 << 20;
+    private static final Pattern USAGE_WORD = Pattern.compile("[\\w-]{2,40}");
 
     /**
-     * Returns the program once for each argument that works, with the workload that the argument chooses.
-     *
-     * @param usage what the program prints when it gets no argument
+     * Matches the options that are safe to try; any other option might name a file that the program then writes. The
+     * hyphens are optional, because Go's {@code flag} package declares options without them.
      */
-    Map<Found, String> variants(String usage) throws IOException, InterruptedException {
-        String source = source();
+    private static final Pattern WORKLOAD_OPTION = Pattern.compile("-w|(--?)?(workload|challenge|mode)|--?type");
+
+    /** A prefix such as {@code uniq} counts as a workload's name. A shorter prefix could be any other word. */
+    private static final int MIN_ABBREVIATION_LENGTH = 4;
+
+    /** How much of each source file is searched. The limit keeps a huge file from being read whole. */
+    private static final int MAX_SOURCE_BYTES = 1 << 20;
+
+    /**
+     * Returns a variant of the program for each argument that works, mapped to the workload that the variant serves.
+     *
+     * @param usage what the program prints when it is started without arguments
+     */
+    Map<Found, String> findVariants(String usage) throws IOException, InterruptedException {
+        String source = readSource();
         if (!READS_ARGUMENTS.matcher(source + usage).find()) {
             return Map.of();
         }
-        List<String> words =
-                Stream.concat(LITERAL.matcher(source).results(), WORD.matcher(usage).results())
-                        .map(MatchResult::group)
-                        .toList();
-        Map<String, String> workloads = workloadsByName(words);
-        List<List<String>> options =
-                Stream.concat(
-                                words.stream()
-                                        .filter(OPTION.asMatchPredicate())
-                                        .map(word -> List.of(word.startsWith("-") ? word : "--" + word)),
-                                Stream.of(List.<String>of()))
-                        .distinct()
-                        .toList();
-        for (List<String> option : options) {
-            Map<Found, String> variants = tryEach(option, workloads);
+
+        List<String> words = new ArrayList<>(matchesOf(QUOTED_WORD, source));
+        words.addAll(matchesOf(USAGE_WORD, usage));
+        Map<String, String> workloadByName = workloadsNamedBy(words);
+
+        for (List<String> prefix : prefixesToTry(words)) {
+            Map<Found, String> variants = tryNamesAfter(prefix, workloadByName);
             if (!variants.isEmpty()) {
                 return variants;
             }
@@ -62,58 +68,91 @@ record ArgumentProbe(Context context, Found program, WorkloadProbe probe) {
         return Map.of();
     }
 
-    private String source() throws IOException {
+    /** Returns the text of the program's main file, or of all files of a Go package. */
+    private String readSource() throws IOException {
         Path main = program.source();
+        List<Path> files = Files.isDirectory(main) ? GoPackage.filesIn(main) : List.of(main);
+
         StringBuilder text = new StringBuilder();
-        for (Path file : Files.isDirectory(main) ? GoPackage.filesIn(main) : List.of(main)) {
-            String head = LenientText.head(file, SOURCE_BYTES);
-            text.append(head.contains("\0") ? "" : head).append('\n'); // a binary has too many strings to try
+        for (Path file : files) {
+            String content = LenientText.head(file, MAX_SOURCE_BYTES);
+            boolean isBinary = content.contains("\0");
+            if (!isBinary) { // a binary has too many strings to try
+                text.append(content);
+            }
+            text.append('\n');
         }
         return text.toString();
     }
 
-    /** The workload that each of these words names, and Maelstrom's own names. */
-    private Map<String, String> workloadsByName(List<String> words) throws IOException {
-        Map<String, String> workloads = new LinkedHashMap<>();
-        for (String word : Stream.concat(words.stream(), WorkloadProbe.WORKLOADS.stream()).distinct().toList()) {
-            if (!word.startsWith("-") && !word.endsWith("_ok")) {
-                OwnTest.workloadInName(context.home(), Path.of(word))
-                        .or(() -> abbreviatedBy(word))
-                        .filter(WorkloadProbe.WORKLOADS::contains)
-                        .ifPresent(workload -> workloads.put(word, workload));
+    private static List<String> matchesOf(Pattern pattern, String text) {
+        return pattern.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    /** Maps each word that names a workload to that workload. Maelstrom's own workload names are always included. */
+    private Map<String, String> workloadsNamedBy(List<String> words) throws IOException {
+        Set<String> names = new LinkedHashSet<>(words);
+        names.addAll(WorkloadProbe.WORKLOADS);
+
+        Map<String, String> workloadByName = new LinkedHashMap<>();
+        for (String name : names) {
+            boolean isOptionOrReplyType = name.startsWith("-") || name.endsWith("_ok");
+            if (isOptionOrReplyType) {
+                continue;
+            }
+            OwnTest.workloadInName(context.home(), Path.of(name))
+                    .or(() -> workloadAbbreviatedBy(name))
+                    .filter(WorkloadProbe.WORKLOADS::contains)
+                    .ifPresent(workload -> workloadByName.put(name, workload));
+        }
+        return workloadByName;
+    }
+
+    private static Optional<String> workloadAbbreviatedBy(String word) {
+        if (word.length() < MIN_ABBREVIATION_LENGTH) {
+            return Optional.empty();
+        }
+        return WorkloadProbe.WORKLOADS.stream().filter(workload -> workload.startsWith(word)).findFirst();
+    }
+
+    /** Returns what may come before the workload's name: each suitable option among the words, and finally nothing. */
+    private static Set<List<String>> prefixesToTry(List<String> words) {
+        Set<List<String>> prefixes = new LinkedHashSet<>();
+        for (String word : words) {
+            if (WORKLOAD_OPTION.matcher(word).matches()) {
+                String option = word.startsWith("-") ? word : "--" + word;
+                prefixes.add(List.of(option));
             }
         }
-        return workloads;
+        prefixes.add(List.of());
+        return prefixes;
     }
 
-    private static Optional<String> abbreviatedBy(String word) {
-        return WorkloadProbe.WORKLOADS.stream()
-                .filter(workload -> word.length() >= SHORTEST_ABBREVIATION && workload.startsWith(word))
-                .findFirst();
-    }
+    /**
+     * Starts the program with the prefix followed by each name, and returns the variants that serve their workload. Of
+     * several spellings that work, such as {@code unique-ids} and {@code unique_ids}, only the first is kept.
+     */
+    private Map<Found, String> tryNamesAfter(List<String> prefix, Map<String, String> workloadByName)
+            throws InterruptedException {
+        List<String> names = List.copyOf(workloadByName.keySet());
+        ParallelProbes.Probe<String, Boolean> tryName =
+                name -> probe.withArguments(append(prefix, name)).serves(workloadByName.get(name));
+        List<Boolean> works = ParallelProbes.run(context, "trying arguments", names, tryName);
 
-    private Map<Found, String> tryEach(List<String> option, Map<String, String> workloads) throws InterruptedException {
-        List<List<String>> attempts =
-                workloads.keySet().stream()
-                        .map(name -> Stream.concat(option.stream(), Stream.of(name)).toList())
-                        .toList();
-        Iterator<Boolean> works =
-                WorkloadProbe.inParallel(
-                                context,
-                                "trying arguments",
-                                attempts.stream()
-                                        .<Callable<Boolean>>map(each ->
-                                                () -> probe.withArguments(each).serves(workloads.get(each.getLast())))
-                                        .toList())
-                        .iterator();
         Map<Found, String> variants = new LinkedHashMap<>();
-        Set<String> spellings = new HashSet<>();
-        for (List<String> arguments : attempts) {
-            String name = arguments.getLast();
-            if (works.next() && spellings.add(name.toLowerCase(Locale.ROOT).replaceAll("[-_]", ""))) {
-                variants.put(program.withArguments(arguments), workloads.get(name));
+        Set<String> keptNames = new HashSet<>();
+        for (int i = 0; i < names.size(); i++) {
+            String name = names.get(i);
+            String normalized = name.toLowerCase(Locale.ROOT).replaceAll("[-_]", "");
+            if (works.get(i) && !keptNames.contains(normalized)) {
+                keptNames.add(normalized);
+                variants.put(program.withArguments(append(prefix, name)), workloadByName.get(name));
             }
         }
         return variants;
+    }
+
+    private static List<String> append(List<String> arguments, String last) {
+        return Stream.concat(arguments.stream(), Stream.of(last)).toList();
     }
 }

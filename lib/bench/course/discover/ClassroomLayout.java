@@ -7,13 +7,18 @@ import bench.course.OwnTest;
 import bench.program.BuildException;
 import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder;
+import bench.program.discover.ProgramFinder.Found;
 
-/** Tells the folder of a class, which has a folder for each person, from the folder of one person. */
+/**
+ * Decides whether the folders given to {@code maelstrom scorecard} hold one person's repository or the work of a whole
+ * class. A class is either several folders, or one folder with a subfolder for each student.
+ */
 public record ClassroomLayout(Context context) {
 
-    /** What people call the folders within a project. Nobody has such a name. */
-    private static final Set<String> OF_PROJECTS =
+    /** Usual names of the folders inside a project. A folder with such a name is not a student's. */
+    private static final Set<String> PROJECT_FOLDER_NAMES =
             Set.of(
+                    // Sources
                     "src",
                     "cmd",
                     "bin",
@@ -28,12 +33,14 @@ public record ClassroomLayout(Context context) {
                     "nodes",
                     "challenges",
                     "solutions",
+                    // Build output
                     "target",
                     "build",
                     "dist",
                     "out",
                     "zig-out",
                     "_build",
+                    // One folder for each language
                     "golang",
                     "rust",
                     "python",
@@ -42,73 +49,128 @@ public record ClassroomLayout(Context context) {
                     "javascript",
                     "typescript");
 
-    /** The folder of each person, by the name to show; none if these folders are not those of people. */
-    public Map<String, Path> people(List<Path> folders, boolean isTable) throws IOException {
-        boolean isOne = folders.size() == 1;
-        boolean isOfMany = isOne && !isOnePersons(folders.getFirst()) && (isTable || !isOneClone(folders.getFirst()));
-        if (isOne && !isOfMany && !isTable) {
+    /** Matches hidden folders, the metadata folder of macOS archives, and the folders that the bench itself makes. */
+    private static final Pattern IGNORED_FOLDER = Pattern.compile("\\..*|__MACOSX|store|lib");
+
+    /** Matches the name of an unpacked download of Maelstrom, such as {@code maelstrom-0.2.4}. */
+    private static final Pattern MAELSTROM_DOWNLOAD = Pattern.compile("(?i)maelstrom[-_v\\d.]*(main)?");
+
+    /** For the {@code isDeep} parameters of the searches for programs. */
+    private static final boolean WITH_SUBFOLDERS = true;
+
+    private static final boolean WITHOUT_SUBFOLDERS = false;
+
+    /**
+     * Returns each student's folder, by the name to show for the student. The map is empty if the folders are not those
+     * of a class.
+     *
+     * @param wantsTable whether the user has asked for a table of students. One person's folder is then treated as a
+     *     class of one
+     */
+    public Map<String, Path> people(List<Path> folders, boolean wantsTable) throws IOException {
+        if (folders.size() != 1) {
+            return byDisplayName(folders);
+        }
+
+        Path folder = folders.getFirst();
+        if (belongsToOnePerson(folder)) {
+            return wantsTable ? byDisplayName(folders) : Map.of();
+        }
+        if (!wantsTable && isRepositoryWithOneProgramFolder(folder)) {
             return Map.of();
         }
-        List<Path> own = isOfMany ? foldersIn(folders.getFirst()) : folders;
-        Function<Path, String> name = folder -> folder.toAbsolutePath().normalize().getFileName().toString();
-        boolean areDistinct = own.stream().map(name).distinct().count() == own.size();
-        Map<String, Path> people = new LinkedHashMap<>();
-        own.forEach(folder -> people.put(areDistinct ? name.apply(folder) : folder.toString(), folder));
-        return isOfMany && people.values().stream().noneMatch(folder -> hasPrograms(folder, true)) ? Map.of() : people;
+
+        Map<String, Path> students = byDisplayName(subfolders(folder));
+        boolean hasAnyProgram = students.values().stream().anyMatch(student -> hasPrograms(student, WITH_SUBFOLDERS));
+        return hasAnyProgram ? students : Map.of();
     }
 
-    /** Whether there is a project, a program, or a folder for a challenge. */
-    private boolean isOnePersons(Path folder) throws IOException {
-        if (ProgramFinder.isProject(folder)
-                || hasPrograms(folder, false)
-                || ProgramFinder.in(folder.toAbsolutePath().normalize(), false, context).stream()
-                        .anyMatch(program ->
-                                !Files.isDirectory(program.file()) && NodeRecognizer.isLikelyNode(program))) {
+    /** Maps the folders by their names, or by their whole paths if two of them have the same name. */
+    private static Map<String, Path> byDisplayName(List<Path> folders) {
+        boolean areNamesUnique = folders.stream().map(ClassroomLayout::nameOf).distinct().count() == folders.size();
+        Map<String, Path> byName = new LinkedHashMap<>();
+        for (Path folder : folders) {
+            byName.put(areNamesUnique ? nameOf(folder) : folder.toString(), folder);
+        }
+        return byName;
+    }
+
+    private static String nameOf(Path folder) {
+        return folder.toAbsolutePath().normalize().getFileName().toString();
+    }
+
+    /**
+     * Whether a folder looks like one person's: it directly contains a build file or a program, or it has programs in a
+     * subfolder with a name such as {@code src} or {@code broadcast}.
+     */
+    private boolean belongsToOnePerson(Path folder) throws IOException {
+        if (ProgramFinder.isProject(folder) || hasPrograms(folder, WITHOUT_SUBFOLDERS) || hasNodeFile(folder)) {
             return true;
         }
-        for (Path part : foldersIn(folder)) {
-            boolean isPart =
-                    OF_PROJECTS.contains(part.getFileName().toString())
-                            || OwnTest.workloadInName(context.home(), part).isPresent();
-            if (isPart && hasPrograms(part, true)) {
+        for (Path subfolder : subfolders(folder)) {
+            if (isNamedLikePartOfProject(subfolder) && hasPrograms(subfolder, WITH_SUBFOLDERS)) {
                 return true;
             }
         }
         return false;
     }
 
-    /** Whether this is a Git repository that has all its programs in one folder, which is no repository itself. */
-    private boolean isOneClone(Path folder) throws IOException {
-        if (!Files.exists(folder.resolve(".git"))) {
-            return false;
-        }
-        List<Path> parts = foldersIn(folder).stream().filter(part -> hasPrograms(part, true)).limit(2).toList();
-        return parts.size() == 1 && !Files.exists(parts.getFirst().resolve(".git"));
+    /** Whether a file directly in this folder looks like a Maelstrom node, whatever its name. */
+    private boolean hasNodeFile(Path folder) throws IOException {
+        List<Found> programs = ProgramFinder.in(folder.toAbsolutePath().normalize(), WITHOUT_SUBFOLDERS, context);
+        return programs.stream()
+                .filter(program -> !Files.isDirectory(program.file()))
+                .anyMatch(NodeRecognizer::isLikelyNode);
     }
 
-    /** The folders in this one that may be people's: not hidden ones, nor those that the bench itself makes. */
-    private static List<Path> foldersIn(Path folder) throws IOException {
-        try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(Files::isDirectory)
-                    .filter(file -> !file.getFileName().toString().matches("\\..*|__MACOSX|store|lib"))
-                    .filter(file -> !isInstalledMaelstrom(file))
+    private boolean isNamedLikePartOfProject(Path folder) throws IOException {
+        return PROJECT_FOLDER_NAMES.contains(folder.getFileName().toString())
+                || OwnTest.workloadInName(context.home(), folder).isPresent();
+    }
+
+    /** Whether this is a Git repository with all its programs in one subfolder, which is not a repository itself. */
+    private boolean isRepositoryWithOneProgramFolder(Path folder) throws IOException {
+        if (!isGitRepository(folder)) {
+            return false;
+        }
+        List<Path> withPrograms =
+                subfolders(folder).stream()
+                        .filter(subfolder -> hasPrograms(subfolder, WITH_SUBFOLDERS))
+                        .limit(2) // a second one settles the question
+                        .toList();
+        return withPrograms.size() == 1 && !isGitRepository(withPrograms.getFirst());
+    }
+
+    private static boolean isGitRepository(Path folder) {
+        return Files.exists(folder.resolve(".git"));
+    }
+
+    /** Returns the subfolders that may contain somebody's work, sorted by name. */
+    private static List<Path> subfolders(Path folder) throws IOException {
+        try (Stream<Path> children = Files.list(folder)) {
+            return children.filter(Files::isDirectory)
+                    .filter(child -> !IGNORED_FOLDER.matcher(child.getFileName().toString()).matches())
+                    .filter(child -> !isInstalledMaelstrom(child))
                     .sorted()
                     .toList();
         }
     }
 
-    /** A student may work inside a copy of upstream Maelstrom, but that folder then has the student's name. */
+    /**
+     * Whether a folder is an installation of upstream Maelstrom. The name is checked as well as the content, because a
+     * student may work inside a copy of Maelstrom, and that folder then has the student's name.
+     */
     private static boolean isInstalledMaelstrom(Path folder) {
-        return folder.getFileName().toString().matches("(?i)maelstrom[-_v\\d.]*(main)?")
+        return MAELSTROM_DOWNLOAD.matcher(folder.getFileName().toString()).matches()
                 && ProgramFinder.isUpstreamMaelstrom(folder);
     }
 
-    /** Also those that cannot be read, because a table says why. */
+    /** Whether a folder has a program whose path or comments name a workload. */
     private boolean hasPrograms(Path folder, boolean isDeep) {
         try {
             return !Submission.in(context, folder, isDeep).isEmpty();
         } catch (IOException | BuildException | LenientText.Unreadable e) {
-            return true;
+            return true; // so that the table of grades can say why the programs cannot be read
         }
     }
 }

@@ -9,93 +9,138 @@ import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
 
 /**
- * Decides which programs of a repository are tested at each level, by their names and by whether they start.
+ * Decides which programs of a repository are tested at each level.
  *
- * @param notes gets a sentence for each program that is passed over
+ * <p>It begins with the choice that {@link CandidateRanking} makes from names, and corrects it in two ways. A winner
+ * that cannot run by itself is replaced by a rival that works. And solutions in different languages are all tested.
+ *
+ * @param notes gets a sentence for each winner that is replaced
  */
-record LevelAssigner(Context context, StartChecker starts, List<String> notes) {
-    static final String WHY_A_MODULE_IS_SKIPPED = "does not answer init, and another program serves its workload.";
+record LevelAssigner(Context context, StartChecker startChecker, Notes notes) {
+
+    /** Matches the errors of a jar that lacks its dependencies. */
     private static final Pattern MISSING_CLASS = Pattern.compile("NoClassDefFound|Unable to initialize main class");
-    private static final Pattern START_SCRIPT = Pattern.compile("[^.]*|.*\\.(ba)?sh");
 
-    /**
-     * Gives each level to its best candidates. A library, a jar without its dependencies, or a start script that exits
-     * at once makes way if another candidate works. A program that crashes does not: the other may be an old attempt.
-     */
-    Map<Found, List<Challenge>> assign(List<Candidate> all) throws InterruptedException {
-        Set<Found> best = Candidate.assign(all).keySet();
-        checkStarts(best.stream());
+    /** Matches the file names of start scripts: those without an extension, and those of shell scripts. */
+    private static final Pattern START_SCRIPT_NAME = Pattern.compile("[^.]*|.*\\.(ba)?sh");
+
+    /** Returns a modifiable map from each program that should be tested to its levels. */
+    Map<Found, List<Challenge>> assign(List<Candidate> candidates) throws InterruptedException {
+        List<Candidate> remaining = withoutReplacedWinners(candidates);
+        Map<Found, List<Challenge>> levels = CandidateRanking.assignLevels(remaining);
+
+        List<String> languages =
+                remaining.stream().flatMap(candidate -> candidate.language().stream()).distinct().toList();
+        for (String language : languages) {
+            levels.putAll(assignWithinLanguage(language, remaining, levels));
+        }
+        return levels;
+    }
+
+    /** Starts the winners of the ranking, and drops those that cannot run by themselves and have a working rival. */
+    private List<Candidate> withoutReplacedWinners(List<Candidate> candidates) throws InterruptedException {
+        Set<Found> winners = CandidateRanking.assignLevels(candidates).keySet();
+        checkStarts(winners);
         List<Candidate> replaceable =
-                all.stream().filter(each -> best.contains(each.program()) && isReplaceable(each.program())).toList();
-        checkStarts(
-                all.stream().filter(each -> replaceable.stream().anyMatch(each::competesWith)).map(Candidate::program));
-        List<Candidate> left = new ArrayList<>(all);
-        for (Candidate candidate : replaceable) {
-            List<Candidate> rivals = all.stream().filter(candidate::competesWith).toList();
-            if (rivals.stream().map(Candidate::program).anyMatch(this::works)) {
-                left.remove(candidate);
-                left.removeIf(
-                        each -> rivals.contains(each) && !best.contains(each.program()) && !works(each.program()));
-                notes.add(
-                        context.shown(candidate.program().file())
-                                + " was not tested: it "
-                                + starts.known(candidate.program()).error().orElse(WHY_A_MODULE_IS_SKIPPED));
+                candidates.stream()
+                        .filter(candidate ->
+                                winners.contains(candidate.program()) && isReplaceable(candidate.program()))
+                        .toList();
+
+        List<Found> possibleReplacements =
+                candidates.stream()
+                        .filter(candidate -> replaceable.stream().anyMatch(candidate::competesWith))
+                        .map(Candidate::program)
+                        .toList();
+        checkStarts(possibleReplacements);
+
+        List<Candidate> remaining = new ArrayList<>(candidates);
+        for (Candidate winner : replaceable) {
+            List<Candidate> rivals = candidates.stream().filter(winner::competesWith).toList();
+            boolean hasWorkingRival = rivals.stream().map(Candidate::program).anyMatch(this::works);
+            if (!hasWorkingRival) {
+                continue;
             }
+            remaining.remove(winner);
+            notes.addReplaced(winner.program(), startChecker.known(winner.program()));
+
+            // A runner-up that does not work either must not inherit the winner's levels.
+            List<Candidate> brokenRunnersUp =
+                    rivals.stream()
+                            .filter(rival -> !winners.contains(rival.program()) && !works(rival.program()))
+                            .toList();
+            remaining.removeAll(brokenRunnersUp);
         }
-        Map<Found, List<Challenge>> levels = Candidate.assign(left);
-        for (String language : left.stream().flatMap(each -> each.language().stream()).distinct().toList()) {
-            levels.putAll(assignWithin(language, left, levels));
-        }
-        return levels;
+        return remaining;
     }
 
     /**
-     * A node in another language is a solution of its own, not an old attempt. Returns those in this language that
-     * work, and get more levels without their rivals in other languages.
+     * Whether a program may be replaced by a rival: it is a library, a jar without its dependencies, or a start script
+     * that fails at once. Any other program that crashes is not replaced, because its rival may be an old attempt.
      */
-    private Map<Found, List<Challenge>> assignWithin(
-            String language, List<Candidate> all, Map<Found, List<Challenge>> soFar) throws InterruptedException {
-        List<Candidate> own = all.stream().filter(each -> each.language().equals(Optional.of(language))).toList();
-        Map<Found, List<Challenge>> levels =
-                Candidate.assign(all.stream().filter(each -> own.contains(each) || each.language().isEmpty()).toList());
-        levels.keySet().retainAll(own.stream().map(Candidate::program).toList());
-        levels.entrySet()
-                .removeIf(each ->
-                        each.getValue().equals(soFar.get(each.getKey()))
-                                || !NodeRecognizer.isLikelyNode(each.getKey()));
-        checkStarts(levels.keySet().stream());
-        levels.keySet().removeIf(program -> !works(program));
-        return levels;
-    }
-
     private boolean isReplaceable(Found program) {
-        StartChecker.Result start = starts.known(program);
-        boolean isStartScript =
-                START_SCRIPT.matcher(program.file().getFileName().toString()).matches()
-                        && !ExecDiagnostics.isNative(program.file());
-        return start.isLibrary()
-                || !start.answers()
-                        && start.error()
-                                .filter(error -> isStartScript || MISSING_CLASS.matcher(error).find())
-                                .isPresent();
+        StartChecker.Result start = startChecker.known(program);
+        if (start.isLibrary()) {
+            return true;
+        }
+        Optional<String> error = start.error();
+        if (start.answers() || error.isEmpty()) {
+            return false;
+        }
+        return isStartScript(program.file()) || MISSING_CLASS.matcher(error.get()).find();
     }
 
+    private static boolean isStartScript(Path file) {
+        return START_SCRIPT_NAME.matcher(file.getFileName().toString()).matches() && !ExecDiagnostics.isNative(file);
+    }
+
+    /**
+     * Repeats the ranking without the rivals in other languages, and returns the working nodes in this language that
+     * gain levels that way. A node in another language is a solution of its own, and not an old attempt.
+     *
+     * @param assigned the levels that each program has so far
+     */
+    private Map<Found, List<Challenge>> assignWithinLanguage(
+            String language, List<Candidate> candidates, Map<Found, List<Challenge>> assigned)
+            throws InterruptedException {
+        Predicate<Candidate> isInLanguage = candidate -> candidate.language().equals(Optional.of(language));
+        List<Found> programsInLanguage = candidates.stream().filter(isInLanguage).map(Candidate::program).toList();
+
+        // A binary or a start script still competes, because it may stand for a source in this language.
+        List<Candidate> competitors =
+                candidates.stream().filter(isInLanguage.or(candidate -> candidate.language().isEmpty())).toList();
+        Map<Found, List<Challenge>> ranked = CandidateRanking.assignLevels(competitors);
+
+        Map<Found, List<Challenge>> gainers = new LinkedHashMap<>();
+        ranked.forEach((program, levels) -> {
+            boolean gainsLevels = !levels.equals(assigned.get(program));
+            if (programsInLanguage.contains(program) && gainsLevels && NodeRecognizer.isLikelyNode(program)) {
+                gainers.put(program, levels);
+            }
+        });
+
+        checkStarts(gainers.keySet());
+        gainers.keySet().removeIf(program -> !works(program));
+        return gainers;
+    }
+
+    /** Whether a program is known to answer {@code init}, or is assumed to because the bench builds it. */
     private boolean works(Found program) {
-        return isBuiltByBench(program) || starts.known(program).answers();
+        return isBuiltByBench(program) || startChecker.known(program).answers();
     }
 
-    /** Such a program is not started here, because its test says more about it. */
+    /** Whether this is Go or a JBang script. Such a program is not started here: its test gives a better diagnosis. */
     private static boolean isBuiltByBench(Found program) {
         return program.sign() != Sign.UNBUILT && (program.isGo() || program.name().endsWith(".java"));
     }
 
-    private void checkStarts(Stream<Found> programs) throws InterruptedException {
-        WorkloadProbe.inParallel(
-                context,
-                "starting the programs",
-                programs.distinct()
-                        .filter(each -> each.sign() != Sign.UNBUILT && !isBuiltByBench(each))
-                        .<Callable<StartChecker.Result>>map(each -> () -> starts.check(each))
-                        .toList());
+    /** Tries to start the programs that need no build, so that {@link StartChecker#known} has their results. */
+    private void checkStarts(Collection<Found> programs) throws InterruptedException {
+        List<Found> readyToStart =
+                programs.stream()
+                        .distinct()
+                        .filter(program -> program.sign() != Sign.UNBUILT && !isBuiltByBench(program))
+                        .toList();
+        ParallelProbes.run(context, "starting the programs", readyToStart, startChecker::check);
     }
 }

@@ -4,27 +4,36 @@ import module java.base;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 
-/** Reads levels from the names of programs and folders: {@code ch3a}, {@code kafka_b}, {@code txn-single-node}. */
+/**
+ * Recognizes levels in the names of programs and folders, such as {@code ch3a}, {@code kafka_b} or
+ * {@code txn-single-node}. Fly.io's challenges 3, 5 and 6 have several levels each, which are told apart by a letter.
+ */
 final class LevelNames {
 
-    /** A challenge's number with the letters of its parts: {@code 3a}, {@code 03-c}, {@code 6bc}, {@code 3b2}. */
-    private static final Pattern NUMBERED =
+    /** Matches a challenge's number with the letters of its levels: {@code 3a}, {@code 03-c}, {@code 6bc}. */
+    private static final Pattern NUMBER_AND_LETTERS =
             Pattern.compile(
                     """
                     (?<![0-9]) 0? (?<challenge>[356])
-                    (?<parts> -[a-e] | a?b?c?d?e? )      # one letter after a hyphen, or several in their order
+                    (?<letters> -[a-e] | a?b?c?d?e? )    # one letter after a hyphen, or several in their order
                     (?= [0-9]? \\b                       # the word ends, perhaps with a version: 3b2
-                      | \\k<challenge> [a-e] \\b )       # or with another part: 3d3e
+                      | \\k<challenge> [a-e] \\b )       # or with another level: 3d3e
                     """,
                     Pattern.COMMENTS);
 
-    /** Only the letters, as the last word of a name. */
-    private static final Pattern LETTERS = Pattern.compile("(?:^|-)(a?b?c?d?e?)$");
+    /** Matches only the letters of levels, as the last word of a name: {@code kafka-b}, {@code broadcast-de}. */
+    private static final Pattern TRAILING_LETTERS = Pattern.compile("(?:^|-)(?<letters>a?b?c?d?e?)$");
 
-    /** A name that has only a number. Inside the folder of a workload, it counts the parts of that challenge. */
-    static final Pattern PART = Pattern.compile("(?i)part[-_ ]?0?([1-5])(\\.\\w+)?");
+    /**
+     * Matches a name such as {@code part2} or {@code Part_02.py}. Inside the folder of a workload, the number counts
+     * the levels of that challenge, so {@code broadcast/part2} is level 3b.
+     */
+    static final Pattern NUMBERED_PART = Pattern.compile("(?i)part[-_ ]?0?(?<number>[1-5])(\\.\\w+)?");
 
-    /** Words from fly.io's titles. The first match counts, so {@code multi-node-efficient} is the later level. */
+    /**
+     * Words from fly.io's titles of the levels. The first match counts, so {@code multi-node-efficient} means the
+     * efficient levels, and not the multi-node one.
+     */
     private static final List<Title> TITLES =
             List.of(
                     new Title("read-?uncommit", "6b"),
@@ -37,6 +46,7 @@ final class LevelNames {
                     new Title("multi(-?node|broadcast|kafka|txn|\\b)", "3b", "5b", "6b", "6c"),
                     new Title("single(-?node|broadcast|kafka|txn|\\b)", "3a", "5a", "6a"));
 
+    /** A pattern for words in a name, and the levels of any workload that these words may mean. */
     private record Title(Pattern words, List<String> levels) {
 
         Title(String words, String... levels) {
@@ -44,73 +54,100 @@ final class LevelNames {
         }
     }
 
+    /** One way to read levels from a normalized name. */
+    private interface NamingRule {
+        /** Returns those of the given levels that the name refers to. */
+        List<Challenge> select(String name, List<Challenge> levels);
+    }
+
+    /** From the most reliable rule to the least. */
+    private static final List<NamingRule> RULES =
+            List.of(LevelNames::byNumberAndLetters, LevelNames::byTrailingLetters, LevelNames::byTitle);
+
     private LevelNames() {}
 
-    static List<Challenge> allOf(String workload) {
+    /** Returns fly.io's levels that have this workload. */
+    static List<Challenge> allLevelsOf(String workload) {
         return Catalogue.challenges().stream().filter(level -> level.workload().equals(workload)).toList();
     }
 
     /**
-     * The levels of a workload that these names single out; empty if they do not. A number in any of the names counts
-     * before letters, letters count before a title, and a title counts before {@code broadcast/part2}.
+     * Returns the levels of a workload that the names single out, or an empty list if they single out none. Each rule
+     * is tried on all names before the next rule is, and a numbered part is the last resort.
      *
-     * @param names the program's name, and then those of the folders around it
+     * @param names the program's name, followed by the names of the folders around it, from the innermost outwards
      */
-    static List<Challenge> in(List<String> names, String workload) {
-        List<Challenge> levels = allOf(workload);
-        List<BiPredicate<String, String>> rules = List.of(LevelNames::hasNumber, LevelNames::hasLetter);
-        List<String> plain = names.stream().map(LevelNames::plain).toList();
-        Stream<List<Challenge>> spelled =
-                rules.stream()
-                        .flatMap(rule ->
-                                plain.stream()
-                                        .map(name ->
-                                                levels.stream()
-                                                        .filter(level -> rule.test(name, level.level()))
-                                                        .toList()));
-        Stream<List<Challenge>> titled =
-                plain.stream()
-                        .flatMap(name ->
-                                TITLES.stream()
-                                        .filter(title -> title.words.matcher(name).find())
-                                        .map(title ->
-                                                levels.stream()
-                                                        .filter(level -> title.levels.contains(level.level()))
-                                                        .toList()));
-        return Stream.concat(spelled, titled)
-                .filter(found -> !found.isEmpty())
-                .findFirst()
-                .orElseGet(() -> byPart(plain, levels));
-    }
+    static List<Challenge> levelsIn(List<String> names, String workload) {
+        List<Challenge> levels = allLevelsOf(workload);
+        List<String> normalizedNames = names.stream().map(LevelNames::normalize).toList();
 
-    private static List<Challenge> byPart(List<String> names, List<Challenge> levels) {
-        for (int i = 0; i + 1 < names.size(); i++) {
-            Matcher part = PART.matcher(names.get(i));
-            if (part.matches() && names.get(i + 1).matches(".*(broadcast|kafka|txn).*")) {
-                return levels.stream().skip(Integer.parseInt(part.group(1)) - 1).limit(1).toList();
+        for (NamingRule rule : RULES) {
+            for (String name : normalizedNames) {
+                List<Challenge> selected = rule.select(name, levels);
+                if (!selected.isEmpty()) {
+                    return selected;
+                }
             }
         }
-        return List.of();
+        return byNumberedPart(normalizedNames, levels);
     }
 
-    /** In lower case, without its ending, and with a hyphen between words. */
-    private static String plain(String name) {
+    /** Converts a name to kebab case without an extension: {@code MultiNode_2.py} becomes {@code multi-node-2}. */
+    private static String normalize(String name) {
         return name.replaceFirst("\\.[A-Za-z]+$", "")
                 .replaceAll("([a-z])([A-Z])", "$1-$2")
                 .toLowerCase(Locale.ROOT)
                 .replaceAll("[^a-z0-9]+", "-");
     }
 
-    private static boolean hasNumber(String name, String level) {
-        return NUMBERED.matcher(name)
-                .results()
-                .anyMatch(match ->
-                        level.startsWith(match.group("challenge"))
-                                && match.group("parts").contains(level.substring(1)));
+    private static List<Challenge> byNumberAndLetters(String name, List<Challenge> levels) {
+        return levels.stream().filter(level -> hasNumberAndLetter(name, level)).toList();
     }
 
-    private static boolean hasLetter(String name, String level) {
-        Matcher letters = LETTERS.matcher(name);
-        return level.length() > 1 && letters.find() && letters.group(1).contains(level.substring(1));
+    private static boolean hasNumberAndLetter(String name, Challenge level) {
+        return NUMBER_AND_LETTERS
+                .matcher(name)
+                .results()
+                .filter(match -> level.level().startsWith(match.group("challenge")))
+                .anyMatch(match -> match.group("letters").contains(letterOf(level)));
+    }
+
+    private static List<Challenge> byTrailingLetters(String name, List<Challenge> levels) {
+        Matcher match = TRAILING_LETTERS.matcher(name);
+        if (!match.find()) {
+            return List.of();
+        }
+        String letters = match.group("letters");
+        return levels.stream()
+                .filter(level -> !letterOf(level).isEmpty() && letters.contains(letterOf(level)))
+                .toList();
+    }
+
+    /** Returns "b" for level 3b, and "" for a level without a letter. */
+    private static String letterOf(Challenge level) {
+        return level.level().substring(1);
+    }
+
+    private static List<Challenge> byTitle(String name, List<Challenge> levels) {
+        for (Title title : TITLES) {
+            List<Challenge> selected = levels.stream().filter(level -> title.levels.contains(level.level())).toList();
+            if (!selected.isEmpty() && title.words.matcher(name).find()) {
+                return selected;
+            }
+        }
+        return List.of();
+    }
+
+    /** Looks for a name such as {@code part2} directly inside a folder that is named after a challenge. */
+    private static List<Challenge> byNumberedPart(List<String> names, List<Challenge> levels) {
+        for (int i = 0; i + 1 < names.size(); i++) {
+            Matcher part = NUMBERED_PART.matcher(names.get(i));
+            String parentName = names.get(i + 1);
+            if (part.matches() && parentName.matches(".*(broadcast|kafka|txn).*")) {
+                int index = Integer.parseInt(part.group("number")) - 1;
+                return index < levels.size() ? List.of(levels.get(index)) : List.of();
+            }
+        }
+        return List.of();
     }
 }

@@ -4,169 +4,243 @@ import module java.base;
 import bench.base.Context;
 import bench.program.cargo.CargoBuild;
 import bench.program.discover.NodeRecognizer;
+import bench.program.discover.ProgramFinder;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
-import bench.program.discover.ProgramFinder;
 import bench.program.project.BuildTool;
 
-/** Builds the projects in one person's folder as their author would, and remembers which of them do not build. */
+/**
+ * Builds the projects in one person's repository with their own tools, such as Maven, Make or Cargo, and finds the
+ * resulting programs. It remembers which builds have failed, and why.
+ *
+ * <p>A project is a folder with a manifest, which is a build file such as {@code pom.xml} or {@code Cargo.toml}.
+ */
 final class ProjectBuilds {
 
     private final Context context;
+
+    /** The root of the repository. */
     private final Path top;
-    private final Consumer<String> notes;
+
+    private final Notes notes;
+
+    /** The builds that were tried, whether or not they succeeded. Cargo's builds are not listed. */
     private final List<Build> builds = new ArrayList<>();
+
     private final List<Failure> failures = new ArrayList<>();
 
-    private record Build(BuildTool tool, Path project) {}
+    private record Build(BuildTool tool, Path project) {
 
-    /** @param affects which programs of the project may need the build */
-    private record Failure(Path project, Predicate<Found> affects, String error) {}
+        boolean isNeededFor(Found program) {
+            return program.file().startsWith(project) && tool.isNeededFor(program);
+        }
+    }
 
-    ProjectBuilds(Context context, Path top, Consumer<String> notes) {
+    /** @param mayNeedBuild selects those programs in the project's folder that may depend on the failed build */
+    private record Failure(Path project, Predicate<Found> mayNeedBuild, String error) {
+
+        boolean affects(Found program) {
+            return program.file().startsWith(project) && mayNeedBuild.test(program);
+        }
+    }
+
+    ProjectBuilds(Context context, Path top, Notes notes) {
         this.context = context;
         this.top = top;
         this.notes = notes;
     }
 
-    /** Builds all projects, and returns the programs that are in the folder afterwards. */
-    List<Found> programs() throws IOException, InterruptedException {
-        List<Found> programs = programsIn(top);
+    /** Builds all projects, and returns the programs that are in the repository afterwards. */
+    List<Found> buildPrograms() throws IOException, InterruptedException {
+        List<Found> programs = buildProgramsIn(top);
         return programs.isEmpty() ? programsInLib() : programs;
     }
 
-    /** The folder {@code lib} mostly has parts of programs, or our helper. Some people keep their nodes there. */
+    /**
+     * Returns the programs directly in {@code lib}. That folder is a last resort: it usually has modules of programs,
+     * or this project's helper library, but some people keep their nodes there.
+     */
     private List<Found> programsInLib() throws IOException {
         Path lib = top.resolve("lib");
-        return Files.isDirectory(lib) && Files.notExists(lib.resolve("Maelstrom.java"))
-                ? ProgramFinder.in(lib, false, context)
-                : List.of();
+        boolean mayHaveNodes = Files.isDirectory(lib) && Files.notExists(lib.resolve("Maelstrom.java"));
+        boolean searchesSubfolders = false;
+        return mayHaveNodes ? ProgramFinder.in(lib, searchesSubfolders, context) : List.of();
     }
 
-    /** Builds and returns the examples or demos. A library, or a copy of Maelstrom, has its solutions among them. */
-    List<Found> examples() throws IOException, InterruptedException {
+    /**
+     * Builds and returns the repository's examples or demos. That is where a library for writing nodes, or a copy of
+     * upstream Maelstrom, keeps its solutions.
+     */
+    List<Found> buildExamples() throws IOException, InterruptedException {
         Path folder = ProgramFinder.upstreamDemos(top).orElse(top.resolve("examples"));
-        List<Found> programs = Files.isDirectory(folder) ? programsIn(folder) : new ArrayList<>();
+        List<Found> programs = Files.isDirectory(folder) ? buildProgramsIn(folder) : new ArrayList<>();
+
         if (!hasFailure()) {
-            List<Path> besideExamples =
+            List<Path> filesBesideExamples =
                     ProgramFinder.projectFiles(top).stream()
                             .filter(file -> Files.isDirectory(file.resolveSibling("examples")))
                             .toList();
-            buildWithCargo(besideExamples, programs, "--examples");
+            buildWithCargo(filesBesideExamples, programs, List.of("--examples"));
         }
         return programs;
     }
 
-    private List<Found> programsIn(Path folder) throws IOException, InterruptedException {
+    private List<Found> buildProgramsIn(Path folder) throws IOException, InterruptedException {
         List<Path> files = ProgramFinder.projectFiles(folder);
         List<Found> programs = new ArrayList<>(ProgramFinder.below(top, folder, context));
+
         buildWithTools(files, programs);
         if (!builds.isEmpty()) {
-            programs = new ArrayList<>(ProgramFinder.below(top, folder, context));
-            programs.removeIf(each ->
-                    each.sign() == Sign.UNBUILT
-                            && hasBuilt(each)
-                            && !NodeRecognizer.isUnbuiltMain(each)); // only a part of a program
+            programs = new ArrayList<>(ProgramFinder.below(top, folder, context)); // now with the builds' output
+            programs.removeIf(this::isModuleOfBuiltProject);
         }
-        buildWithCargo(files, programs);
+
+        buildWithCargo(files, programs, List.of());
         return programs;
     }
 
-    /** What the project's own compiler makes of a TypeScript file. It runs once, when the first file needs it. */
-    synchronized Optional<Path> javaScriptOf(Path source) throws IOException, InterruptedException {
-        Path manifest =
-                Stream.iterate(source, each -> !each.equals(top) && each.startsWith(top), Path::getParent)
-                        .map(each -> each.resolveSibling("tsconfig.json"))
-                        .filter(Files::exists)
-                        .findFirst()
-                        .orElse(null);
-        if (manifest == null) {
+    /** Whether this is a source file without a main function, in a project whose build has been tried. */
+    private boolean isModuleOfBuiltProject(Found program) {
+        return program.sign() == Sign.UNBUILT && hasTriedToBuild(program) && !NodeRecognizer.isUnbuiltMain(program);
+    }
+
+    /**
+     * Returns the JavaScript file that the project's own compiler makes from a TypeScript file, or empty if there is
+     * none. Each project is compiled once, when the first of its files is needed.
+     */
+    synchronized Optional<Path> compileTypeScript(Path source) throws IOException, InterruptedException {
+        Optional<Path> manifest = nearestTsconfig(source);
+        if (manifest.isEmpty()) {
             return Optional.empty();
         }
-        Build build = new Build(BuildTool.TYPESCRIPT, manifest.getParent());
+
+        Path project = manifest.get().getParent();
+        Build build = new Build(BuildTool.TYPESCRIPT, project);
         if (!builds.contains(build)) {
             builds.add(build);
-            build.tool
-                    .build(manifest, context)
-                    .ifPresent(
-                            error -> // after a type error, it still writes the files
-                            notes.accept("tsc reports for %s: %s".formatted(context.shown(manifest), error)));
+            Optional<String> error = BuildTool.TYPESCRIPT.build(manifest.get(), context);
+            if (error.isPresent()) {
+                // This is not a failed build: tsc writes its output even after a type error.
+                notes.add("tsc reports for %s: %s".formatted(context.shown(manifest.get()), error.get()));
+            }
         }
-        String name = build.project.relativize(source).toString().replaceFirst("ts$", "js");
-        return Optional.of(build.project.resolve(BuildTool.TSC_OUTPUT).resolve(name)).filter(Files::exists);
+
+        String outputName = project.relativize(source).toString().replaceFirst("ts$", "js");
+        Path output = project.resolve(BuildTool.TSC_OUTPUT).resolve(outputName);
+        return Files.exists(output) ? Optional.of(output) : Optional.empty();
+    }
+
+    /** Searches for {@code tsconfig.json} beside a source file, and then upwards to the root of the repository. */
+    private Optional<Path> nearestTsconfig(Path source) {
+        for (Path path = source; !path.equals(top) && path.startsWith(top); path = path.getParent()) {
+            Path manifest = path.resolveSibling("tsconfig.json");
+            if (Files.exists(manifest)) {
+                return Optional.of(manifest);
+            }
+        }
+        return Optional.empty();
     }
 
     boolean hasFailure() {
         return !failures.isEmpty();
     }
 
-    /** The error of the build that this program needs, if that build has failed. */
+    /** Returns the error of the build that this program needs, if that build has failed. */
     Optional<String> errorOf(Found program) {
-        return failures.stream()
-                .filter(each -> program.file().startsWith(each.project) && each.affects.test(program))
-                .map(Failure::error)
-                .findFirst();
+        return failures.stream().filter(failure -> failure.affects(program)).map(Failure::error).findFirst();
     }
 
-    /** Whether a tool has built the project of this source file, or has tried to. */
-    boolean hasBuilt(Found source) {
-        return builds.stream().anyMatch(it -> source.file().startsWith(it.project) && it.tool.isNeededFor(source));
+    /** Whether a tool other than Cargo has built the project of this source file, or has tried to. */
+    boolean hasTriedToBuild(Found source) {
+        return builds.stream().anyMatch(build -> build.isNeededFor(source));
     }
 
+    /** Builds each project whose manifest is among the files, except for Cargo's projects. */
     private void buildWithTools(List<Path> files, List<Found> sources) throws IOException, InterruptedException {
-        for (Path manifest : files.stream().filter(file -> BuildTool.of(file).isPresent()).toList()) {
-            Path project = manifest.getParent();
-            BuildTool tool = BuildTool.of(manifest).orElseThrow();
-            List<Found> mains =
-                    sources.stream()
-                            .filter(source -> source.file().startsWith(project))
-                            .filter(NodeRecognizer::isUnbuiltMain)
-                            .toList();
-            if (builds.stream().noneMatch(outer -> project.startsWith(outer.project) && tool.isCoveredBy(outer.tool))
-                    && tool.isNeededBy(manifest, mains)) {
-                builds.add(new Build(tool, project));
-                tool.build(manifest, context).ifPresent(error -> fail(manifest, tool::isNeededFor, error));
+        for (Path file : files) {
+            Optional<BuildTool> tool = BuildTool.of(file);
+            if (tool.isPresent()) {
+                buildIfNeeded(tool.get(), file, sources);
             }
         }
     }
 
-    /** Cargo names its executables, which replace their sources and earlier builds. */
-    private void buildWithCargo(List<Path> files, List<Found> programs, String... targets)
+    private void buildIfNeeded(BuildTool tool, Path manifest, List<Found> sources)
             throws IOException, InterruptedException {
-        Predicate<Found> isRust = program -> program.name().endsWith(".rs");
-        Set<Path> included = new HashSet<>();
-        List<Path> failed = new ArrayList<>();
-        for (Path manifest : files.stream().filter(file -> file.endsWith("Cargo.toml")).toList()) {
-            if (included.contains(manifest) || failed.stream().anyMatch(manifest::startsWith)) {
+        Path project = manifest.getParent();
+        List<Found> mainSources =
+                sources.stream()
+                        .filter(source -> source.file().startsWith(project))
+                        .filter(NodeRecognizer::isUnbuiltMain)
+                        .toList();
+        boolean isPartOfOuterBuild =
+                builds.stream().anyMatch(outer -> project.startsWith(outer.project) && tool.isCoveredBy(outer.tool));
+        if (isPartOfOuterBuild || !tool.isNeededBy(manifest, mainSources)) {
+            return;
+        }
+
+        builds.add(new Build(tool, project));
+        Optional<String> error = tool.build(manifest, context);
+        if (error.isPresent()) {
+            recordFailure(manifest, tool::isNeededFor, error.get());
+        }
+    }
+
+    /**
+     * Builds each Cargo project whose manifest is among the files. Unlike the other tools, Cargo reports which
+     * executables it has built.
+     *
+     * @param programs is modified: the new executables replace their Rust sources and any earlier builds
+     * @param targets  options for Cargo, such as {@code --examples}
+     */
+    private void buildWithCargo(List<Path> files, List<Found> programs, List<String> targets)
+            throws IOException, InterruptedException {
+        List<Path> manifests = files.stream().filter(file -> file.endsWith("Cargo.toml")).toList();
+        Set<Path> builtManifests = new HashSet<>(); // building a workspace also builds its members
+        List<Path> failedProjects = new ArrayList<>();
+
+        for (Path manifest : manifests) {
+            boolean isInFailedProject = failedProjects.stream().anyMatch(manifest::startsWith);
+            if (builtManifests.contains(manifest) || isInFailedProject) {
                 continue;
             }
+
             Path project = manifest.getParent();
-            CargoBuild build = CargoBuild.of(manifest, List.of(targets), context);
-            included.addAll(build.manifests());
+            CargoBuild build = CargoBuild.of(manifest, targets, context);
+            builtManifests.addAll(build.manifests());
             if (build.error().isPresent()) {
-                failed.add(project);
-                fail(manifest, isRust, build.error().get());
+                failedProjects.add(project);
+                recordFailure(manifest, ProjectBuilds::isRustSource, build.error().get());
             } else {
-                programs.removeIf(each ->
-                        each.file().startsWith(project.resolve("target"))
-                                || each.file().startsWith(project) && isRust.test(each));
+                programs.removeIf(program -> isCargoSourceOrOutput(program, project));
             }
-            build.programs()
-                    .forEach((executable, source) -> {
-                        programs.removeIf(each -> each.file().equals(executable) || each.file().equals(source));
-                        programs.add(
-                                new Found(
-                                        executable.getFileName().toString(),
-                                        executable,
-                                        List.of(executable.toString()),
-                                        Sign.CERTAIN,
-                                        source));
-                    });
+            // Even a failed build may have produced some executables.
+            build.programs().forEach((executable, source) -> addExecutable(programs, executable, source));
         }
     }
 
-    private void fail(Path manifest, Predicate<Found> affects, String error) {
-        failures.add(new Failure(manifest.getParent(), affects, "Its project does not build: " + context.shown(error)));
-        notes.accept("%s could not be built: %s".formatted(context.shown(manifest), context.shown(error)));
+    private static boolean isRustSource(Found program) {
+        return program.name().endsWith(".rs");
+    }
+
+    private static boolean isCargoSourceOrOutput(Found program, Path project) {
+        boolean isSource = program.file().startsWith(project) && isRustSource(program);
+        boolean isOutput = program.file().startsWith(project.resolve("target"));
+        return isSource || isOutput;
+    }
+
+    /** Adds an executable to the programs, in place of its source and of any earlier entry for the same file. */
+    private static void addExecutable(List<Found> programs, Path executable, Path source) {
+        programs.removeIf(program -> program.file().equals(executable) || program.file().equals(source));
+
+        String name = executable.getFileName().toString();
+        List<String> command = List.of(executable.toString());
+        programs.add(new Found(name, executable, command, Sign.CERTAIN, source));
+    }
+
+    private void recordFailure(Path manifest, Predicate<Found> mayNeedBuild, String error) {
+        String shownError = context.shown(error);
+        failures.add(new Failure(manifest.getParent(), mayNeedBuild, "Its project does not build: " + shownError));
+        notes.add("%s could not be built: %s".formatted(context.shown(manifest), shownError));
     }
 }

@@ -1,11 +1,9 @@
 package bench.course.discover;
 
 import module java.base;
-import bench.base.text.Printable;
-import bench.check.Phrases;
+import bench.base.Context;
 import bench.course.Catalogue;
 import bench.course.LevelHeader;
-import bench.course.discover.WorkloadProbe.EarlyExit;
 import bench.engine.Engine.Request;
 import bench.program.BuildException;
 import bench.program.Builder;
@@ -15,185 +13,203 @@ import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.PythonPath;
 import bench.program.java.Build;
+import bench.run.TestOptions;
 import bench.run.log.SourceLocation;
 
 /**
- * Finds a command with which a program answers {@code init}. A repository has libraries that are named like programs,
- * and start scripts that work only on their author's machine. The results are remembered.
+ * Checks whether a program starts and answers Maelstrom's {@code init} message, and remembers the result. If the
+ * program's usual command fails, it tries one alternative, such as {@code python3 -m}.
+ *
+ * <p>The check is needed because repositories contain libraries that are named like programs, and start scripts that
+ * work only on their author's machine.
  */
 final class StartChecker {
-    private static final Pattern ERROR = Pattern.compile("(?i)\\w*(error|exception)\\b:? .*|npm err.*|panic: .*");
-
-    /** Ruby prints the place first, and the class of the exception last. */
-    private static final Pattern RUBY_ERROR = Pattern.compile("(?m)^.*:\\d+:in [`'].*?': (.* \\([A-Z][\\w:]*\\))$");
-
-    /** Rust prints the reason on the line below this one. */
-    private static final Pattern RUST_PANIC = Pattern.compile("thread .* panicked at .*:\n");
 
     private final Builder builder;
     private final ProjectBuilds builds;
     private final Map<Found, Result> results = new ConcurrentHashMap<>();
     private final Map<Found, WorkloadProbe> probes = new ConcurrentHashMap<>();
 
-    /** A program that fails to start is tried again alone, because another one may have held its file or port. */
+    /** Checks that may run at the same time hold the read lock. A check that must run alone holds the write lock. */
     private final ReadWriteLock machine = new ReentrantReadWriteLock();
 
     /**
-     * @param working the program with the command that has worked
-     * @param exit    how it ends before any message; empty if it waits for one, or was not tried
+     * What happened when a program was started. Both parts are present if only the alternative command works.
+     *
+     * @param working the program with the command under which it answered {@code init}; empty if it never did
+     * @param exit    how the program exited before it got any message; empty if it waited for one, or was not tried
      */
     record Result(Optional<Found> working, Optional<EarlyExit> exit) {
+
         private static final Result UNKNOWN = new Result(Optional.empty(), Optional.empty());
 
+        /** Whether the program answers {@code init} under some command. */
         boolean answers() {
             return working.isPresent();
         }
 
-        /** Whether it has nothing to run, like a module of another program. */
+        /** Whether the program exits at once without an error, as a module of another program does. */
         boolean isLibrary() {
-            return !answers() && exit.filter(early -> early.status() == 0).isPresent();
+            return !answers() && exit.isPresent() && !exit.get().isError();
         }
 
-        /** Why a command does not start it, as the rest of a sentence that begins with "it". */
+        /** Returns why a command failed to start the program, as the rest of a sentence that begins with "it". */
         Optional<String> error() {
-            return exit.filter(early -> early.status() != 0)
-                    .map(early ->
-                            "exits with status %d as it starts%s"
-                                    .formatted(early.status(), mostTelling(early.log()).map(": "::concat).orElse(".")));
-        }
-
-        private static Optional<String> mostTelling(List<String> log) {
-            String text = Printable.colourless(String.join("\n", log));
-            String place =
-                    SourceLocation.in(text).map(found -> " (%s:%d)".formatted(found.file(), found.line())).orElse("");
-            Stream<String> lines = RUST_PANIC.matcher(text).replaceAll("panic: ").lines();
-            return Stream.of(
-                            RUBY_ERROR.matcher(text).results().map(error -> error.group(1)),
-                            lines.filter(ERROR.asMatchPredicate()),
-                            log.reversed().stream())
-                    .flatMap(each -> each)
-                    .filter(line -> !line.isBlank())
-                    .findFirst()
-                    .map(line -> Phrases.plain(line) + place);
+            return exit.filter(EarlyExit::isError).map(EarlyExit::describe);
         }
     }
 
-    /** @param builder has the repository as its working directory */
+    /** @param builder must have the repository as its working directory */
     StartChecker(Builder builder, ProjectBuilds builds) {
         this.builder = builder;
         this.builds = builds;
     }
 
-    /** What is known without starting the program. */
+    /** Returns the result of an earlier {@link #check}, or an empty result. It never starts the program. */
     Result known(Found program) {
         return results.getOrDefault(program, Result.UNKNOWN);
     }
 
-    /** Different threads may check different programs. */
+    /** Starts the program, unless it has been checked before. Different threads may check different programs. */
     Result check(Found program) throws InterruptedException {
         if (!results.containsKey(program)) {
             try {
-                results.put(program, tryUndisturbed(program));
+                results.put(program, startAndRetryAlone(program));
             } catch (BuildException | IOException e) {
-                results.put(program, Result.UNKNOWN); // whoever builds or starts it next reports the reason
+                results.put(program, Result.UNKNOWN); // whoever builds or starts the program next reports the reason
             }
         }
         return results.get(program);
     }
 
-    private Result tryUndisturbed(Found program) throws IOException, InterruptedException {
-        machine.readLock().lock();
+    /** A program that fails is started again alone, because another program may have held its file or port. */
+    private Result startAndRetryAlone(Found program) throws IOException, InterruptedException {
+        Result result = startHolding(machine.readLock(), program);
+        boolean hasFailed = !result.answers() && result.error().isPresent();
+        return hasFailed ? startHolding(machine.writeLock(), program) : result;
+    }
+
+    private Result startHolding(Lock lock, Found program) throws IOException, InterruptedException {
+        lock.lock();
         try {
-            Result result = tryCommands(program);
-            if (result.answers() || result.error().isEmpty()) {
-                return result;
-            }
+            return start(program);
         } finally {
-            machine.readLock().unlock();
-        }
-        machine.writeLock().lock();
-        try {
-            return tryCommands(program);
-        } finally {
-            machine.writeLock().unlock();
+            lock.unlock();
         }
     }
 
-    private Result tryCommands(Found program) throws IOException, InterruptedException {
+    private Result start(Found program) throws IOException, InterruptedException {
         if (probe(program).answersInit()) {
             return new Result(Optional.of(program), Optional.empty());
-        } else if (takesArguments(program)) {
-            return Result.UNKNOWN;
         }
-        Result own = new Result(Optional.empty(), probe(program).earlyExit());
-        Found other = own.error().isEmpty() ? null : otherCommand(program).map(program::startedBy).orElse(null);
-        if (other == null) {
-            return own;
-        } else if (probe(other).answersInit()) {
-            return new Result(Optional.of(other), own.exit);
+        if (hasArgumentsInHeader(program)) {
+            return Result.UNKNOWN; // it was started without those arguments, so its failure proves nothing
         }
-        // If its own command has reached the source, that error is the real one, except for a relative import.
-        boolean hasRun = SourceLocation.in(String.join("\n", own.exit.orElseThrow().log())).isPresent();
-        return hasRun && !other.words().contains("-m") ? own : new Result(Optional.empty(), probe(other).earlyExit());
+
+        Result usual = new Result(Optional.empty(), probe(program).earlyExit());
+        if (usual.error().isEmpty()) {
+            return usual;
+        }
+        Optional<List<String>> command = alternativeCommand(program);
+        if (command.isEmpty()) {
+            return usual;
+        }
+
+        Found alternative = program.startedBy(command.get());
+        if (probe(alternative).answersInit()) {
+            return new Result(Optional.of(alternative), usual.exit);
+        }
+
+        // Both commands fail. If the usual one got as far as a line of the source, its error is the real one. The
+        // exception is a Python script with relative imports, which can only run as a module.
+        boolean reachedSource = SourceLocation.in(usual.exit.orElseThrow().logText()).isPresent();
+        boolean mustRunAsModule = alternative.words().contains("-m");
+        if (reachedSource && !mustRunAsModule) {
+            return usual;
+        }
+        return new Result(Optional.empty(), probe(alternative).earlyExit());
     }
 
-    private static boolean takesArguments(Found program) throws IOException {
+    /** Whether a comment in the program, such as {@code // test 3d: -- 100}, gives it arguments at some level. */
+    private static boolean hasArgumentsInHeader(Found program) throws IOException {
         for (Catalogue.Challenge level : Catalogue.challenges()) {
-            if (!LevelHeader.read(level.level(), program.file()).args().isEmpty()) {
+            LevelHeader header = LevelHeader.read(level.level(), program.file());
+            if (!header.args().isEmpty()) {
                 return true;
             }
         }
         return false;
     }
 
-    /**
-     * TypeScript can be compiled, a jar may need a newer Java, and a launcher may not find .NET. A script can run as a
-     * module, or without the interpreter that its first line names.
-     */
-    private Optional<List<String>> otherCommand(Found program) throws IOException, InterruptedException {
+    /** Returns another command that may start a program whose usual command fails, or empty if there is none. */
+    private Optional<List<String>> alternativeCommand(Found program) throws IOException, InterruptedException {
         String file = program.file().toString();
         if (file.endsWith(".ts")) {
-            return builds.javaScriptOf(program.file()).map(script -> List.of("node", script.toString()));
-        } else if (file.endsWith(".jar")) {
+            return builds.compileTypeScript(program.file()).map(script -> List.of("node", script.toString()));
+        }
+
+        // A jar or its launcher may need a newer Java than the user's, so these get the bench's own JDK.
+        if (file.endsWith(".jar")) {
             return Optional.of(List.of(Build.Jdk.current().java().toString(), "-jar", file));
-        } else if (NodeRecognizer.isGradleLauncher(program.file())) {
+        }
+        if (NodeRecognizer.isGradleLauncher(program.file())) {
             return Optional.of(List.of("JAVA_HOME=" + System.getProperty("java.home"), file));
-        } else if (Files.exists(Path.of(file + ".dll"))) {
+        }
+
+        // The launcher of a .NET assembly may be unable to find the runtime.
+        if (Files.exists(Path.of(file + ".dll"))) {
             return Optional.of(List.of("dotnet", file + ".dll"));
         }
-        Optional<List<String>> module =
-                file.endsWith(".py") ? PythonPath.asModule(program.file(), builder.context()) : Optional.empty();
-        if (module.isPresent()) {
-            return module;
+
+        if (file.endsWith(".py")) {
+            Optional<List<String>> asModule = PythonPath.asModule(program.file(), builder.context());
+            if (asModule.isPresent()) {
+                return asModule;
+            }
         }
+        return withUsualInterpreter(program);
+    }
+
+    /** Returns a command that ignores a script's shebang line, and uses the usual interpreter for its extension. */
+    private Optional<List<String>> withUsualInterpreter(Found program) {
+        Context context = builder.context();
+        Optional<List<String>> interpreter = ExecDiagnostics.usualInterpreter(program.file(), context);
+        boolean isInstalled = interpreter.isPresent() && context.onPath(interpreter.get().getFirst()).isPresent();
+        if (!isInstalled) {
+            return Optional.empty();
+        }
+
         List<String> variables = program.words().stream().takeWhile(ShellWords.ASSIGNMENT.asMatchPredicate()).toList();
-        return ExecDiagnostics.usualInterpreter(program.file(), builder.context())
-                .filter(interpreter -> builder.context().onPath(interpreter.getFirst()).isPresent())
-                .map(interpreter -> Stream.of(variables, interpreter, List.of(file)).flatMap(List::stream).toList())
-                .filter(command -> !command.equals(program.words()));
+        List<String> command = new ArrayList<>(variables);
+        command.addAll(interpreter.get());
+        command.add(program.file().toString());
+        return command.equals(program.words()) ? Optional.empty() : Optional.of(List.copyOf(command));
     }
 
     /**
-     * Builds the program on the first call.
+     * Returns the probe that starts this program. The first call builds the program.
      *
-     * @throws BuildException if it does not build, or cannot be started at all
+     * @throws BuildException if the program does not build, or cannot be started at all
      */
     WorkloadProbe probe(Found program) {
-        return probes.computeIfAbsent(
-                program,
-                _ ->
-                        new WorkloadProbe(
-                                builder.context(),
-                                Request.of(prepare(program), builder, List.of(), null).launch(builder)));
+        return probes.computeIfAbsent(program, this::buildProbe);
     }
 
-    /** Restores the executable bit that a compiled program loses in many downloads, and returns its {@code --bin}. */
-    static String prepare(Found program) {
-        if (program.words().size() == 1
-                && ExecDiagnostics.isNative(program.file())
-                && !Files.isExecutable(program.file())) {
-            program.file().toFile().setExecutable(true); // if that is not allowed, the refusal says what is missing
+    private WorkloadProbe buildProbe(Found program) {
+        restoreExecutableBit(program);
+
+        List<String> noArguments = List.of();
+        TestOptions noTest = null; // the request is only asked how to launch the program
+        Request request = Request.of(Submission.bin(program.words()), builder, noArguments, noTest);
+        return new WorkloadProbe(builder.context(), request.launch(builder));
+    }
+
+    /** Makes a native binary executable again. Many kinds of download lose that permission. */
+    static void restoreExecutableBit(Found program) {
+        Path file = program.file();
+        boolean isStartedDirectly = program.words().size() == 1;
+        if (isStartedDirectly && ExecDiagnostics.isNative(file) && !Files.isExecutable(file)) {
+            file.toFile().setExecutable(true); // if this fails, starting the program reports the missing permission
         }
-        return Submission.bin(program.words());
     }
 }

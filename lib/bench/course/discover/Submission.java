@@ -4,44 +4,49 @@ import module java.base;
 import bench.base.Context;
 import bench.course.Catalogue.Challenge;
 import bench.program.ShellWords;
-import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder;
+import bench.program.discover.ProgramFinder.Found;
 
 /**
- * A program that somebody has written for some levels.
+ * A program in somebody's repository, together with the levels on which it is to be tested.
  *
- * @param shown   its path in the person's folder
- * @param words   what starts it, with absolute paths
- * @param refusal why it cannot be run, if that is known before any test
+ * @param shown   the name to show for the program: its path relative to the repository
+ * @param file    the program's file, or the folder of a Go package
+ * @param words   the command that starts the program, with absolute paths
+ * @param refusal why the program cannot be run, if that is known before any test
  */
 public record Submission(
         String shown, Path file, List<String> words, List<Challenge> levels, Optional<String> refusal) {
 
-    /** What to give {@code --bin} in any folder. */
+    /** Returns the value of {@code --bin} that starts this program from any working directory. */
     public String bin() {
         return bin(words);
     }
 
-    static String bin(List<String> words) {
-        return words.size() == 1 ? words.getFirst() : ShellWords.join(words);
+    /** Returns a command as the value of {@code --bin}. A single path needs no shell quoting. */
+    static String bin(List<String> command) {
+        return command.size() == 1 ? command.getFirst() : ShellWords.join(command);
     }
 
-    /** What to give {@code --bin} in the person's folder. */
+    /** Returns the value of {@code --bin} that starts this program from the given repository, with relative paths. */
     public String binIn(Path folder) throws IOException {
         String top = folder.toRealPath().toString();
-        List<String> relative =
-                words.stream()
-                        .map(word ->
-                                word.equals(top)
-                                        ? "."
-                                        : word.startsWith(top + "/")
-                                                ? word.substring(top.length() + 1)
-                                                : word.replace('"' + top, "\".").replace("=" + top, "=."))
-                        .toList(); // behind python3 -c, or PYTHONPATH
-        return bin(relative);
+        return bin(words.stream().map(argument -> relativize(argument, top)).toList());
     }
 
-    /** The arguments of the command that tests it at a level, in the person's folder. */
+    /** Makes the absolute paths in one argument of a command relative to the folder {@code top}. */
+    private static String relativize(String argument, String top) {
+        if (argument.equals(top)) {
+            return ".";
+        }
+        if (argument.startsWith(top + "/")) {
+            return argument.substring(top.length() + 1);
+        }
+        // The path may be inside the argument: quoted in the code for python3 -c, or after PYTHONPATH=.
+        return argument.replace('"' + top, "\".").replace("=" + top, "=.");
+    }
+
+    /** Returns the arguments after {@code maelstrom} that test this program on a level, from the given repository. */
     public List<String> challenge(Challenge level, Path folder) throws IOException {
         return words.size() == 1
                 ? List.of("challenge", level.level(), binIn(folder))
@@ -49,33 +54,36 @@ public record Submission(
     }
 
     /**
-     * The programs in a folder whose names say what they are for. Unlike {@link SubmissionFinder}, this builds and
-     * starts nothing.
+     * Returns the programs in a folder whose names say what they are for. Unlike {@link SubmissionFinder}, this builds
+     * and starts nothing.
+     *
+     * @param isDeep whether to search the subfolders too
      */
     public static List<Submission> in(Context context, Path folder, boolean isDeep) throws IOException {
         Path top = folder.toAbsolutePath().normalize();
+        CandidateFactory factory = new CandidateFactory(context.home(), top);
         List<Candidate> candidates = new ArrayList<>();
         for (Found program : ProgramFinder.in(top, isDeep, context)) {
-            Candidate.byName(context.home(), top, program).ifPresent(candidates::add);
+            factory.fromNames(program).ifPresent(candidates::add);
         }
-        return of(top, Candidate.assign(candidates), _ -> Optional.empty());
+
+        Map<Found, String> noRefusals = Map.of();
+        return listOf(top, CandidateRanking.assignLevels(candidates), noRefusals);
     }
 
-    static List<Submission> of(
-            Path top, Map<Found, List<Challenge>> levels, Function<Found, Optional<String>> refusal) {
-        return levels.keySet().stream()
-                .map(program ->
-                        new Submission(
-                                shown(top, program),
-                                program.file(),
-                                program.words(),
-                                levels.get(program),
-                                refusal.apply(program)))
-                .sorted(Comparator.comparing(Submission::shown))
-                .toList();
-    }
-
-    private static String shown(Path top, Found program) {
-        return program.shownAt(top.relativize(program.file()));
+    /**
+     * Returns a submission for each program that has levels, sorted by the name to show.
+     *
+     * @param top      the root of the repository
+     * @param refusals the reason for each program that cannot be run
+     */
+    static List<Submission> listOf(Path top, Map<Found, List<Challenge>> levels, Map<Found, String> refusals) {
+        List<Submission> submissions = new ArrayList<>();
+        for (Found program : levels.keySet()) {
+            String shown = program.shownAt(top.relativize(program.file()));
+            Optional<String> refusal = Optional.ofNullable(refusals.get(program));
+            submissions.add(new Submission(shown, program.file(), program.words(), levels.get(program), refusal));
+        }
+        return submissions.stream().sorted(Comparator.comparing(Submission::shown)).toList();
     }
 }

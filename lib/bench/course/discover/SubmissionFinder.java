@@ -4,9 +4,7 @@ import module java.base;
 import bench.base.Context;
 import bench.course.Catalogue.Challenge;
 import bench.course.discover.Candidate.Evidence;
-import bench.course.discover.WorkloadDetector.Probed;
-import bench.program.BinParser;
-import bench.program.BuildException;
+import bench.course.discover.WorkloadDetector.Detection;
 import bench.program.Builder;
 import bench.program.ExecDiagnostics;
 import bench.program.StaleBinary;
@@ -15,35 +13,53 @@ import bench.program.discover.ProgramFinder;
 import bench.program.discover.ProgramFinder.Found;
 import bench.program.discover.ProgramFinder.Sign;
 import bench.program.go.GoBuildInfo;
-import bench.program.go.GoSource;
 
 /**
- * Finds the programs in one person's folder, and the levels of each. It builds projects, reads names, and probes
- * the programs whose names do not say what they are for.
+ * Finds the Maelstrom nodes in one person's repository, and the levels on which to test each of them.
+ *
+ * <p>The search has four steps:
+ *
+ * <ol>
+ *   <li>Build the repository's projects, and list its programs.
+ *   <li>Find each program's workload, which makes it a candidate for some levels. Names such as {@code 3b/main.py} are
+ *       used first. If they say too little, the program is probed: it is started and sent requests.
+ *   <li>Give each level to its best candidates.
+ *   <li>Write notes for the user about the programs that were left out.
+ * </ol>
  */
 public final class SubmissionFinder {
 
     private final Context context;
+
+    /** The root of the repository. */
     private final Path top;
-    private final List<String> notes = new ArrayList<>();
+
+    private final Notes notes;
     private final ProjectBuilds builds;
-    private final StartChecker starts;
-    private final WorkloadDetector detector;
-    private final Map<Path, List<String>> servedByGoPackage = new HashMap<>();
+    private final CandidateFactory candidateFactory;
+    private final StartChecker startChecker;
+    private final StartProblems startProblems;
+    private final WorkloadDetector workloadDetector;
+    private final ModuleDetector moduleDetector;
+
     private final List<String> copies = new ArrayList<>();
     private boolean hasUntestedNode;
 
     public SubmissionFinder(Builder builder, Path folder) throws IOException {
         this.context = builder.context();
         this.top = context.absoluteFolder().resolve(folder).toRealPath();
-        this.builds = new ProjectBuilds(context, top, notes::add);
-        this.starts = new StartChecker(builder.in(top), builds);
-        this.detector = new WorkloadDetector(context, starts);
+        this.notes = new Notes(context);
+        this.builds = new ProjectBuilds(context, top, notes);
+        this.candidateFactory = new CandidateFactory(context.home(), top);
+        this.startChecker = new StartChecker(builder.in(top), builds);
+        this.startProblems = new StartProblems(context);
+        this.workloadDetector = new WorkloadDetector(context, startChecker, startProblems);
+        this.moduleDetector = new ModuleDetector(startChecker, startProblems, workloadDetector, notes);
     }
 
-    /** What the user should know about programs that were not built, are not tested, or are out of date. */
+    /** Returns what the user should know about programs that were not built, are not tested, or are out of date. */
     public List<String> notes() {
-        return notes;
+        return notes.all();
     }
 
     public boolean hasFailedBuild() {
@@ -55,254 +71,279 @@ public final class SubmissionFinder {
         return hasUntestedNode;
     }
 
-    /** The files that {@link #findOwn} has left out. */
+    /** Returns the files that {@link #findOwn} has left out as copies, relative to the repository. */
     public List<String> copies() {
         return copies;
     }
 
-    /** Upstream's demos are found only in a copy of Maelstrom that has no other node, working or not. */
+    /**
+     * Returns the programs to test. In a copy of upstream Maelstrom, these are its demos if there is no other node,
+     * whether working or broken.
+     */
     public List<Submission> find() throws IOException, InterruptedException {
-        return find(_ -> false, () -> !hasUntestedNode);
+        boolean allowsDemos = true;
+        return find(_ -> false, allowsDemos);
     }
 
-    /** Finds only the person's own work: no copies, and never upstream's demos. */
+    /**
+     * Returns only the person's own programs, and never the demos of upstream Maelstrom.
+     *
+     * @param isCopy selects the files to leave out as somebody else's work
+     */
     public List<Submission> findOwn(Predicate<Path> isCopy) throws IOException, InterruptedException {
-        return find(isCopy, () -> false);
+        boolean allowsDemos = false;
+        return find(isCopy, allowsDemos);
     }
 
-    private List<Submission> find(Predicate<Path> isCopy, BooleanSupplier acceptsDemos)
+    private List<Submission> find(Predicate<Path> isCopy, boolean allowsDemos)
             throws IOException, InterruptedException {
-        List<Submission> found = findAmong(withoutCopies(builds.programs(), isCopy));
+        List<Submission> found = findAmong(withoutCopies(builds.buildPrograms(), isCopy));
+
+        // If there is nothing to test, fall back on the examples, or on the demos in a copy of Maelstrom.
         Optional<Path> demos = ProgramFinder.upstreamDemos(top);
-        if (found.isEmpty() && !builds.hasFailure() && (demos.isEmpty() || acceptsDemos.getAsBoolean())) {
-            return findAmong(withoutCopies(builds.examples(), isCopy));
+        boolean mayFallBack = demos.isEmpty() || (allowsDemos && !hasUntestedNode);
+        if (found.isEmpty() && !builds.hasFailure() && mayFallBack) {
+            return findAmong(withoutCopies(builds.buildExamples(), isCopy));
         }
-        demos.ifPresent(folder ->
-                notes.add(context.shown(folder) + " was not tested: it has the demos of upstream Maelstrom."));
+
+        if (demos.isPresent()) {
+            notes.add(context.shown(demos.get()) + " was not tested: it has the demos of upstream Maelstrom.");
+        }
         return found;
     }
 
+    /** Returns the programs that are not copies, and records the others in {@link #copies}. */
     private List<Found> withoutCopies(List<Found> programs, Predicate<Path> isCopy) {
-        List<Found> copied = programs.stream().filter(program -> isCopy.test(program.file())).toList();
-        copied.forEach(program -> copies.add(top.relativize(program.file()).toString()));
-        return programs.stream().filter(program -> !copied.contains(program)).toList();
+        List<Found> originals = new ArrayList<>();
+        for (Found program : programs) {
+            if (isCopy.test(program.file())) {
+                copies.add(top.relativize(program.file()).toString());
+            } else {
+                originals.add(program);
+            }
+        }
+        return originals;
     }
 
     private List<Submission> findAmong(List<Found> programs) throws IOException, InterruptedException {
         Map<Found, Candidate> named = new LinkedHashMap<>();
-        List<Found> unclear = new ArrayList<>();
+        List<Found> toProbe = new ArrayList<>();
         for (Found program : programs) {
-            Optional<Candidate> byName = Candidate.byName(context.home(), top, program);
-            byName.ifPresent(candidate -> named.put(program, candidate));
-            // A repository often keeps the name of its first challenge, such as maelstrom-echo.
-            if (byName.map(each -> each.namedBy().equals(top) && each.evidence() != Evidence.LEVEL_IN_NAME).orElse(true)
-                    && NodeRecognizer.isLikelyNode(program)
-                    && !isBuiltFromGoSourceHere(program)
-                    && programs.stream().noneMatch(other -> isStartedBy(program, other))) {
-                unclear.add(program);
+            Optional<Candidate> candidate = candidateFactory.fromNames(program);
+            candidate.ifPresent(byName -> named.put(program, byName));
+            boolean isClearlyNamed = candidate.isPresent() && !isNamedOnlyByRepository(candidate.get());
+            if (!isClearlyNamed && isWorthProbing(program, programs)) {
+                toProbe.add(program);
             }
         }
-        renameCopies(named);
-        List<Candidate> probed = probeAll(unclear, named);
+        correctOutdatedNames(named);
+        List<Candidate> probed = probeWorkloads(toProbe, named);
+
         List<Candidate> candidates = new ArrayList<>(probed);
         for (Candidate candidate : named.values()) {
-            if (!isModule(candidate, probed)) {
+            boolean isModule = moduleDetector.isModule(candidate, probed);
+            if (!isModule) {
                 candidates.add(candidate);
             }
         }
-        Map<Found, List<Challenge>> levels = new LevelAssigner(context, starts, notes).assign(candidates);
-        // A node that lost all its levels to programs with clearer names is a second solution for them.
-        levels.putAll(Candidate.assign(probed.stream().filter(each -> !levels.containsKey(each.program())).toList()));
-        notePassedOver(candidates, levels.keySet());
-        levels.keySet().forEach(program -> StaleBinary.warning(program.file(), context).ifPresent(notes::add));
-        if (levels.keySet().stream().allMatch(program -> program.sign() == Sign.UNBUILT)) {
-            programs.stream()
-                    .filter(program -> !levels.containsKey(program) && NodeRecognizer.isUnbuiltMain(program))
-                    .filter(program -> builds.errorOf(program).isEmpty())
-                    .forEach(this::noteUnbuilt);
-        }
-        Map<Found, List<Challenge>> working = new LinkedHashMap<>();
-        Map<Found, String> refusals = new HashMap<>();
-        for (Found program : levels.keySet()) {
-            Found started = starts.known(program).working().orElse(program);
-            working.put(started, levels.get(program));
-            refusal(program).ifPresent(why -> refusals.put(started, why));
-        }
-        noteOtherCommands(levels.keySet());
-        return Submission.of(top, working, program -> Optional.ofNullable(refusals.get(program)));
+
+        Map<Found, List<Challenge>> levels = assignLevels(candidates, probed);
+        Set<Found> chosen = levels.keySet();
+        notePassedOver(candidates, chosen);
+        noteStaleBinaries(chosen);
+        noteUnbuiltSources(programs, chosen);
+
+        List<Submission> submissions = toSubmissions(levels);
+        noteAlternativeCommands(chosen);
+        return submissions;
     }
 
-    /** Where a program's name and its folder disagree, the folder counts if the program serves that workload. */
-    private void renameCopies(Map<Found, Candidate> named) throws IOException, InterruptedException {
-        Map<Found, Candidate> copies = new LinkedHashMap<>();
-        for (Candidate each : named.values()) {
-            each.asCopy(context.home(), top)
-                    .filter(copy -> NodeRecognizer.isLikelyNode(copy.program()))
-                    .ifPresent(copy -> copies.put(copy.program(), copy));
-        }
-        detector.probeEach(copies.keySet()).stream()
-                .filter(each -> copies.containsKey(each.program()))
-                .filter(each -> each.workloads().contains(copies.get(each.program()).workload()))
-                .forEach(each -> named.put(each.program(), copies.get(each.program())));
+    /**
+     * Whether a candidate has nothing but a workload from the repository's name. That is weak evidence, because a
+     * repository often keeps the name of its first challenge, such as {@code maelstrom-echo}.
+     */
+    private boolean isNamedOnlyByRepository(Candidate candidate) {
+        return candidate.namedBy().equals(top) && candidate.evidence() != Evidence.LEVEL_IN_NAME;
     }
 
-    /** Whether a manifest starts a function in this source file, which then need not run by itself. */
-    private static boolean isStartedBy(Found source, Found other) {
-        return other.source().equals(source.file()) && !other.file().equals(source.file());
+    /** Whether a program looks like a node, and is not already represented by another program. */
+    private boolean isWorthProbing(Found program, List<Found> programs) throws IOException {
+        return NodeRecognizer.isLikelyNode(program)
+                && !isBuiltFromGoSourceHere(program)
+                && !isStartedThroughAny(program, programs);
     }
 
-    /** Names the nodes that got no level, except for the builds, start scripts and modules of those that did. */
-    private void notePassedOver(List<Candidate> candidates, Set<Found> tested) throws InterruptedException {
-        Map<String, List<Found>> byReason = new LinkedHashMap<>();
-        for (Candidate candidate : candidates) {
-            Found program = candidate.program();
-            if (!tested.contains(program)
-                    && NodeRecognizer.isLikelyNode(program)
-                    && (candidate.language().isPresent() || candidate.evidence() == Evidence.PROBE)
-                    && tested.stream().noneMatch(other -> isStartedBy(program, other))
-                    && (program.sign() == Sign.CERTAIN || starts.check(program).answers())) {
-                byReason.computeIfAbsent(
-                                candidate.levels().isEmpty()
-                                        ? "no challenge of fly.io has its workload."
-                                        : "other programs were chosen for its levels.",
-                                _ -> new ArrayList<>())
-                        .add(program);
-            }
-        }
-        byReason.forEach((reason, same) -> note("was not tested: " + reason, same.stream().distinct().toList()));
-    }
-
-    private void noteOtherCommands(Set<Found> programs) {
-        Map<String, List<Found>> byReason = new LinkedHashMap<>();
-        for (Found program : programs) {
-            StartChecker.Result start = starts.known(program);
-            start.working()
-                    .ifPresent(started ->
-                            start.error()
-                                    .ifPresent(error ->
-                                            byReason.computeIfAbsent(
-                                                            "was started in another way, because its usual command "
-                                                                    + error,
-                                                            _ -> new ArrayList<>())
-                                                    .add(program)));
-        }
-        byReason.forEach(this::note);
-    }
-
-    /** One note for all programs to which it applies. */
-    private void note(String predicate, List<Found> programs) {
-        List<String> files = programs.stream().map(each -> each.shownAt(context.shown(each.file()))).toList();
-        notes.add(
-                files.getFirst()
-                        + " "
-                        + predicate
-                        + (files.size() == 1
-                                ? ""
-                                : (predicate.endsWith(".") ? "" : ".")
-                                        + " The same holds for "
-                                        + String.join(", ", files.subList(1, files.size()))
-                                        + "."));
-    }
-
-    private void noteUnbuilt(Found program) {
-        hasUntestedNode = true;
-        notes.add(
-                context.shown(program.file())
-                        + " was not tested: "
-                        + (builds.hasBuilt(program)
-                                ? "its project builds, but into no program that starts by itself, such as a jar with a main class."
-                                : "build it first."));
-    }
-
-    /** The source of such a program is probed instead, because it is never out of date. */
+    /** Whether this is a Go binary whose source is in the repository. The source is preferred: it cannot be stale. */
     private boolean isBuiltFromGoSourceHere(Found program) throws IOException {
-        return GoBuildInfo.of(program.file())
-                .map(GoBuildInfo::source)
-                .filter(source -> source.startsWith(top))
-                .isPresent();
+        Optional<Path> source = GoBuildInfo.of(program.file()).map(GoBuildInfo::source);
+        return source.isPresent() && source.get().startsWith(top);
     }
 
-    /** Returns the workloads that names have not told. */
-    private List<Candidate> probeAll(List<Found> programs, Map<Found, Candidate> named) throws InterruptedException {
-        List<Candidate> candidates = new ArrayList<>();
-        Map<String, List<Found>> untested = new LinkedHashMap<>();
-        for (Probed probed : detector.probeEach(programs)) {
-            Candidate byName = named.get(probed.program());
-            probed.workloads().stream()
-                    .filter(workload -> byName == null || !byName.workload().equals(workload))
-                    .forEach(workload -> candidates.add(Candidate.probed(top, probed.program(), workload)));
-            if (byName == null && probed.problem().isPresent()) {
-                untested.computeIfAbsent(probed.problem().get(), _ -> new ArrayList<>()).add(probed.program());
+    /**
+     * Whether one of the programs runs the code of this source file from another file, as an entry point in a manifest
+     * does. The source file then need not run by itself.
+     */
+    private static boolean isStartedThroughAny(Found source, Collection<Found> programs) {
+        Path file = source.file();
+        return programs.stream().anyMatch(other -> other.source().equals(file) && !other.file().equals(file));
+    }
+
+    /**
+     * Corrects the candidates of programs that have kept the name of an earlier challenge, such as
+     * {@code kafka/target/debug/echo}. The folder's workload replaces that of the name if the program serves it.
+     */
+    private void correctOutdatedNames(Map<Found, Candidate> named) throws IOException, InterruptedException {
+        Map<Found, Candidate> corrections = new LinkedHashMap<>();
+        for (Candidate candidate : named.values()) {
+            Optional<Candidate> byFolder = candidateFactory.asCopyForLaterChallenge(candidate);
+            if (byFolder.isPresent() && NodeRecognizer.isLikelyNode(candidate.program())) {
+                corrections.put(candidate.program(), byFolder.get());
             }
         }
-        hasUntestedNode |= !untested.isEmpty();
-        untested.forEach((problem, same) -> note("was not tested: " + problem, same));
+
+        for (Detection detection : workloadDetector.detectAll(corrections.keySet())) {
+            Candidate correction = corrections.get(detection.program());
+            if (correction != null && detection.workloads().contains(correction.workload())) {
+                named.put(detection.program(), correction);
+            }
+        }
+    }
+
+    /**
+     * Probes programs, and returns a candidate for each workload that a program serves beyond the one in its name. Adds
+     * notes about the programs that end up with no workload at all.
+     */
+    private List<Candidate> probeWorkloads(List<Found> programs, Map<Found, Candidate> named)
+            throws InterruptedException {
+        List<Candidate> candidates = new ArrayList<>();
+        Map<String, List<Found>> untestedByProblem = new LinkedHashMap<>();
+        for (Detection detection : workloadDetector.detectAll(programs)) {
+            Found program = detection.program();
+            Candidate byName = named.get(program);
+            for (String workload : detection.workloads()) {
+                if (byName == null || !byName.workload().equals(workload)) {
+                    candidates.add(candidateFactory.fromProbe(program, workload));
+                }
+            }
+            if (byName == null && detection.problem().isPresent()) {
+                untestedByProblem.computeIfAbsent(detection.problem().get(), _ -> new ArrayList<>()).add(program);
+            }
+        }
+
+        hasUntestedNode |= !untestedByProblem.isEmpty();
+        untestedByProblem.forEach((problem, untested) -> notes.addAbout(untested, "was not tested: " + problem));
         return candidates;
     }
 
-    /** Whether a file such as {@code handlers/echo.py} is only a part of a program that serves the same workload. */
-    private boolean isModule(Candidate candidate, List<Candidate> probed) throws InterruptedException {
-        Found program = candidate.program();
-        boolean isServed = probed.stream().anyMatch(each -> each.workload().equals(candidate.workload()));
-        if (program.isGo()) {
-            return !Files.isDirectory(program.file())
-                    && !GoSource.hasMain(program.file())
-                    && (isServed || servesOnlyOtherWorkloads(candidate));
-        } else if (!isServed || program.sign() == Sign.CERTAIN) {
-            return false;
-        }
-        if (program.sign() == Sign.SOURCE) {
-            if (starts.check(program).answers() || whyNoCommand(program).isPresent()) {
-                return false; // its test runs, or reports why it cannot
-            }
-            notes.add(
-                    context.shown(program.file())
-                            + " was not tested: it "
-                            + starts.known(program).error().orElse(LevelAssigner.WHY_A_MODULE_IS_SKIPPED));
-        }
-        return true;
+    private Map<Found, List<Challenge>> assignLevels(List<Candidate> candidates, List<Candidate> probed)
+            throws InterruptedException {
+        Map<Found, List<Challenge>> levels = new LevelAssigner(context, startChecker, notes).assign(candidates);
+
+        // A probed node that lost all its levels to programs with clearer names is a second solution for those levels.
+        List<Candidate> losers = probed.stream().filter(candidate -> !levels.containsKey(candidate.program())).toList();
+        levels.putAll(CandidateRanking.assignLevels(losers));
+        return levels;
     }
 
-    /** A package often keeps the files of earlier challenges, which its main function no longer calls. */
-    private boolean servesOnlyOtherWorkloads(Candidate candidate) throws InterruptedException {
-        Path folder = candidate.program().file().getParent();
-        if (!servedByGoPackage.containsKey(folder)) {
-            servedByGoPackage.put(
-                    folder,
-                    detector.probeEach(List.of(candidate.program())).stream()
-                            .flatMap(each -> each.workloads().stream())
-                            .toList());
+    /** Creates the submissions, each with the command that is known to work, or with the reason why none does. */
+    private List<Submission> toSubmissions(Map<Found, List<Challenge>> levels) throws InterruptedException {
+        Map<Found, List<Challenge>> runnableLevels = new LinkedHashMap<>();
+        Map<Found, String> refusals = new HashMap<>();
+        for (Found program : levels.keySet()) {
+            Found runnable = startChecker.known(program).working().orElse(program);
+            runnableLevels.put(runnable, levels.get(program));
+            whyNotRunnable(program).ifPresent(reason -> refusals.put(runnable, reason));
         }
-        List<String> workloads = servedByGoPackage.get(folder);
-        boolean isUnused = !workloads.isEmpty() && !workloads.contains(candidate.workload());
-        if (isUnused) {
-            note(
-                    "was not tested: the program of its package does not answer requests of %s."
-                            .formatted(candidate.workload()),
-                    List.of(candidate.program()));
-        }
-        return isUnused;
+        return Submission.listOf(top, runnableLevels, refusals);
     }
 
-    /** Why a program cannot be started at all. Finding that out here saves a test for each of its levels. */
-    private Optional<String> refusal(Found program) throws InterruptedException {
+    /** Returns why a program cannot be started at all. Finding that out here saves a test for each of its levels. */
+    private Optional<String> whyNotRunnable(Found program) throws InterruptedException {
         Optional<String> buildError =
                 builds.errorOf(program).or(() -> ExecDiagnostics.foreign(program.file(), context));
-        StartChecker.Result start = buildError.isPresent() ? starts.check(program) : starts.known(program);
+
+        // Despite such an error, an earlier build or a binary for another system may work, so it is tried.
+        StartChecker.Result start = buildError.isPresent() ? startChecker.check(program) : startChecker.known(program);
+        if (start.answers()) {
+            return Optional.empty();
+        }
         if (start.isLibrary() && program.sign() == Sign.SOURCE && !NodeRecognizer.isLikelyNode(program)) {
             return Optional.of("It ends without reading a message, so it may be a library.");
         }
-        return start.answers()
-                ? Optional.empty() // an earlier or a foreign build may still work
-                : buildError.or(() -> whyNoCommand(program)).or(() -> start.error().map("It "::concat));
+        return buildError.or(() -> startProblems.checkCommand(program)).or(() -> start.error().map("It "::concat));
     }
 
-    private Optional<String> whyNoCommand(Found program) {
-        try {
-            BinParser.parse(StartChecker.prepare(program), context);
-            return Optional.empty();
-        } catch (BuildException e) {
-            return Optional.of(detector.reason(e));
+    /** Notes the nodes that got no level. */
+    private void notePassedOver(List<Candidate> candidates, Set<Found> chosen) throws InterruptedException {
+        Map<String, Set<Found>> byReason = new LinkedHashMap<>();
+        for (Candidate candidate : candidates) {
+            if (chosen.contains(candidate.program()) || !isSeparateNode(candidate, chosen)) {
+                continue;
+            }
+            String reason =
+                    candidate.levels().isEmpty()
+                            ? "no challenge of fly.io has its workload."
+                            : "other programs were chosen for its levels.";
+            byReason.computeIfAbsent(reason, _ -> new LinkedHashSet<>()).add(candidate.program());
         }
+        byReason.forEach((reason, programs) -> notes.addAbout(List.copyOf(programs), "was not tested: " + reason));
+    }
+
+    /**
+     * Whether a candidate is a node of its own, and not just a build, a start script or a module of a chosen program.
+     * If nothing else settles the question, the candidate is started.
+     */
+    private boolean isSeparateNode(Candidate candidate, Set<Found> chosen) throws InterruptedException {
+        Found program = candidate.program();
+        if (!NodeRecognizer.isLikelyNode(program)) {
+            return false;
+        }
+        boolean isBuildOrStartScript = candidate.language().isEmpty() && candidate.evidence() != Evidence.PROBE;
+        if (isBuildOrStartScript || isStartedThroughAny(program, chosen)) {
+            return false;
+        }
+        return program.sign() == Sign.CERTAIN || startChecker.check(program).answers();
+    }
+
+    private void noteStaleBinaries(Set<Found> chosen) {
+        for (Found program : chosen) {
+            StaleBinary.warning(program.file(), context).ifPresent(notes::add);
+        }
+    }
+
+    /** If no chosen program is ready to run, notes the other sources that have a main function and need a build. */
+    private void noteUnbuiltSources(List<Found> programs, Set<Found> chosen) {
+        if (chosen.stream().anyMatch(program -> program.sign() != Sign.UNBUILT)) {
+            return;
+        }
+
+        List<Found> unbuilt =
+                programs.stream()
+                        .filter(program -> !chosen.contains(program) && NodeRecognizer.isUnbuiltMain(program))
+                        .filter(program -> builds.errorOf(program).isEmpty()) // a failed build has its own note
+                        .toList();
+        for (Found source : unbuilt) {
+            hasUntestedNode = true;
+            String reason =
+                    builds.hasTriedToBuild(source)
+                            ? "its project builds, but into no program that starts by itself, "
+                                    + "such as a jar with a main class."
+                            : "build it first.";
+            notes.add(context.shown(source.file()) + " was not tested: " + reason);
+        }
+    }
+
+    /** Notes the programs whose usual command fails, but which work with another one. */
+    private void noteAlternativeCommands(Set<Found> chosen) {
+        Map<String, List<Found>> byError = new LinkedHashMap<>();
+        for (Found program : chosen) {
+            StartChecker.Result start = startChecker.known(program);
+            if (start.answers() && start.error().isPresent()) {
+                byError.computeIfAbsent(start.error().get(), _ -> new ArrayList<>()).add(program);
+            }
+        }
+
+        String statement = "was started in another way, because its usual command ";
+        byError.forEach((error, programs) -> notes.addAbout(programs, statement + error));
     }
 }

@@ -7,94 +7,125 @@ import bench.program.BuildException;
 import bench.program.discover.NodeRecognizer;
 import bench.program.discover.ProgramFinder.Found;
 
-/** Decides which workloads a program is for, from its answers to a {@link WorkloadProbe}, or else from its code. */
-record WorkloadDetector(Context context, StartChecker starts) {
+/**
+ * Finds out which workloads a program implements, for a program such as {@code main.py} whose name does not say.
+ *
+ * <p>It tries three methods in turn: sending the program requests of each workload, doing so with command-line
+ * arguments that may select a workload, and searching the program's code for reply types such as {@code echo_ok}.
+ */
+record WorkloadDetector(Context context, StartChecker startChecker, StartProblems startProblems) {
 
-    /** @param problem why the program serves no workload, if the user should know */
-    record Probed(Found program, Set<String> workloads, Optional<String> problem) {
+    private static final String REGISTER_TRANSACTIONS = "txn-rw-register";
+    private static final String LIST_TRANSACTIONS = "txn-list-append";
 
-        static Probed serving(Found program, Set<String> workloads) {
-            return new Probed(program, workloads, Optional.empty());
+    /**
+     * The workloads that one program was found to serve.
+     *
+     * @param problem why the program serves no workload; empty if it serves some
+     */
+    record Detection(Found program, Set<String> workloads, Optional<String> problem) {
+
+        static Detection serving(Found program, Set<String> workloads) {
+            return new Detection(program, workloads, Optional.empty());
         }
 
-        static Probed untested(Found program, String problem) {
-            return new Probed(program, Set.of(), Optional.of(problem));
+        static Detection failed(Found program, String problem) {
+            return new Detection(program, Set.of(), Optional.of(problem));
         }
     }
 
-    /** A program that chooses its workload by an argument gets a result for each such argument. */
-    List<Probed> probeEach(Collection<Found> programs) throws InterruptedException {
-        return WorkloadProbe.inParallel(
-                        context,
-                        "asking programs which workloads they serve",
-                        programs.stream().<Callable<List<Probed>>>map(each -> () -> probe(each)).toList())
-                .stream()
-                .flatMap(List::stream)
-                .toList();
+    /**
+     * Examines the programs in parallel. Most programs get one result. A program that selects its workload by an
+     * argument gets one for each such argument, and a Go program that turns out not to be a node gets none.
+     */
+    List<Detection> detectAll(Collection<Found> programs) throws InterruptedException {
+        List<List<Detection>> perProgram =
+                ParallelProbes.run(
+                        context, "asking programs which workloads they serve", programs, this::detectOrExplain);
+        return perProgram.stream().flatMap(List::stream).toList();
     }
 
-    private List<Probed> probe(Found program) throws InterruptedException {
+    private List<Detection> detectOrExplain(Found program) throws InterruptedException {
         try {
-            LaunchSpec launch = starts.probe(program).launch();
-            Path code = program.isGo() ? Path.of(launch.words().getFirst()) : program.file();
-            if (program.isGo() && !NodeRecognizer.binaryMentionsProtocol(Files.newInputStream(code))) {
-                return List.of(); // a tool in the same module
-            }
-            StartChecker.Result start = starts.check(program);
-            Set<String> answered = start.answers() ? answeredBy(start.working().orElseThrow()) : Set.of();
-            if (!answered.isEmpty()) {
-                return List.of(Probed.serving(program, answered));
-            }
-            List<Probed> variants = byArgument(program, start);
-            return variants.isEmpty() ? List.of(byCode(program, start, code)) : variants;
+            return detect(program);
         } catch (BuildException | IOException e) {
-            return List.of(
-                    Probed.untested(
-                            program,
-                            reason(e).replaceFirst("^" + Pattern.quote(context.shown(program.file()) + " "), "it ")));
+            // The note that shows this problem already begins with the file's name.
+            String leadingFileName = "^" + Pattern.quote(context.shown(program.file()) + " ");
+            String problem = startProblems.describe(e).replaceFirst(leadingFileName, "it ");
+            return List.of(Detection.failed(program, problem));
         }
     }
 
-    private Set<String> answeredBy(Found program) throws IOException, InterruptedException {
-        WorkloadProbe probe = starts.probe(program);
-        Set<String> workloads = new TreeSet<>(probe.workloads());
-        if ((workloads.isEmpty() || workloads.contains("txn-rw-register")) && probe.servesOnlyLists()) {
-            workloads.remove("txn-rw-register");
-            workloads.add("txn-list-append");
+    private List<Detection> detect(Found program) throws IOException, InterruptedException {
+        LaunchSpec launch = startChecker.probe(program).launch(); // builds the program
+        Path codeFile = program.file();
+        if (program.isGo()) {
+            codeFile = Path.of(launch.words().getFirst()); // the compiled binary
+            if (!NodeRecognizer.binaryMentionsProtocol(Files.newInputStream(codeFile))) {
+                return List.of(); // a tool in the same Go module as a node
+            }
+        }
+
+        StartChecker.Result start = startChecker.check(program);
+        if (start.answers()) {
+            Set<String> workloads = detectByRequests(start.working().orElseThrow());
+            if (!workloads.isEmpty()) {
+                return List.of(Detection.serving(program, workloads));
+            }
+        }
+
+        List<Detection> variants = detectByArguments(program, start);
+        if (!variants.isEmpty()) {
+            return variants;
+        }
+        return List.of(detectByCode(program, start, codeFile));
+    }
+
+    private Set<String> detectByRequests(Found program) throws IOException, InterruptedException {
+        WorkloadProbe probe = startChecker.probe(program);
+        Set<String> workloads = new TreeSet<>(probe.servedWorkloads());
+
+        // Both kinds of transactions use the request type txn. A node for lists may acknowledge a transaction on
+        // registers, or may fail on it.
+        boolean mayServeLists = workloads.isEmpty() || workloads.contains(REGISTER_TRANSACTIONS);
+        if (mayServeLists && probe.servesOnlyListTransactions()) {
+            workloads.remove(REGISTER_TRANSACTIONS);
+            workloads.add(LIST_TRANSACTIONS);
         }
         return workloads;
     }
 
-    private List<Probed> byArgument(Found program, StartChecker.Result start) throws IOException, InterruptedException {
-        Found started = start.working().orElse(program);
-        String usage = start.exit().map(exit -> String.join("\n", exit.log())).orElse("");
-        return new ArgumentProbe(context, started, starts.probe(started))
-                .variants(usage).entrySet().stream()
-                        .map(variant -> Probed.serving(variant.getKey(), Set.of(variant.getValue())))
-                        .toList();
+    private List<Detection> detectByArguments(Found program, StartChecker.Result start)
+            throws IOException, InterruptedException {
+        Found runnable = start.working().orElse(program);
+        String usage = start.exit().map(EarlyExit::logText).orElse("");
+        ArgumentProbe argumentProbe = new ArgumentProbe(context, runnable, startChecker.probe(runnable));
+
+        Map<Found, String> workloadByVariant = argumentProbe.findVariants(usage);
+        return workloadByVariant.entrySet().stream()
+                .map(entry -> Detection.serving(entry.getKey(), Set.of(entry.getValue())))
+                .toList();
     }
 
     /**
-     * A program that waits for messages and answers none may need peers, or have a bug. If it has code for just one
-     * workload, the tests of that workload will tell.
+     * Guesses the workload of a program that has answered no request. If it waits for messages, it may need peers or
+     * have a bug. So if its code mentions exactly one workload, it gets that workload's tests, which will show why.
      */
-    private static Probed byCode(Found program, StartChecker.Result start, Path code) throws IOException {
+    private static Detection detectByCode(Found program, StartChecker.Result start, Path codeFile) throws IOException {
         boolean exitsAtOnce = !start.answers() && start.exit().isPresent();
-        Set<String> mentioned = exitsAtOnce || !Files.isRegularFile(code) ? Set.of() : WorkloadProbe.mentionedIn(code);
-        if (mentioned.size() == 1) {
-            return Probed.serving(program, mentioned);
+        if (!exitsAtOnce && Files.isRegularFile(codeFile)) {
+            Set<String> mentioned = WorkloadProbe.workloadsMentionedIn(codeFile);
+            if (mentioned.size() == 1) {
+                return Detection.serving(program, mentioned);
+            }
         }
-        return Probed.untested(
-                program,
-                start.answers()
-                        ? "it answers init, but no request of any level. It may need an argument."
-                        : "it "
-                                + start.error()
-                                        .orElse("does not answer init. It may be a library, or need an argument."));
+        return Detection.failed(program, whyNoWorkload(start));
     }
 
-    /** Why a program cannot be built or started, without the prefix {@code --bin} or the name of a Go package. */
-    String reason(Exception e) {
-        return context.shown(e.getMessage().replaceFirst("^(--bin: |# \\S+\n)", ""));
+    private static String whyNoWorkload(StartChecker.Result start) {
+        if (start.answers()) {
+            return "it answers init, but no request of any level. It may need an argument.";
+        }
+        return "it " + start.error().orElse("does not answer init. It may be a library, or need an argument.");
     }
 }

@@ -1,10 +1,11 @@
 /**
- * Finds the programs in a folder, and their levels. Begin at {@link bench.course.discover.SubmissionFinder}.
+ * Finds the Maelstrom nodes in somebody's repository, and decides on which levels {@code maelstrom scorecard} tests
+ * each of them. Begin at {@link bench.course.discover.SubmissionFinder}.
  *
- * <p>A name with only a workload, such as {@code broadcast.py}, gets the levels of that workload that no other program
- * is named after. If that gives it the single-node level but not the next one, it gets no later level either. If
- * several programs in one language compete for a level, the one nearest to the top folder is tested, and a note names
- * the others.
+ * <p>A program whose name has only a workload, such as {@code broadcast.py}, gets the levels of that workload that no
+ * other program is named after. If that gives it the single-node level but not the next one, it gets no later level
+ * either. If several programs in one language compete for a level, the one nearest to the top folder is tested, and a
+ * note names the others.
  *
  * <p>A copy that has kept its old name, such as {@code kafka/target/debug/echo}, gets the levels of its folder if it
  * answers their requests.
