@@ -2,15 +2,18 @@ package bench.course.grade;
 
 import module java.base;
 
-/** Whose programs are graded. */
+/** The person whose programs are graded. Users grading their own work are treated differently from students. */
 sealed interface Author {
 
-    /** The person who runs the bench. Passed levels and failures are remembered in the working directory. */
+    /** The person who runs the bench. Passed levels and failing runs are remembered in the working directory. */
     record User() implements Author {}
 
     /**
-     * One of a class. Each test has its own process and a timeout, so no program can keep the others from their
-     * results. All students get the same search, and no failure is replayed.
+     * A student in a class that is graded as a whole. Each test runs in a separate process with a timeout, so that one
+     * student's program cannot keep the others from getting their results. All students get the same randomized runs,
+     * and no earlier failure is replayed.
+     *
+     * @param timeout how long one test may take, in real time
      */
     record Student(String name, StudentFolder folder, Duration timeout) implements Author {}
 }

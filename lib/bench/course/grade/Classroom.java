@@ -15,31 +15,46 @@ import bench.report.ClassroomTable;
 import bench.run.result.Figures;
 import bench.verify.TestResult;
 
-/** Runs a {@link Grader} on the folders of many students, and keeps the table of their grades up to date. */
+/**
+ * Grades the programs of a whole class, with one folder for each student. The table of results is saved after every
+ * grade, so that {@code maelstrom serve} can show it while the grading is still in progress.
+ */
 public final class Classroom {
 
     private final Grader grader;
     private final GradeListener listener;
     private final List<Row> rows = new ArrayList<>();
-    private final List<Runnable> tests = new ArrayList<>();
 
-    /** @param problems why programs of this student could not be found or graded */
-    private record Row(
-            String name,
-            List<Submission> programs,
-            List<String> copies,
-            List<Grade> grades,
-            List<TestResult> problems) {}
+    /** One task for each program. They are started after the programs of all students have been found. */
+    private final List<Runnable> gradingTasks = new ArrayList<>();
+
+    /** What is known so far about one student. */
+    private static final class Row {
+        final String name;
+        final List<Submission> programs = new ArrayList<>();
+        final List<Grade> grades = new ArrayList<>();
+
+        /** The files that do not count, because they are copies of this project's solutions. */
+        final List<String> copies = new ArrayList<>();
+
+        /** The reasons why programs could not be found or graded, each in the form of a refused test. */
+        final List<TestResult> problems = new ArrayList<>();
+
+        Row(String name) {
+            this.name = name;
+        }
+    }
 
     private Classroom(Grader grader, GradeListener listener) {
-        this.grader = grader.in(Sources.lendingHelper(grader.context()));
+        // A student may hand in a script without the helper library that it uses.
+        this.grader = grader.withContext(Sources.lendingHelper(grader.context()));
         this.listener = listener;
     }
 
     /**
-     * Grades as many programs at a time as there are processors.
+     * Finds and grades the programs of all students, as many programs at a time as there are processors.
      *
-     * @param folders by the name of the student
+     * @param folders each student's folder, by the student's name
      * @param timeout how long one test may take, in real time
      */
     public static Classroom grade(Grader grader, Map<String, Path> folders, Duration timeout, GradeListener listener)
@@ -47,119 +62,133 @@ public final class Classroom {
         GradeCache cache = GradeCache.in(grader.context(), timeout);
         Classroom classroom = new Classroom(grader, listener);
         for (String name : folders.keySet()) {
-            classroom.enroll(name, folders.get(name), cache, timeout);
+            classroom.addStudent(name, folders.get(name), cache, timeout);
         }
         listener.found(classroom.rows.stream().flatMap(row -> row.programs.stream()).toList());
+
         try (ExecutorService threads = Executors.newFixedThreadPool(grader.context().processors())) {
-            classroom.tests.forEach(threads::execute);
-        }
+            classroom.gradingTasks.forEach(threads::execute);
+        } // closing the executor waits for all tasks
         return classroom;
     }
 
-    private void enroll(String name, Path folder, GradeCache cache, Duration timeout) throws InterruptedException {
-        Row row = new Row(name, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    /** Adds a row for a student, finds the student's programs, and queues a grading task for each program. */
+    private void addStudent(String name, Path folder, GradeCache cache, Duration timeout) throws InterruptedException {
+        Row row = new Row(name);
         rows.add(row);
         try {
             Author.Student student = new Author.Student(name, new StudentFolder(grader, cache, folder), timeout);
-            StudentFolder.Contents found = student.folder().find();
-            row.programs.addAll(found.programs());
-            row.copies.addAll(found.copies());
-            found.programs().forEach(program -> tests.add(() -> grade(row, student, program)));
-            found.notes().forEach(listener::noted);
+            StudentFolder.Contents contents = student.folder().findPrograms();
+            row.programs.addAll(contents.programs());
+            row.copies.addAll(contents.copies());
+
+            for (Submission program : contents.programs()) {
+                gradingTasks.add(() -> gradeProgram(row, student, program));
+            }
+            contents.notes().forEach(listener::noted);
             require(!row.programs.isEmpty(), "No program for any level was found.");
         } catch (IOException | RuntimeException e) {
             addProblem(row, e);
         }
     }
 
-    private void grade(Row row, Author.Student student, Submission program) {
+    private void gradeProgram(Row row, Author.Student student, Submission program) {
         try {
-            grader.in(grader.context().with(ActivityListener.NONE))
-                    .grade(student, List.of(program), grade -> add(row, grade));
-        } catch (IOException | RuntimeException e) { // whatever it is, the others must get their results
+            Grader quietGrader = grader.withContext(grader.context().with(ActivityListener.NONE));
+            quietGrader.grade(student, List.of(program), grade -> addGrade(row, grade));
+        } catch (IOException | RuntimeException e) { // whatever went wrong, the other students must get their results
             addProblem(row, e);
         }
     }
 
-    private synchronized void add(Row row, Grade grade) throws IOException {
+    private synchronized void addGrade(Row row, Grade grade) throws IOException {
         row.grades.add(grade);
-        save();
+        saveTable();
         listener.graded(grade);
     }
 
     private synchronized void addProblem(Row row, Exception problem) {
         row.problems.add(TestResult.refused("programs", row.name, problem));
-        save();
+        saveTable();
     }
 
-    /** For {@code maelstrom serve}, which may be showing the table. */
-    private void save() {
+    private void saveTable() {
+        if (Children.ending()) {
+            return; // Ctrl-C kills the running tests, and they must not be recorded as failures
+        }
         try {
-            if (!Children.ending()) { // Ctrl-C also ends tests, which have not failed
-                table().write(grader.context().absoluteFolder());
-            }
+            table().write(grader.context().absoluteFolder());
         } catch (IOException e) {
-            // The table is printed all the same.
+            // The file is optional: the table is still printed at the end.
         }
     }
 
+    /** Returns the results of all students' tests, including a refused result for each problem. */
     public List<TestResult> results() {
         return rows.stream()
                 .flatMap(row -> Stream.concat(row.grades.stream().map(Grade::result), row.problems.stream()))
                 .toList();
     }
 
+    /** Returns the table of the grades so far, with a row for each student. */
     public ClassroomTable table() {
-        return new ClassroomTable(
-                Catalogue.challenges().stream().map(Challenge::level).toList(),
-                rows.stream().map(Classroom::person).toList());
+        List<String> levels = Catalogue.challenges().stream().map(Challenge::level).toList();
+        return new ClassroomTable(levels, rows.stream().map(Classroom::summarize).toList());
     }
 
-    private static ClassroomTable.Person person(Row row) {
-        Scorecard card = new Scorecard(row.grades);
-        List<TestResult> best =
-                Catalogue.challenges().stream().flatMap(level -> card.best(level).stream()).map(Grade::result).toList();
-        Map<String, Status> endings = new LinkedHashMap<>();
-        best.forEach(result -> endings.put(result.test(), result.ending()));
-        Map<String, Figures> figures = best.stream().collect(Collectors.toMap(TestResult::test, TestResult::figures));
-        Set<String> open =
-                row.programs.stream()
-                        .flatMap(program -> program.levels().stream())
-                        .map(Challenge::level)
-                        .filter(level -> !endings.containsKey(level) && row.problems.isEmpty())
-                        .collect(Collectors.toCollection(TreeSet::new));
-        return Stream.concat(best.stream(), row.problems.stream())
-                .filter(result -> !result.isValid())
-                .findFirst()
-                .map(failure ->
-                        new ClassroomTable.Person(
-                                row.name,
-                                endings,
-                                figures,
-                                failure.ending() == Status.REFUSED ? "" : failure.test(),
-                                Printable.text(failure.story().getFirst()),
-                                failure.store(),
-                                open,
-                                row.copies))
-                .orElse(
-                        new ClassroomTable.Person(
-                                row.name,
-                                endings,
-                                figures,
-                                "",
-                                warning(card.results()),
-                                Optional.empty(),
-                                open,
-                                row.copies));
+    /** Reduces a student's grades to the best result at each level, and one sentence about the first failure. */
+    private static ClassroomTable.Person summarize(Row row) {
+        Scorecard scorecard = new Scorecard(row.grades);
+        List<TestResult> bestResults =
+                Catalogue.challenges().stream()
+                        .flatMap(level -> scorecard.best(level).stream())
+                        .map(Grade::result)
+                        .toList();
+
+        Map<String, Status> statusByLevel = new LinkedHashMap<>();
+        bestResults.forEach(result -> statusByLevel.put(result.test(), result.ending()));
+        Map<String, Figures> metricsByLevel =
+                bestResults.stream().collect(Collectors.toMap(TestResult::test, TestResult::figures));
+        Set<String> waiting = levelsAwaitingGrade(row, statusByLevel.keySet());
+
+        Optional<TestResult> failure =
+                Stream.concat(bestResults.stream(), row.problems.stream())
+                        .filter(result -> !result.isValid())
+                        .findFirst();
+        // A program that could not be run has not failed any particular level.
+        String failedLevel =
+                failure.filter(result -> result.ending() != Status.REFUSED).map(TestResult::test).orElse("");
+        String explanation = failure.isPresent() ? headline(failure.get()) : firstWarning(scorecard.results());
+        Optional<Path> failingRun = failure.flatMap(TestResult::store);
+
+        return new ClassroomTable.Person(
+                row.name, statusByLevel, metricsByLevel, failedLevel, explanation, failingRun, waiting, row.copies);
     }
 
-    private static String warning(List<TestResult> own) {
-        return own.stream()
-                .filter(result -> result.isValid() && !result.story().isEmpty())
-                .findFirst()
-                .map(result ->
-                        "Level %s passed with a warning: %s"
-                                .formatted(result.test(), Printable.text(result.story().getFirst())))
-                .orElse("");
+    /** Returns the levels that have a program but no grade yet. After a problem, no further grades are expected. */
+    private static Set<String> levelsAwaitingGrade(Row row, Set<String> gradedLevels) {
+        Set<String> waiting = new TreeSet<>();
+        if (row.problems.isEmpty()) {
+            for (Submission program : row.programs) {
+                program.levels().forEach(level -> waiting.add(level.level()));
+            }
+            waiting.removeAll(gradedLevels);
+        }
+        return waiting;
+    }
+
+    /** Returns a sentence about the first level that passed with a warning, or "" if there is none. */
+    private static String firstWarning(List<TestResult> results) {
+        for (TestResult result : results) {
+            if (result.isValid() && !result.story().isEmpty()) {
+                return "Level %s passed with a warning: %s".formatted(result.test(), headline(result));
+            }
+        }
+        return "";
+    }
+
+    /** Returns the first line of a result's explanation. */
+    private static String headline(TestResult result) {
+        return Printable.text(result.story().getFirst());
     }
 }

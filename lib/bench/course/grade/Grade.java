@@ -7,13 +7,14 @@ import bench.course.discover.Submission;
 import bench.verify.TestResult;
 
 /**
- * How one program did at one level.
+ * The result of testing one program on one level.
  *
- * @param tested the level whose test gave the result: this one, or an earlier one with the same test
+ * @param tested the level whose test was actually run. It differs from {@code level} if an earlier level has the same
+ *     test, as 5b has for 5c, and that level's result was reused
  */
 public record Grade(Challenge level, Submission submission, Challenge tested, TestResult result) {
 
-    /** From the best to the worst. */
+    /** The outcome in the form that a scorecard shows, ordered from the best to the worst. */
     public enum Mark {
         PASSED,
         PASSED_WITH_WARNING,

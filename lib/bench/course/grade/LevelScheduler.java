@@ -5,53 +5,76 @@ import bench.base.os.BackgroundTask;
 import bench.verify.TestResult;
 
 /**
- * Runs the tests of a scorecard, several at a time where that cannot change a verdict. Two programs of one author may
- * use the same file or port, so they take turns, except for those that are isolated: they can use neither. A test that
- * load could disturb, such as one in real time, asks to be alone.
+ * Runs the tests of a scorecard, several at a time where that cannot change a verdict.
+ *
+ * <p>Two programs of one author may use the same file or port, so tests normally run one after the other. The exception
+ * is an <i>isolated</i> test, whose program is known to use neither files nor ports. It runs in parallel with others.
+ *
+ * <p>A test that load on the machine could disturb, such as one in real time, can ask to run alone.
  */
 public final class LevelScheduler implements AutoCloseable {
+
     private static final int ALL_PERMITS = Integer.MAX_VALUE;
 
     private final int testsAtOnce;
 
-    /** Finds out which tests are isolated. That builds their programs, ahead of the tests. */
+    /** Finds out whether each test is isolated, and passes it on. That builds the programs ahead of their tests. */
     private final ExecutorService dispatcher = Executors.newSingleThreadExecutor();
 
-    private final ExecutorService inTurn = Executors.newSingleThreadExecutor();
-    private final ExecutorService sideBySide;
+    /** Runs the tests that are not isolated, one after the other. */
+    private final ExecutorService sequential = Executors.newSingleThreadExecutor();
 
-    /** A running test and the dispatcher's build each have one permit. A test that is alone has them all. */
+    /** Runs the isolated tests. */
+    private final ExecutorService parallel;
+
+    /**
+     * Works like a fair read-write lock on the machine. Each running test holds one permit, and so does the dispatcher
+     * while it builds. A test that runs alone holds all permits.
+     */
     private final Semaphore machine = new Semaphore(ALL_PERMITS, true);
 
-    /** One program at one level. */
+    /** The test of one program at one level. */
     public interface Test {
+        /** Whether the program is known to use neither files nor ports. Finding that out may build the program. */
         boolean isIsolated() throws IOException;
 
-        /** @param becomeAlone waits until no other test or build runs. None begins until this one has ended */
+        /**
+         * Runs the test.
+         *
+         * @param becomeAlone when run, waits until no other test or build is running. From then on, none starts until
+         *     this test has ended
+         */
         TestResult run(Runnable becomeAlone) throws IOException, InterruptedException;
     }
 
+    /** @param testsAtOnce the maximum number of tests that run at the same time */
     public LevelScheduler(int testsAtOnce) {
         this.testsAtOnce = testsAtOnce;
-        this.sideBySide = Executors.newFixedThreadPool(Math.max(1, testsAtOnce - 1)); // inTurn runs one more
+        this.parallel = Executors.newFixedThreadPool(Math.max(1, testsAtOnce - 1)); // sequential runs the last one
     }
 
-    /** Tests that take turns do so in the order of these calls. */
+    /** Schedules a test. Tests that are not isolated run in the order of these calls. */
     public Future<TestResult> submit(Test test) {
-        FutureTask<Boolean> isolated = new FutureTask<>(() -> testsAtOnce > 1 && isIsolated(test));
-        FutureTask<TestResult> result =
+        FutureTask<Boolean> isolationCheck = new FutureTask<>(() -> mayRunInParallel(test));
+        FutureTask<TestResult> testRun =
                 new FutureTask<>(() -> {
-                    BackgroundTask.await(isolated); // throws what the dispatcher has met
+                    BackgroundTask.await(isolationCheck); // if the check threw an exception, the test fails with it
                     return run(test);
                 });
+
         dispatcher.execute(() -> {
-            isolated.run();
-            (isolated.state() == Future.State.SUCCESS && isolated.resultNow() ? sideBySide : inTurn).execute(result);
+            isolationCheck.run();
+            boolean isIsolated = isolationCheck.state() == Future.State.SUCCESS && isolationCheck.resultNow();
+            ExecutorService executor = isIsolated ? parallel : sequential;
+            executor.execute(testRun);
         });
-        return result;
+        return testRun;
     }
 
-    private boolean isIsolated(Test test) throws IOException, InterruptedException {
+    private boolean mayRunInParallel(Test test) throws IOException, InterruptedException {
+        if (testsAtOnce <= 1) {
+            return false;
+        }
         machine.acquire();
         try {
             return test.isIsolated();
@@ -62,23 +85,31 @@ public final class LevelScheduler implements AutoCloseable {
 
     private TestResult run(Test test) throws IOException, InterruptedException {
         machine.acquire();
-        AtomicInteger permits = new AtomicInteger(1);
+        AtomicInteger heldPermits = new AtomicInteger(1);
         try {
-            return test.run(() -> {
-                machine.release(permits.getAndSet(ALL_PERMITS)); // first, or two such tests would wait for each other
-                machine.acquireUninterruptibly(ALL_PERMITS);
-            });
+            return test.run(() -> acquireAllPermits(heldPermits));
         } finally {
-            machine.release(permits.get());
+            machine.release(heldPermits.get());
         }
     }
 
-    /** Cancels the tests that have not ended. */
+    /** Releases a test's permits before acquiring all, because otherwise two tests that do this would deadlock. */
+    private void acquireAllPermits(AtomicInteger heldPermits) {
+        int heldBefore = heldPermits.getAndSet(ALL_PERMITS);
+        machine.release(heldBefore);
+        machine.acquireUninterruptibly(ALL_PERMITS);
+    }
+
+    /** Cancels the tests that have not ended, and waits until they have stopped. */
     @Override
     public void close() {
+        // The dispatcher stops first, because it submits tests to the other two executors.
         dispatcher.shutdownNow();
         dispatcher.close();
-        Stream.of(inTurn, sideBySide).forEach(ExecutorService::shutdownNow);
-        Stream.of(inTurn, sideBySide).forEach(ExecutorService::close);
+
+        sequential.shutdownNow();
+        parallel.shutdownNow();
+        sequential.close();
+        parallel.close();
     }
 }

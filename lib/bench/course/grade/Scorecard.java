@@ -4,31 +4,33 @@ import module java.base;
 import bench.course.Catalogue.Challenge;
 import bench.verify.TestResult;
 
-/** The grades of one person's programs. */
+/** The grades of one person's programs. A level has several grades if several programs were tested on it. */
 public record Scorecard(List<Grade> grades) {
+
+    /** The message count breaks ties between passes, so that the choice does not depend on which test ended first. */
+    private static final Comparator<Grade> BEST_FIRST =
+            Comparator.comparing(Grade::mark)
+                    .thenComparing(grade -> grade.result().ending())
+                    .thenComparing(Scorecard::messagesPerOperation, Comparator.nullsLast(Comparator.naturalOrder()));
 
     public Scorecard {
         grades = List.copyOf(grades);
     }
 
     /**
-     * The grade that counts: one program that passes is enough. Among equal passes, it is the one with the fewest
-     * messages, whichever test has ended first. Empty if the level has no program.
+     * Returns the grade that counts for a level, or empty if the level has no program. One program that passes is
+     * enough. Among equal passes, the one with the fewest messages counts.
      */
     public Optional<Grade> best(Challenge level) {
-        return grades.stream()
-                .filter(grade -> grade.level().equals(level))
-                .min(
-                        Comparator.comparing(Grade::mark)
-                                .thenComparing(grade -> grade.result().ending())
-                                .thenComparing(
-                                        Scorecard::messagesOfPass, Comparator.nullsLast(Comparator.naturalOrder())));
+        return grades.stream().filter(grade -> grade.level().equals(level)).min(BEST_FIRST);
     }
 
-    private static Double messagesOfPass(Grade grade) {
+    /** Returns null if the test has not passed, or has no message count. */
+    private static Double messagesPerOperation(Grade grade) {
         return grade.result().isValid() ? grade.result().figures().msgsPerOp() : null;
     }
 
+    /** Returns the levels that at least one program has passed. */
     public List<Challenge> passed() {
         return grades.stream().filter(grade -> grade.result().isValid()).map(Grade::level).distinct().toList();
     }

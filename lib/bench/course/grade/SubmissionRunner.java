@@ -28,9 +28,15 @@ import bench.verify.TestResult;
 import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 
-/** Runs the tests of one program, and leaves out those whose result is known. */
+/**
+ * Schedules and runs the tests of one program, one for each of its levels.
+ *
+ * <p>It skips a test whose result is already known: when an earlier level has the same test, or when the program has
+ * been refused, which means that it cannot be built or started.
+ */
 final class SubmissionRunner {
 
+    /** The seed for all students of a class, so that they get the same runs. */
     private static final long CLASS_SEED = 1;
 
     private final Grader grader;
@@ -38,21 +44,38 @@ final class SubmissionRunner {
     private final Context context;
     private final Author author;
     private final Submission submission;
-    private final String name;
+
+    /** The program's name in results. For a student, it begins with the student's name. */
+    private final String programName;
+
+    /** Lets all tests of this program share one build. */
     private final BuildMemo builds = BuildMemo.ofFixedSources();
-    private final Map<TestKey, Pending> byOptions = new HashMap<>();
+
+    /** The first level that was scheduled with each distinct test. */
+    private final Map<TestKey, PendingGrade> scheduled = new HashMap<>();
+
+    /** The cached result of {@link #hasNoSideEffects}; null before its first call. */
     private Boolean isIsolated;
 
-    /** Why the program cannot be built or started. That holds at all levels, which a timeout or a crash does not. */
+    /** The result that says why the program is refused. Unlike a timeout or a crash, a refusal holds at all levels. */
     private volatile Optional<TestResult> refusal;
 
-    /** A {@link Grade} whose test may still be running. */
-    record Pending(Challenge level, Submission submission, Challenge tested, Future<TestResult> test) {
+    /** Equal for two levels whose tests of this program are the same, as those of 5b and 5c usually are. */
+    private record TestKey(TestOptions options, LevelHeader header) {}
 
+    /**
+     * A {@link Grade} whose test may still be running.
+     *
+     * @param tested the level whose test is run: this level, or an earlier one with the same test
+     */
+    record PendingGrade(Challenge level, Submission submission, Challenge tested, Future<TestResult> test) {
+
+        /** Waits for the test to end. */
         Grade await(Context context) throws IOException {
             try (var _ = context.activities().begin("testing level " + level.level())) {
                 TestResult result = BackgroundTask.await(test);
-                return new Grade(level, submission, tested, tested.equals(level) ? result : result.as(level.level()));
+                TestResult forThisLevel = tested.equals(level) ? result : result.as(level.level());
+                return new Grade(level, submission, tested, forThisLevel);
             }
         }
     }
@@ -63,38 +86,44 @@ final class SubmissionRunner {
         this.context = grader.context();
         this.author = author;
         this.submission = submission;
-        this.name = (author instanceof Author.Student student ? student.name() + "/" : "") + submission.shown();
-        this.refusal =
-                submission.refusal().map(why -> TestResult.unfinished("", name, Status.REFUSED, why, Duration.ZERO));
+
+        String prefix = author instanceof Author.Student student ? student.name() + "/" : "";
+        this.programName = prefix + submission.shown();
+        this.refusal = submission.refusal().map(this::refusedResult);
     }
 
-    boolean has(Challenge level) {
+    private TestResult refusedResult(String reason) {
+        String noLevelYet = "";
+        return TestResult.unfinished(noLevelYet, programName, Status.REFUSED, reason, Duration.ZERO);
+    }
+
+    boolean hasLevel(Challenge level) {
         return submission.levels().contains(level);
     }
 
-    /** Levels with the same options share one test, unless the later one has a failure to replay. */
-    Pending schedule(Challenge level, LevelScheduler scheduler) {
+    /**
+     * Schedules the test of a level. If an earlier level has the same test, its result is reused, unless this level has
+     * a remembered failure to replay.
+     */
+    PendingGrade schedule(Challenge level, LevelScheduler scheduler) {
         try {
             TestKey key = new TestKey(level.test().identity(), level.headerOf(submission.file()));
-            Pending same = byOptions.get(key);
-            if (same != null && !FailureMemory.hasAny(context.absoluteFolder(), level.level())) {
-                return new Pending(level, submission, same.level, same.test);
+            PendingGrade earlier = scheduled.get(key);
+            if (earlier != null && !FailureMemory.hasAny(context.absoluteFolder(), level.level())) {
+                return new PendingGrade(level, submission, earlier.level, earlier.test);
             }
-            Pending own =
-                    new Pending(
-                            level, submission, level, scheduler.submit(new LevelTest(key.header().addTo(spec(level)))));
-            byOptions.putIfAbsent(key, own);
-            return own;
+
+            TestSpec spec = key.header().addTo(specFor(level));
+            PendingGrade pending = new PendingGrade(level, submission, level, scheduler.submit(new LevelTest(spec)));
+            scheduled.putIfAbsent(key, pending);
+            return pending;
         } catch (IOException | BuildException | LenientText.Unreadable e) {
-            return new Pending(
-                    level,
-                    submission,
-                    level,
-                    CompletableFuture.completedFuture(TestResult.refused(level.level(), name, e)));
+            TestResult refused = TestResult.refused(level.level(), programName, e);
+            return new PendingGrade(level, submission, level, CompletableFuture.completedFuture(refused));
         }
     }
 
-    private TestSpec spec(Challenge level) throws IOException {
+    private TestSpec specFor(Challenge level) throws IOException {
         TestSpec spec =
                 switch (author) {
                     case Author.User _ -> level.spec(submission.binIn(context.folder()));
@@ -103,8 +132,7 @@ final class SubmissionRunner {
         return grader.settings().apply(spec.thorough());
     }
 
-    private record TestKey(TestOptions options, LevelHeader header) {}
-
+    /** The test of this program at one level, in the form that the scheduler runs. */
     private final class LevelTest implements LevelScheduler.Test {
 
         private final TestSpec spec;
@@ -123,7 +151,8 @@ final class SubmissionRunner {
             if (refusal.isPresent()) {
                 return refusal.get().as(spec.name());
             }
-            TestResult result = execute(new BatchTest(spec), becomeAlone).named(spec.name(), name);
+
+            TestResult result = execute(new BatchTest(spec), becomeAlone).named(spec.name(), programName);
             if (result.ending() == Status.REFUSED && !result.hasBegun()) {
                 refusal = Optional.of(result);
             }
@@ -131,40 +160,56 @@ final class SubmissionRunner {
         }
     }
 
+    /**
+     * Runs a test in this JVM if that is safe, and otherwise in the worker's JVM.
+     *
+     * @param becomeAlone waits until this test has the machine for itself
+     */
     private TestResult execute(BatchTest test, Runnable becomeAlone) throws IOException, InterruptedException {
         if (author instanceof Author.Student student) {
             return student.folder().test(submission, test, worker, student.timeout());
         }
-        Path file = submission.file();
-        boolean isJava =
-                file.toString().matches(".*\\.(java|jar)")
-                        || JavaCommand.isJava(file)
-                        || NodeRecognizer.isGradleLauncher(file)
-                        || ShellScripts.mayStartJava(List.of(file.toString()), context.absoluteFolder());
-        if (!isJava) { // a Java program could break the JVM that simulates it
+
+        // A Java program may be simulated in-process, and could then break the JVM that runs the scorecard.
+        if (!mayBeJava(submission.file())) {
             try {
                 return test.run(context, builds, becomeAlone);
             } catch (OutOfMemoryError e) {
-                // The test runs again, with a heap of its own.
+                // The test is repeated below, where it has a heap of its own.
             }
         }
         becomeAlone.run();
         return test.runIn(worker, Worker.NO_TIMEOUT);
     }
 
-    /** Only a Go binary shows that it cannot reach files or ports. The tests use the same build. */
+    /** Whether a file is a Java program, or a launcher that may start one. */
+    private boolean mayBeJava(Path file) throws IOException {
+        return file.toString().matches(".*\\.(java|jar)")
+                || JavaCommand.isJava(file)
+                || NodeRecognizer.isGradleLauncher(file)
+                || ShellScripts.mayStartJava(List.of(file.toString()), context.absoluteFolder());
+    }
+
+    /** Whether the program is known to be unable to use files or ports. It is examined only once. */
     private synchronized boolean hasNoSideEffects(String bin) throws IOException {
         if (isIsolated == null) {
-            Context quiet = context.with(ActivityListener.NONE);
-            Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
-            try {
-                isIsolated =
-                        BinParser.parse(bin, quiet) instanceof Program.GoPackage source
-                                && !GoSideEffects.arePossible(PatchedGoBuild.onPath(quiet, cache).build(source));
-            } catch (BuildException | GoPatchException e) {
-                isIsolated = false; // its test reports the reason
-            }
+            isIsolated = isGoWithoutSideEffects(bin);
         }
         return isIsolated;
+    }
+
+    /** Builds and inspects a Go program; no other kind of binary shows what it can do. The tests reuse this build. */
+    private boolean isGoWithoutSideEffects(String bin) throws IOException {
+        Context quiet = context.with(ActivityListener.NONE);
+        Cache cache = Cache.at(context.installation().cache(), context.activities()).with(builds);
+        try {
+            if (!(BinParser.parse(bin, quiet) instanceof Program.GoPackage source)) {
+                return false;
+            }
+            Path binary = PatchedGoBuild.onPath(quiet, cache).build(source);
+            return !GoSideEffects.arePossible(binary);
+        } catch (BuildException | GoPatchException e) {
+            return false; // the program's test reports the reason
+        }
     }
 }
