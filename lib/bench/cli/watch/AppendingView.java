@@ -16,28 +16,45 @@ import bench.run.result.Figures;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
 
-/** Shows a course by appending to the output: for a pipe, a dumb terminal, and {@code --log-stderr}. */
+/**
+ * Shows {@code maelstrom watch} as ordinary output, in which each test appends its lines to the earlier ones. It is
+ * used where a full screen is not possible: for a pipe, a dumb terminal, and {@code --log-stderr}.
+ */
 final class AppendingView implements CourseView {
 
-    /** For what follows the first page of a statement or a solution: the result of a test, and the keys. */
-    private static final int RESERVED_ROWS = 10;
+    /** The rows left free below the first page of a statement or a solution, for a test's result and the prompt. */
+    private static final int RESULT_AND_PROMPT_ROWS = 10;
+
+    /** The rows that {@link #prompt} prints. */
+    private static final int PROMPT_ROWS = 2;
+
+    /** The indentation, in columns, of the continuation lines of a wrapped failure. */
+    private static final int CONTINUATION_INDENT = 2;
+
+    private static final String DETAILS_ADVICE = " (Press r for the details.)";
 
     private final Context context;
     private final TerminalStream out;
+    private final CoursePrinter printer;
     private final WatchRunner runner;
     private final Pager pager;
+
     private Exercise exercise;
     private Progress progress;
 
-    /** The first test of a level prints only its result, so that the statement stays in the window. */
+    /** Whether the current test prints only its result. A level's first test does, so the statement stays in view. */
     private boolean isBrief;
 
-    private Optional<TestResult> last = Optional.empty();
-    private boolean hasError;
+    /** The latest result at this level. */
+    private Optional<TestResult> lastResult = Optional.empty();
+
+    /** Whether the latest save could not be tested at all, for example because it does not compile. */
+    private boolean isUntestable;
 
     AppendingView(Context context, CommandLauncher launcher) {
         this.context = context;
         this.out = context.out();
+        this.printer = new CoursePrinter(out);
         this.runner = new WatchRunner(context, launcher);
         this.pager = new Pager(out);
     }
@@ -53,100 +70,112 @@ final class AppendingView implements CourseView {
     }
 
     @Override
-    public Callable<TestResult> begin(Exercise tested, Callable<TestSpec> spec, Trigger trigger) {
+    public Callable<TestResult> beginTest(Exercise tested, Callable<TestSpec> spec, Trigger trigger) {
         exercise = tested;
-        isBrief = trigger == Trigger.LEVEL;
-        hasError &= !isBrief;
+        isBrief = trigger == Trigger.LEVEL_ENTERED;
         if (!isBrief) {
             pager.clear();
-            return () -> runner.run(spec.call(), Optional.of(tested.whyCommand()), Optional.empty());
+            return () -> runner.runWithDetails(spec.call(), tested.whyCommand());
         }
-        last = Optional.empty();
+
+        isUntestable = false;
+        lastResult = Optional.empty();
         out.println("Edit " + tested.fileName() + ". Each save tests it.");
-        new CoursePrinter(out).testing(tested.fileName());
-        return () -> runner.run(spec.call(), Optional.empty(), Optional.empty());
+        printer.testing(tested.fileName());
+        return () -> runner.runWithProgressOnly(spec.call());
     }
 
     @Override
-    public void end(TestResult result, Optional<TestResult> before) {
-        last = Optional.of(result);
-        hasError = false;
+    public void endTest(TestResult result, Optional<TestResult> previous) {
+        lastResult = Optional.of(result);
+        isUntestable = false;
+
         if (isBrief) {
-            printSummary(result);
+            printBriefResult(result);
         }
-        before.ifPresent(earlier -> ChangePrinter.printMetrics(out, earlier, result));
+        previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));
         if (result.isValid()) {
-            new CoursePrinter(out).passed(exercise, result);
-            if (isBrief) {
-                new CoursePrinter(out).warnings(result.findings());
-                new CoursePrinter(out).earlierCosts(exercise.level(), progress);
-                if (new CoursePrinter(out).raftNote(result.findings())) {
-                    new Summary(context).unchecked(result.findings());
-                }
-            }
-            new HintPrinter(context).pointToGuide(exercise.lesson());
-            new CoursePrinter(out).next(exercise);
+            printPass(result);
         }
     }
 
-    private void printSummary(TestResult result) {
+    private void printBriefResult(TestResult result) {
         result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
+
         if (!result.isValid()) {
-            out.println(out.fitted(Printable.text(result.story().getFirst()) + " (Press r for the details.)", 2));
+            String headline = Printable.text(result.story().getFirst());
+            out.println(out.fitted(headline + DETAILS_ADVICE, CONTINUATION_INDENT));
             out.println(out.bad("✗ %s does not pass level %s yet.".formatted(exercise.fileName(), exercise.level())));
         } else if (result.figures().msgsPerOp() != null) {
-            out.printf(
-                    "%s server messages per operation. (Press r for the details.)%n",
-                    Figures.digits(result.figures().msgsPerOp()));
+            String messages = Figures.digits(result.figures().msgsPerOp());
+            out.printf("%s server messages per operation.%s%n", messages, DETAILS_ADVICE);
         }
+    }
+
+    private void printPass(TestResult result) {
+        PassPrinter passPrinter = new PassPrinter(out);
+        passPrinter.verdict(exercise, result);
+        if (isBrief) { // a test with details has printed its own warnings and notes
+            passPrinter.warnings(result.findings());
+            passPrinter.comparisonWithEarlierLevels(exercise.level(), progress);
+            passPrinter.raftNote(result.findings());
+            if (PassPrinter.hasRaftNote(result.findings())) {
+                new Summary(context).unchecked(result.findings());
+            }
+        }
+        new HintPrinter(context).pointToGuide(exercise.lesson());
+        printer.offerNextLevel(exercise);
     }
 
     @Override
     public void showError(String text) {
-        hasError = true;
-        out.println(
-                out.bad(
-                        out.isTerminal() && isBrief
-                                ? text.replaceFirst("(?s)\n.+", " (Press r for the details.)")
-                                : text));
+        isUntestable = true;
+        boolean showsOnlyFirstLine = out.isTerminal() && isBrief;
+        String shown = showsOnlyFirstLine ? text.replaceFirst("(?s)\n.+", DETAILS_ADVICE) : text;
+        out.println(out.bad(shown));
     }
 
     @Override
     public void show(Screen.Page page) {
         out.println();
-        pager.show(page, RESERVED_ROWS);
+        pager.show(page, RESULT_AND_PROMPT_ROWS);
     }
 
     @Override
     public void showAllSteps() {
-        if (hasError && last.isPresent()) {
-            new CoursePrinter(out).earlierVersion(exercise.fileName());
+        if (isUntestable && lastResult.isPresent()) {
+            printer.resultIsOutdated(exercise.fileName());
         }
-        pager.show(page -> new CoursePrinter(page).allSteps(last), 2);
+        pager.show(pageOut -> new CoursePrinter(pageOut).allSteps(lastResult), PROMPT_ROWS);
     }
 
     @Override
-    public boolean takes(char key) {
-        if (key == ' ') {
-            pager.next();
+    public boolean handleKey(char key) {
+        if (key != ' ') {
+            return false;
         }
-        return key == ' ';
+        pager.next();
+        return true;
     }
 
     @Override
-    public void setProgress(Progress now) {
-        progress = now;
+    public void setProgress(Progress current) {
+        progress = current;
     }
 
     @Override
     public void prompt() {
-        boolean fails = hasError || last.filter(result -> !result.isValid()).isPresent();
-        String standing =
-                !progress.passed().containsKey(exercise.level())
-                        ? ""
-                        : fails ? " This save fails; an earlier one passed." : " Passed: n next level, s our solution";
-        out.printf("Level %s, watching %s.%s%n", exercise.level(), exercise.fileName(), standing);
+        out.printf("Level %s, watching %s.%s%n", exercise.level(), exercise.fileName(), remarkIfPassed());
         out.println("Keys: h hint, w all steps, t task, l levels, p logs, o report, r rerun, q quit");
+    }
+
+    /** Returns what the prompt adds once some save has passed the level, and "" before that. */
+    private String remarkIfPassed() {
+        if (!progress.passed().containsKey(exercise.level())) {
+            return "";
+        }
+        boolean failsNow = isUntestable || (lastResult.isPresent() && !lastResult.get().isValid());
+        return failsNow ? " This save fails; an earlier one passed." : " Passed: n next level, s our solution";
     }
 
     @Override

@@ -6,66 +6,79 @@ import bench.cli.print.Summary;
 import bench.run.result.Figures;
 import bench.verify.TestResult;
 
-/** Prints how the anomalies and metrics of a test differ from those of the test before it. */
+/**
+ * Prints how the result of a test differs from that of the previous save, in a line such as
+ * {@code Changed     lost: 36 → 0; messages 4 → 1.1 per operation}.
+ */
 final class ChangePrinter {
 
     private ChangePrinter() {}
 
-    /** Prints nothing if either run broke, because such a run has no metrics. */
-    static void print(TerminalStream out, TestResult before, TestResult after) {
-        if (before.ending().isJudged() && after.ending().isJudged()) {
-            List<String> changes = new ArrayList<>(anomalies(before, after));
-            changes.addAll(metrics(before, after));
-            print(out, changes.isEmpty() ? List.of("nothing") : changes);
+    /** Prints the changes in anomalies and metrics. Prints nothing if either run has no verdict, and so no metrics. */
+    static void printAnomaliesAndMetrics(TerminalStream out, TestResult before, TestResult after) {
+        if (!before.ending().isJudged() || !after.ending().isJudged()) {
+            return;
         }
+        List<String> changes = new ArrayList<>(anomalyChanges(before, after));
+        changes.addAll(metricChanges(before, after));
+        printLine(out, changes.isEmpty() ? List.of("nothing") : changes);
     }
 
-    /** For tests with a search, whose anomalies may come from different runs. Metrics are those of the official run. */
+    /**
+     * Prints only the changes in metrics, if there are any. This suits tests with a search: their anomalies may come
+     * from different randomized runs, but their metrics are always those of the official run.
+     */
     static void printMetrics(TerminalStream out, TestResult before, TestResult after) {
-        List<String> changes = metrics(before, after);
+        List<String> changes = metricChanges(before, after);
         if (!changes.isEmpty()) {
-            print(out, changes);
+            printLine(out, changes);
         }
     }
 
-    private static void print(TerminalStream out, List<String> changes) {
+    private static void printLine(TerminalStream out, List<String> changes) {
         out.println(out.fitted("Changed     " + String.join("; ", changes), Summary.LABEL));
     }
 
-    /** Such as {@code lost: 36 → 0}. */
-    private static List<String> anomalies(TestResult before, TestResult after) {
-        List<String> parts = new ArrayList<>();
-        TreeSet<String> anomalies = new TreeSet<>(before.cases().keySet());
+    /** Returns a phrase such as {@code lost: 36 → 0} for each kind of anomaly whose count has changed. */
+    private static List<String> anomalyChanges(TestResult before, TestResult after) {
+        SortedSet<String> anomalies = new TreeSet<>(before.cases().keySet());
         anomalies.addAll(after.cases().keySet());
-        anomalies.forEach(anomaly ->
-                note(
-                        parts,
-                        anomaly + ":",
-                        before.cases().getOrDefault(anomaly, 0).doubleValue(),
-                        after.cases().getOrDefault(anomaly, 0).doubleValue(),
-                        ""));
-        return parts;
+
+        List<String> changes = new ArrayList<>();
+        for (String anomaly : anomalies) {
+            double countBefore = before.cases().getOrDefault(anomaly, 0);
+            double countAfter = after.cases().getOrDefault(anomaly, 0);
+            addIfChanged(changes, anomaly + ":", countBefore, countAfter, "");
+        }
+        return changes;
     }
 
-    /** Such as {@code messages 4 → 1.1 per operation}. */
-    private static List<String> metrics(TestResult before, TestResult after) {
-        List<String> parts = new ArrayList<>();
+    /** Returns a phrase such as {@code messages 4 → 1.1 per operation} for each metric that has changed. */
+    private static List<String> metricChanges(TestResult before, TestResult after) {
         Figures old = before.figures();
         Figures now = after.figures();
-        note(parts, "messages", old.msgsPerOp(), now.msgsPerOp(), " per operation");
-        note(parts, "median latency", old.medianMillis(), now.medianMillis(), " ms");
-        note(parts, "largest latency", old.maxMillis(), now.maxMillis(), " ms");
-        note(parts, "succeeded", percent(old.okFraction()), percent(now.okFraction()), " % of operations");
-        return parts;
+
+        List<String> changes = new ArrayList<>();
+        addIfChanged(changes, "messages", old.msgsPerOp(), now.msgsPerOp(), " per operation");
+        addIfChanged(changes, "median latency", old.medianMillis(), now.medianMillis(), " ms");
+        addIfChanged(changes, "largest latency", old.maxMillis(), now.maxMillis(), " ms");
+        addIfChanged(changes, "succeeded", percent(old.okFraction()), percent(now.okFraction()), " % of operations");
+        return changes;
     }
 
     private static Double percent(Double fraction) {
         return fraction == null ? null : 100 * fraction;
     }
 
-    private static void note(List<String> parts, String name, Double before, Double after, String unit) {
-        if (before != null && after != null && !Figures.digits(before).equals(Figures.digits(after))) {
-            parts.add("%s %s → %s%s".formatted(name, Figures.digits(before), Figures.digits(after), unit));
+    /** Adds a phrase if two values differ after rounding. A value is null if its test does not have that metric. */
+    private static void addIfChanged(List<String> changes, String name, Double before, Double after, String unit) {
+        if (before == null || after == null) {
+            return;
+        }
+        String shownBefore = Figures.digits(before);
+        String shownAfter = Figures.digits(after);
+        if (!shownBefore.equals(shownAfter)) {
+            changes.add("%s %s → %s%s".formatted(name, shownBefore, shownAfter, unit));
         }
     }
 }

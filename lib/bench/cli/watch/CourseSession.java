@@ -19,7 +19,12 @@ import bench.program.BuildException;
 import bench.run.storage.Store;
 import bench.verify.TestResult;
 
-/** The state of {@code maelstrom watch}: the current level, and what a save or a key does there. */
+/**
+ * The controller of {@code maelstrom watch}. It knows the learner's current level, and decides what a save or a key
+ * does there. A {@link CourseView} shows the results.
+ *
+ * <p>All methods run on the thread of the {@link WatchLoop}. Tests run in the background, as tasks of that loop.
+ */
 final class CourseSession implements WatchLoop.Session {
 
     private final Context context;
@@ -27,117 +32,145 @@ final class CourseSession implements WatchLoop.Session {
     private final CourseView view;
     private final WatchLoop loop;
     private final CoursePrinter printer;
+    private final SolutionPrinter solutionPrinter;
     private final RunRetention retention;
     private final ProgressFiles progress;
 
     /** All tests use one seed, so that two results differ only because of the edit between them. */
     private final long seed;
 
+    /** The current level and its file. */
     private Exercise exercise;
-    private Optional<TestResult> last = Optional.empty();
 
-    /** Whether the file could not be tested at all, so that the last result is of an earlier version. */
-    private boolean hasError;
+    /** The latest result at the current level. */
+    private Optional<TestResult> lastResult = Optional.empty();
+
+    /** Whether the latest save could not be tested at all, so that {@link #lastResult} is of an earlier version. */
+    private boolean isUntestable;
 
     private boolean isTesting;
 
-    /** What has been typed of a level's number; empty unless the list of levels has asked for one. */
-    private Optional<String> choice = Optional.empty();
+    /** What has been typed so far in the menu of levels, such as "" or "3". Absent while no level is being chosen. */
+    private Optional<String> typedLevel = Optional.empty();
 
-    /** The solution that the last key has shown, until its metrics are printed. */
+    /** The solution that the last key has shown, while it is being run to compare its metrics with the learner's. */
     private Optional<Solution> awaitingMetrics = Optional.empty();
 
-    CourseSession(WatchLoop loop, CourseView view, Optional<Challenge> asked, Set<RunFlag> flags) {
+    /** @param requestedLevel the level to begin with; empty to continue where the learner has stopped */
+    CourseSession(WatchLoop loop, CourseView view, Optional<Challenge> requestedLevel, Set<RunFlag> flags) {
         this.loop = loop;
         this.view = view;
+        this.flags = flags;
         this.context = view.context();
         this.progress = Levels.progress(context);
-        this.flags = flags;
         this.printer = new CoursePrinter(context.out());
-        Challenge first =
-                asked.or(() -> Optional.ofNullable(progress.read().last()).flatMap(Catalogue::named))
-                        .orElse(Catalogue.levels().getFirst());
+        this.solutionPrinter = new SolutionPrinter(context.out());
         this.retention = new RunRetention(context.absoluteFolder().resolve("store"));
-        this.seed = first.test().seed();
-        this.exercise = Exercise.of(context, first);
+
+        Challenge firstLevel = requestedLevel.or(this::lastTriedLevel).orElse(Catalogue.levels().getFirst());
+        this.seed = firstLevel.test().seed();
+        this.exercise = Exercise.of(context, firstLevel);
+    }
+
+    private Optional<Challenge> lastTriedLevel() {
+        return Optional.ofNullable(progress.read().last()).flatMap(Catalogue::named);
     }
 
     @Override
     public void onStart() {
-        enter(exercise.challenge());
+        enterLevel(exercise.challenge());
     }
 
-    private void enter(Challenge challenge) {
+    private void enterLevel(Challenge challenge) {
         exercise = Exercise.of(context, challenge);
-        last = Optional.empty();
-        hasError = false;
-        loop.watch(exercise::filesOfCourse);
-        update(before -> before.withLast(challenge.level()));
+        lastResult = Optional.empty();
+        isUntestable = false;
+
+        loop.watch(exercise::filesToWatch);
+        updateProgress(before -> before.withLast(challenge.level()));
         showStatement();
-        test(Trigger.LEVEL);
+        startTest(Trigger.LEVEL_ENTERED);
     }
 
-    private void update(UnaryOperator<Progress> change) {
+    private void updateProgress(UnaryOperator<Progress> change) {
         progress.update(change);
         view.setProgress(progress.read());
     }
 
-    private void showStatement() {
-        Exercise shown = exercise;
-        view.show(out -> new CoursePrinter(out).statement(shown));
+    @Override
+    public void onSave(List<Path> files, String description) {
+        List<Exercise> otherLevels =
+                exercise.exercisesWithOtherFiles().stream().filter(other -> files.contains(other.file())).toList();
+        List<Path> filesOfOtherLevels = otherLevels.stream().map(Exercise::file).toList();
+
+        if (filesOfOtherLevels.containsAll(files)) {
+            suggestOtherLevel(otherLevels);
+        } else {
+            context.out().println("\n" + context.out().dim(description));
+            startTest(Trigger.FILE_SAVED);
+        }
     }
 
-    @Override
-    public void onSave(List<Path> files, String what) {
-        List<Exercise> others = exercise.withOtherFiles().stream().filter(each -> files.contains(each.file())).toList();
-        if (!others.stream().map(Exercise::file).toList().containsAll(files)) {
-            context.out().println("\n" + context.out().dim(what));
-            test(Trigger.SAVE);
-            return;
-        }
+    /** Points to one of the levels whose file was saved, preferably one that is not passed yet. */
+    private void suggestOtherLevel(List<Exercise> levels) {
         Set<String> passed = progress.read().passed().keySet();
         Exercise suggested =
-                others.stream().filter(each -> !passed.contains(each.level())).findFirst().orElse(others.getFirst());
-        if (Files.exists(suggested.file())) {
+                levels.stream().filter(other -> !passed.contains(other.level())).findFirst().orElse(levels.getFirst());
+        if (Files.exists(suggested.file())) { // a deletion also counts as a save
             view.clearAnswers();
-            printer.otherLevel(suggested);
+            printer.fileBelongsToOtherLevel(suggested);
         }
     }
 
-    private void test(Trigger trigger) {
+    /** Cancels whatever is running, and tests the current level's file in the background. */
+    private void startTest(Trigger trigger) {
         Exercise tested = exercise;
         isTesting = true;
-        choice = Optional.empty();
+        typedLevel = Optional.empty();
+
         loop.cancelTasks();
-        loop.submit(view.begin(tested, () -> tested.spec(seed, flags), trigger), result -> conclude(tested, result));
+        Callable<TestResult> test = view.beginTest(tested, () -> tested.spec(seed, flags), trigger);
+        loop.submit(test, result -> onTestResult(tested, result));
     }
 
-    private void conclude(Exercise tested, TestResult result) {
-        if (result.isValid()) { // after a failure, a hint or a refusal still holds
-            view.dropAnswer();
+    private void onTestResult(Exercise tested, TestResult result) {
+        if (result.isValid()) {
+            view.clearAnswerToKey(); // an answer such as a hint or "Pass level 3a first" holds only after a failure
         }
-        update(before -> before.withResult(tested.level(), context.shown(tested.file()), result));
+        updateProgress(before -> before.withResult(tested.level(), context.shown(tested.file()), result));
         if (result.isValid() && result.store().isPresent()) {
-            try {
-                retention.markPassed(result.store().get(), tested.level());
-            } catch (IOException e) {
-                context.out().println("Note        this run cannot be kept: " + Store.reason(e));
-            }
+            keepIfBest(result.store().get(), tested.level());
         }
-        view.end(result, last);
-        last = Optional.of(result);
-        hasError = false;
+
+        view.endTest(result, lastResult);
+        lastResult = Optional.of(result);
+        isUntestable = false;
         isTesting = false;
+    }
+
+    /** Protects a passing run from deletion, if it is the best one of its level. */
+    private void keepIfBest(Path run, String level) {
+        try {
+            retention.markPassed(run, level);
+        } catch (IOException e) {
+            context.out().println("Note        this run cannot be kept: " + Store.reason(e));
+        }
     }
 
     @Override
     public void onKey(char key) {
-        if (view.takes(key) || continueChoice(key)) {
+        boolean isHandledByView = view.handleKey(key);
+        if (isHandledByView) {
             return;
         }
+        boolean isHandledByMenu = handleLevelMenuKey(key);
+        if (isHandledByMenu) {
+            return;
+        }
+
         awaitingMetrics = Optional.empty();
         switch (key) {
-            case 'r' -> test(Trigger.KEY);
+            case 'r' -> startTest(Trigger.RERUN_KEY);
             case 'h' -> showHint();
             case 'w' -> showAllSteps();
             case 'p' -> showNodeLogs();
@@ -145,56 +178,73 @@ final class CourseSession implements WatchLoop.Session {
                 showStatement();
                 view.prompt();
             }
-            case 'l' -> {
-                Progress now = progress.read();
-                view.show(out -> new CoursePrinter(out).levels(exercise, now));
-                choice = Optional.of("");
-            }
-            case 'c' -> createStarter();
-            case 'o' -> {
-                noteEarlierVersion();
-                WatchLoop.openReport(context, last);
-            }
+            case 'l' -> showLevelMenu();
+            case 'c' -> createStarterFile();
+            case 'o' -> openReport();
             case 'n' -> enterNextLevel();
-            case 's', 'f', 'd' -> reveal(key);
-            case '?' -> {
-                view.show(out -> new CoursePrinter(out).keys());
-                view.prompt();
-            }
+            case 's', 'f', 'd' -> revealSolution(key);
+            case '?' -> showKeys();
             default -> {}
         }
     }
 
-    private void createStarter() {
+    private void showStatement() {
+        Exercise shown = exercise; // the view may print the page again after the level has changed
+        view.show(out -> new CoursePrinter(out).statement(shown));
+    }
+
+    private void showKeys() {
+        view.show(out -> new CoursePrinter(out).keys());
+        view.prompt();
+    }
+
+    private void createStarterFile() {
+        Path file = context.resolve(exercise.fileName());
+        boolean isRaft = false;
         try {
-            NewCommand.create(context, context.resolve(exercise.fileName()), exercise.challenge().workload(), false);
+            NewCommand.create(context, file, exercise.challenge().workload(), isRaft);
         } catch (IOException | UsageException e) {
             context.err().println(e.getMessage());
         }
     }
 
-    private void noteEarlierVersion() {
-        if (hasError && last.isPresent()) {
-            printer.earlierVersion(exercise.fileName());
+    private void openReport() {
+        warnIfResultIsOutdated();
+        WatchLoop.openReport(context, lastResult);
+    }
+
+    private void warnIfResultIsOutdated() {
+        if (isUntestable && lastResult.isPresent()) {
+            printer.resultIsOutdated(exercise.fileName());
         }
     }
 
     private void showHint() {
         context.out().println();
-        if (hasError) {
+        if (isUntestable) {
             printer.fixErrorFirst(exercise);
         } else {
-            HintPrinter hints = new HintPrinter(context);
-            last.filter(result -> !result.isValid())
-                    .flatMap(result -> result.findings().errors().stream().findFirst())
-                    .ifPresent(hints::advice);
-            hints.next(exercise.lesson(), progress);
-            view.setProgress(progress.read());
-            if (progress.read().hasSeenAllHints(exercise.lesson())) {
-                printer.offerSolution();
-            }
+            printAdviceAndNextHint();
         }
         view.prompt();
+    }
+
+    /** Prints advice on the first error of the last test, if that test failed, and then the level's next hint. */
+    private void printAdviceAndNextHint() {
+        HintPrinter hints = new HintPrinter(context);
+        if (lastResult.isPresent() && !lastResult.get().isValid()) {
+            lastResult.get().findings().errors().stream().findFirst().ifPresent(hints::advice);
+        }
+
+        hints.next(exercise.lesson(), progress);
+        view.setProgress(progress.read());
+        if (hasSeenAllHints()) {
+            printer.offerSolution();
+        }
+    }
+
+    private boolean hasSeenAllHints() {
+        return progress.read().hasSeenAllHints(exercise.lesson());
     }
 
     private void showAllSteps() {
@@ -203,47 +253,70 @@ final class CourseSession implements WatchLoop.Session {
     }
 
     private void showNodeLogs() {
-        noteEarlierVersion();
+        warnIfResultIsOutdated();
         List<String> nodes = exercise.challenge().test().settings().nodes();
-        last.flatMap(TestResult::store)
-                .ifPresentOrElse(
-                        run -> view.show(out -> new NodeLogPrinter(context.printingTo(out)).print(run, nodes)),
-                        () -> context.out().println("There is no run yet."));
+        Optional<Path> run = lastResult.flatMap(TestResult::store);
+        if (run.isPresent()) {
+            view.show(out -> new NodeLogPrinter(context.printingTo(out)).print(run.get(), nodes));
+        } else {
+            context.out().println("There is no run yet.");
+        }
         view.prompt();
     }
 
-    /** Returns false if the key is no part of a level's number. No number begins with another, so none needs Enter. */
-    private boolean continueChoice(char key) {
-        Optional<String> typed = choice.map(prefix -> prefix + Character.toLowerCase(key));
-        List<Challenge> matches =
-                Catalogue.levels().stream().filter(each -> typed.filter(each.level()::startsWith).isPresent()).toList();
-        choice = matches.size() > 1 ? typed : Optional.empty();
+    private void showLevelMenu() {
+        Progress current = progress.read();
+        view.show(out -> new CoursePrinter(out).levelMenu(exercise, current));
+        typedLevel = Optional.of("");
+    }
+
+    /**
+     * Treats a key as the next character of a level's number, if a level is being chosen. A key that fits no level ends
+     * the choice. No number is a prefix of another, so the user never needs to press Enter.
+     *
+     * @return whether the key was part of a level's number
+     */
+    private boolean handleLevelMenuKey(char key) {
+        if (typedLevel.isEmpty()) {
+            return false;
+        }
+        String typed = typedLevel.get() + Character.toLowerCase(key);
+        List<Challenge> matches = Catalogue.levels().stream().filter(level -> level.level().startsWith(typed)).toList();
+
+        typedLevel = Optional.empty();
         if (matches.size() == 1) {
-            enter(matches.getFirst());
-        } else if (choice.isPresent()) {
-            printer.parts(matches);
+            enterLevel(matches.getFirst());
+        } else if (matches.size() > 1) {
+            typedLevel = Optional.of(typed);
+            printer.askForLetter(matches);
         }
         return !matches.isEmpty();
     }
 
-    private Optional<Progress.Pass> pass() {
+    /** Returns the learner's latest pass of the current level, which may be from an earlier session. */
+    private Optional<Progress.Pass> passOfCurrentLevel() {
         return Optional.ofNullable(progress.read().passed().get(exercise.level()));
     }
 
     private void enterNextLevel() {
-        if (pass().isPresent()) {
-            exercise.next().ifPresentOrElse(this::enter, printer::noNextLevel);
+        if (passOfCurrentLevel().isPresent()) {
+            exercise.nextLevel().ifPresentOrElse(this::enterLevel, printer::noNextLevel);
         } else {
-            printer.passFirst(exercise);
+            printer.nextLevelIsLocked(exercise);
         }
     }
 
-    /** Reads our solution on the loop's thread, because a task would wait for the run before it. */
-    private void reveal(char key) {
-        if (pass().isEmpty() && !progress.read().hasSeenAllHints(exercise.lesson())) {
+    /**
+     * Shows this project's solution: the simplest one for the key s, the full one for f, and for d the diff against the
+     * earlier level. The files are read on the loop's thread, because a task would have to wait for a running test.
+     */
+    private void revealSolution(char key) {
+        boolean isUnlocked = passOfCurrentLevel().isPresent() || hasSeenAllHints();
+        if (!isUnlocked) {
             printer.solutionIsLocked(exercise);
             return;
         }
+
         Solution solution = exercise.lesson().solution();
         try {
             if (key == 's') {
@@ -251,7 +324,7 @@ final class CourseSession implements WatchLoop.Session {
             } else if (key == 'f' && solution.full().isPresent()) {
                 showSolution(solution.full().get());
             } else if (key == 'd' && solution.buildsOn().isPresent()) {
-                showChanges(solution, solution.buildsOn().get());
+                showDiff(solution, solution.buildsOn().get());
             } else {
                 printer.onlyOneSolution();
             }
@@ -262,44 +335,51 @@ final class CourseSession implements WatchLoop.Session {
 
     private void showSolution(Solution solution) throws IOException {
         String source = solution.source(context);
-        view.show(out -> new CoursePrinter(out).solution(solution, source));
-        printer.otherSolutions(solution);
-        pass().ifPresentOrElse(own -> compare(own, solution), view::prompt);
+        view.show(out -> new SolutionPrinter(out).source(solution, source));
+        solutionPrinter.offerOtherViews(solution);
+
+        Optional<Progress.Pass> pass = passOfCurrentLevel();
+        if (pass.isPresent()) {
+            compareMetrics(pass.get(), solution);
+        } else {
+            view.prompt();
+        }
     }
 
-    private void compare(Progress.Pass own, Solution solution) {
+    /** Runs our solution in the background, and prints its metrics unless the learner has pressed another key. */
+    private void compareMetrics(Progress.Pass pass, Solution solution) {
         awaitingMetrics = Optional.of(solution);
-        loop.submit(
-                () -> view.runner().measure(solution),
+        Consumer<ReferenceJob.Result> printIfStillAwaited =
                 ours -> {
                     if (awaitingMetrics.equals(Optional.of(solution))) {
                         awaitingMetrics = Optional.empty();
-                        printer.comparison(own, ours.test());
+                        solutionPrinter.comparison(pass, ours.test());
                     }
-                });
+                };
+        loop.submit(() -> view.runner().measure(solution), printIfStillAwaited);
     }
 
-    private void showChanges(Solution solution, String earlierLevel) throws IOException {
+    private void showDiff(Solution solution, String earlierLevel) throws IOException {
         List<String> diff = solution.changesSince(Solution.of(earlierLevel), context);
-        view.show(out -> new CoursePrinter(out).changes(earlierLevel, diff));
+        view.show(out -> new SolutionPrinter(out).diff(earlierLevel, diff));
         view.prompt();
     }
 
-    /** Only the test's own error says something about the participant's file. */
     @Override
     public void onError(Status status, String text) {
         if (isTesting) {
-            hasError = true;
+            isUntestable = true;
             isTesting = false;
             view.showError(text);
         } else {
+            // The failed task was a run of our solution, which says nothing about the learner's file.
             context.out().println(context.out().bad(text));
         }
     }
 
     @Override
     public void onTaskEnded() {
-        retention.prune(last.flatMap(TestResult::store));
+        retention.prune(lastResult.flatMap(TestResult::store));
     }
 
     @Override

@@ -15,39 +15,59 @@ import bench.program.BuildException;
 import bench.program.discover.WatchedFiles;
 import bench.verify.TestSpec;
 
-/** A level, and the name of the participant's file for it. The file may be missing. */
+/**
+ * A level of the course, together with the file in which the learner solves it. Several levels can share a file: 3a to
+ * 3e all use {@code broadcast.java}.
+ *
+ * @param fileName the file's name in the working directory. The file may not exist yet
+ */
 record Exercise(Context context, Challenge challenge, String fileName) {
 
+    /** The supported languages. If a level has files in several of them, the earliest in this list is used. */
     private static final List<String> EXTENSIONS = List.of(".java", ".go", ".py", ".js");
 
-    /** A missing file is expected in the language of the other files. */
+    /** Finds a level's file. A missing file is expected in the language of the other levels' files, or in Java. */
     static Exercise of(Context context, Challenge challenge) {
         String extension =
-                extensions(context, challenge)
-                        .findFirst()
-                        .or(() -> anyExtension(context))
+                extensionOfExistingFile(context, challenge)
+                        .or(() -> extensionOfAnyLevel(context))
                         .orElse(EXTENSIONS.getFirst());
-        return new Exercise(context, challenge, stem(challenge) + extension);
+        return new Exercise(context, challenge, baseName(challenge) + extension);
     }
 
-    /** Whether {@code init} has made the working directory, or it has files for levels that are not our solutions. */
+    /**
+     * Whether the working directory is a learner's folder: {@code maelstrom init} has made it, or it has the file of
+     * some level. This project's own root does not count for the latter, because its files are our solutions.
+     */
     static boolean isWorkshop(Context context) throws IOException {
-        return WorkshopFolder.isMarked(context.absoluteFolder())
-                || anyExtension(context).isPresent() && !Files.isSameFile(context.absoluteFolder(), context.home());
+        Path folder = context.absoluteFolder();
+        if (WorkshopFolder.isMarked(folder)) {
+            return true;
+        }
+        boolean hasFileOfLevel = extensionOfAnyLevel(context).isPresent();
+        return hasFileOfLevel && !Files.isSameFile(folder, context.home());
     }
 
-    private static Optional<String> anyExtension(Context context) {
-        return Catalogue.levels().stream().flatMap(each -> extensions(context, each)).findFirst();
+    /** Returns the extension of the earliest level's file that exists in the working directory. */
+    private static Optional<String> extensionOfAnyLevel(Context context) {
+        return Catalogue.levels().stream()
+                .flatMap(level -> extensionOfExistingFile(context, level).stream())
+                .findFirst();
     }
 
-    private static Stream<String> extensions(Context context, Challenge challenge) {
-        return EXTENSIONS.stream().filter(each -> Files.isRegularFile(context.resolve(stem(challenge) + each)));
+    private static Optional<String> extensionOfExistingFile(Context context, Challenge challenge) {
+        String baseName = baseName(challenge);
+        return EXTENSIONS.stream()
+                .filter(extension -> Files.isRegularFile(context.resolve(baseName + extension)))
+                .findFirst();
     }
 
-    private static String stem(Challenge challenge) {
+    /** Returns the name of a level's file without its extension, such as {@code broadcast} or {@code lin_kv}. */
+    private static String baseName(Challenge challenge) {
         return challenge.isFlyIos() ? challenge.script().replace(".java", "") : challenge.workload().replace('-', '_');
     }
 
+    /** Returns the level's number, such as {@code 3b}. */
     String level() {
         return challenge.level();
     }
@@ -56,59 +76,63 @@ record Exercise(Context context, Challenge challenge, String fileName) {
         return context.absoluteFolder().resolve(fileName);
     }
 
-    /** The lesson that the file's header selects at this moment. */
+    /** Returns the level's lesson: the one for Raft if a comment in the file currently asks for Raft's checks. */
     Lesson lesson() {
         try {
             return Lesson.of(level(), challenge.headerOf(file()).checksRaft());
         } catch (IOException | BuildException | LenientText.Unreadable e) {
-            return Lesson.of(level()); // its test reports the error
+            return Lesson.of(level()); // the file's test reports the error
         }
     }
 
-    Optional<Challenge> next() {
-        return Catalogue.levels().stream().dropWhile(each -> !each.equals(challenge)).skip(1).findFirst();
+    /** Returns the level after this one, or empty at the end of the course. */
+    Optional<Challenge> nextLevel() {
+        return Catalogue.levels().stream().dropWhile(level -> !level.equals(challenge)).skip(1).findFirst();
     }
 
-    /** Whether it is the first level with limits on cost, or a later one. */
+    /** Whether to show the bytes that the nodes exchange. They are shown from the first level that limits cost on. */
     boolean countsBytes() {
-        return Catalogue.levels().stream().dropWhile(each -> each.test().limits().none()).anyMatch(challenge::equals);
+        return Catalogue.levels().stream().dropWhile(level -> level.test().limits().none()).anyMatch(challenge::equals);
     }
 
-    /** The levels whose files are no part of this level's program. */
-    List<Exercise> withOtherFiles() {
-        List<Path> own = ownFiles();
+    /** Returns the exercises of the levels whose files are not part of this level's program. */
+    List<Exercise> exercisesWithOtherFiles() {
+        List<Path> programFiles = programFiles();
         return Catalogue.levels().stream()
-                .map(each -> of(context, each))
-                .filter(each -> !own.contains(each.file()) && !stem(each.challenge).equals(stem(challenge)))
+                .map(level -> Exercise.of(context, level))
+                .filter(other -> !programFiles.contains(other.file()))
+                .filter(other -> !baseName(other.challenge).equals(baseName(challenge)))
                 .toList();
     }
 
-    List<Path> filesOfCourse() {
-        return Stream.concat(ownFiles().stream(), withOtherFiles().stream().map(Exercise::file)).toList();
+    /** Returns the files of this level's program and those of the other levels, where a save gets a reminder. */
+    List<Path> filesToWatch() {
+        return Stream.concat(programFiles().stream(), exercisesWithOtherFiles().stream().map(Exercise::file)).toList();
     }
 
-    /** The file, and those that it includes. */
-    private List<Path> ownFiles() {
+    /** Returns this level's file, and the files that it includes. */
+    private List<Path> programFiles() {
         try {
             return WatchedFiles.of(BinParser.parse(fileName, context), context);
         } catch (BuildException e) {
-            return List.of(file()); // it is missing or unusable, which its test reports
+            return List.of(file()); // the file is missing or unusable, which its test reports
         }
     }
 
-    /** The test that passes the level. */
+    /**
+     * Returns the test that the file must pass to complete the level.
+     *
+     * @throws UsageException if the file is missing
+     */
     TestSpec spec(long seed, Set<RunFlag> flags) throws IOException {
-        UsageException.require(
-                Files.exists(file()),
-                fileName + " is missing. Restore it in your editor, or press c to create a starter.");
+        String ifMissing = fileName + " is missing. Restore it in your editor, or press c to create a starter.";
+        UsageException.require(Files.exists(file()), ifMissing);
         return challenge.benchSpec(context, fileName, seed).withFlags(flags);
     }
 
-    /** The command that explains a run of the test, without the seed. */
+    /** Returns the {@code maelstrom why} command that explains a run of this test, without the run's seed. */
     Arguments whyCommand() throws IOException {
-        return challenge
-                .optionsWith(challenge.headerOf(file()))
-                .with(challenge.requireOption())
-                .startingWith("maelstrom", "why", "--bin", fileName);
+        Arguments options = challenge.optionsWith(challenge.headerOf(file())).with(challenge.requireOption());
+        return options.startingWith("maelstrom", "why", "--bin", fileName);
     }
 }

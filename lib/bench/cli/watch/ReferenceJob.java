@@ -9,11 +9,16 @@ import bench.search.pool.WorkerMessage;
 import bench.verify.TestResult;
 import tools.jackson.databind.json.JsonMapper;
 
-/** A {@link ReferenceRun} for the session's worker, which is warm and has the heap for it already. */
+/**
+ * A job that measures one of this project's own solutions, so that a learner can compare costs with it. It runs in the
+ * session's worker process, whose JVM is already warmed up and has a large enough heap.
+ */
 public record ReferenceJob(Solution solution) implements WorkerMessage.Job {
 
+    /** Fixed, so that every learner sees the same metrics for our solution. */
     private static final long SEED = 1;
 
+    /** @param bytesPerOperation the size of the messages between the nodes, divided by the number of operations */
     record Result(TestResult test, double bytesPerOperation) {
 
         static Result fromJson(String json) {
@@ -21,9 +26,10 @@ public record ReferenceJob(Solution solution) implements WorkerMessage.Job {
         }
     }
 
-    /** Runs it in this JVM, and returns its {@link Result} as JSON. */
+    /** Runs the solution's official test in this JVM, and returns the {@link Result} as JSON. */
     public String run(Context context) throws IOException, InterruptedException {
         TestResult test = ReferenceRun.of(context.with(ActivityListener.NONE), solution, SEED);
-        return JsonMapper.shared().writeValueAsString(new Result(test, test.runs().bytesPerOperation()));
+        Result result = new Result(test, test.runs().bytesPerOperation());
+        return JsonMapper.shared().writeValueAsString(result);
     }
 }

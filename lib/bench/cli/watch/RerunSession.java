@@ -13,20 +13,30 @@ import bench.program.Program;
 import bench.program.discover.WatchedFiles;
 import bench.verify.TestResult;
 
-/** {@code --watch}: runs one test again whenever one of its files is saved, and prints what has changed. */
+/** Implements {@code --watch}: runs one test again whenever one of its files is saved, and prints what has changed. */
 public final class RerunSession implements WatchLoop.Session {
+
+    /** The rows that the pager leaves free below a page, so that the page's top does not scroll out of the window. */
+    private static final int ROWS_BELOW_PAGE = 2;
 
     private final Context context;
     private final Program program;
     private final Attempt attempt;
     private final WatchLoop loop;
     private final Pager pager;
-    private final List<Path> startedClasses;
-    private long seed;
-    private Status ending = Status.BROKEN;
-    private Optional<TestResult> last = Optional.empty();
 
-    /** Builds and runs the program once. */
+    /** If the program is a shell script that only starts Java, the jars and classes that it starts. */
+    private final List<Path> javaFilesOfScript;
+
+    private long seed;
+
+    /** The status of the latest attempt, which becomes the command's exit status. */
+    private Status lastStatus = Status.BROKEN;
+
+    /** The latest result that had a verdict. It is from an earlier attempt if the latest one had none. */
+    private Optional<TestResult> lastVerdict = Optional.empty();
+
+    /** Builds and tests the program once. */
     public interface Attempt {
         TestResult run(long seed) throws IOException, InterruptedException;
     }
@@ -35,62 +45,73 @@ public final class RerunSession implements WatchLoop.Session {
     public RerunSession(Context context, Program program, long seed, Attempt attempt) {
         this.context = context;
         this.program = program;
-        this.startedClasses = classesStartedBy(program, context);
+        this.javaFilesOfScript = javaFilesStartedBy(program, context);
         this.seed = seed;
         this.attempt = attempt;
         this.loop = new WatchLoop(context);
         this.pager = new Pager(context.out());
     }
 
-    /** Returns the status of the last run when the user quits. */
+    /** Runs the session until the user quits, and returns the status of the last run. */
     public Status run() throws InterruptedException {
         try (Keys keys = new Keys(context.in())) {
             loop.run(this, keys);
         }
-        return ending;
+        return lastStatus;
     }
 
     @Override
     public void onStart() {
-        loop.watch(this::files);
+        loop.watch(this::watchedFiles);
         rerun();
     }
 
     @Override
-    public void onSave(List<Path> files, String what) {
-        context.out().println("\n" + context.out().dim(what));
+    public void onSave(List<Path> files, String description) {
+        context.out().println("\n" + context.out().dim(description));
         rerun();
     }
 
     private void rerun() {
-        long current = seed;
+        long currentSeed = seed; // the task runs on another thread, while a key may change the field
         loop.cancelTasks();
-        loop.submit(() -> attempt.run(current), this::conclude);
+        loop.submit(() -> attempt.run(currentSeed), this::onResult);
+    }
+
+    private void onResult(TestResult result) {
+        lastStatus = result.ending();
+        if (lastStatus.isJudged()) {
+            lastVerdict.ifPresent(before -> ChangePrinter.printAnomaliesAndMetrics(context.out(), before, result));
+            lastVerdict = Optional.of(result);
+        }
     }
 
     @Override
     public void onKey(char key) {
-        if (key == 'r') {
-            rerun();
-        } else if (key == ' ') {
-            pager.next();
-        } else if (key == 'n') {
-            seed++;
-            rerun();
-        } else if (key == 'w') {
-            pager.show(out -> new CoursePrinter(out).allSteps(last), 2);
-        } else if (key == 'o') {
-            if (!ending.isJudged() && last.isPresent()) {
-                context.out().println("This report is from an earlier run: the last one had no verdict.");
+        switch (key) {
+            case 'r' -> rerun();
+            case 'n' -> {
+                seed++;
+                rerun();
             }
-            WatchLoop.openReport(context, last);
+            case 'w' -> pager.show(out -> new CoursePrinter(out).allSteps(lastVerdict), ROWS_BELOW_PAGE);
+            case ' ' -> pager.next();
+            case 'o' -> openReport();
+            default -> {}
         }
+    }
+
+    private void openReport() {
+        if (!lastStatus.isJudged() && lastVerdict.isPresent()) {
+            context.out().println("This report is from an earlier run: the last one had no verdict.");
+        }
+        WatchLoop.openReport(context, lastVerdict);
     }
 
     @Override
     public void onError(Status status, String text) {
         context.out().println(context.out().bad(text));
-        ending = status;
+        lastStatus = status;
     }
 
     @Override
@@ -100,35 +121,30 @@ public final class RerunSession implements WatchLoop.Session {
 
     @Override
     public void onIdle() {
-        context.out()
-                .println(
-                        "Watching %s. Keys: r rerun, n next seed (%d), w all steps, o report, q quit"
-                                .formatted(
-                                        Nouns.list(
-                                                files().stream().map(file -> context.shown(file).toString()).toList()),
-                                        seed + 1));
+        List<String> fileNames = watchedFiles().stream().map(file -> context.shown(file).toString()).toList();
+        String prompt = "Watching %s. Keys: r rerun, n next seed (%d), w all steps, o report, q quit";
+        context.out().println(prompt.formatted(Nouns.list(fileNames), seed + 1));
     }
 
-    private void conclude(TestResult result) {
-        ending = result.ending();
-        if (ending.isJudged()) {
-            last.ifPresent(before -> ChangePrinter.print(context.out(), before, result));
-            last = Optional.of(result);
-        }
+    private List<Path> watchedFiles() {
+        return Stream.concat(WatchedFiles.of(program, context).stream(), javaFilesOfScript.stream())
+                .distinct()
+                .toList();
     }
 
-    private List<Path> files() {
-        return Stream.concat(WatchedFiles.of(program, context).stream(), startedClasses.stream()).distinct().toList();
-    }
-
-    /** The jars and classes of a shell script that only starts Java. Another script may build them in each run. */
-    private static List<Path> classesStartedBy(Program program, Context context) {
+    /**
+     * Returns the jars and classes of a shell script that does nothing but start Java. For any other script, they are
+     * not watched: it may rebuild them in each run, which would trigger the next run.
+     */
+    private static List<Path> javaFilesStartedBy(Program program, Context context) {
         if (!(program instanceof Program.Executable)) {
             return List.of();
         }
         LaunchSpec launch = new LaunchSpec(program.words(), context.absoluteFolder(), context.environment());
-        return JavaStandIn.examine(launch).orElse(null) instanceof StartScript.OnlyJava script
-                ? script.command().files()
-                : List.of();
+        Optional<StartScript> script = JavaStandIn.examine(launch);
+        if (script.isPresent() && script.get() instanceof StartScript.OnlyJava onlyJava) {
+            return onlyJava.command().files();
+        }
+        return List.of();
     }
 }

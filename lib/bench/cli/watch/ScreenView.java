@@ -23,44 +23,72 @@ import bench.search.pool.WorkerMessage;
 import bench.verify.TestResult;
 import bench.verify.TestSpec;
 
-/** Shows a course on a {@link Screen}: the state of the last save, one page, and the keys that matter now. */
+/**
+ * The full-screen interface of {@code maelstrom watch}. It is redrawn from the fields of this class after every event,
+ * and has these parts:
+ *
+ * <pre>
+ * Level 3b │ 3/14 done │ ✗ broadcast.java fails      the top bar, with the state of the last save
+ * …                                                  short answers to the last key, such as a hint
+ * …                                                  one page: the last save's result, or a page that the user chose
+ * o report  h hint  t task  l levels  q quit         the bottom bar, with the keys that matter now
+ * </pre>
+ */
 final class ScreenView implements CourseView {
+
+    private static final Screen.Page BLANK_PAGE = _ -> {};
 
     private final Screen screen;
     private final WatchLoop loop;
     private final Context context;
     private final WatchRunner runner;
 
-    /** The bytes per operation of our solutions. */
+    /** The bytes per operation of those of this project's solutions that have been measured. */
     private final Map<Solution, Double> referenceBytes = new ConcurrentHashMap<>();
 
-    /** Short answers stand above the page until the next key or save. */
+    /** Receives everything that is printed to {@link #context}. It is shown until the next key or save. */
     private final ByteArrayOutputStream answers = new ByteArrayOutputStream();
 
     private Exercise exercise;
-    private Trigger trigger;
     private Progress progress;
+
+    /** The reason for the latest test. */
+    private Trigger trigger;
+
     private State state = State.TESTING;
+
+    /** What the running test is doing, for the top bar. */
     private String activity = "";
+
+    /** The findings and the output of the latest finished test; null until there is one. */
     private Account account;
 
-    /** What the last save has given so far, and what the reader has put in its place. */
-    private Screen.Page ofSave = _ -> {};
+    /** The page about the last save: its result, or what is known while its test is running. */
+    private Screen.Page savePage = BLANK_PAGE;
 
-    private Optional<Screen.Page> chosen = Optional.empty();
-    private Screen.Page lastResult = _ -> {};
+    /** A page that is shown instead of {@link #savePage}, such as the level's statement. */
+    private Optional<Screen.Page> chosenPage = Optional.empty();
+
+    /** The latest result, which stays in the terminal when the user quits. A new test does not clear it. */
+    private Screen.Page exitPage = BLANK_PAGE;
+
+    /** Whether a failure's trace is shown in full, and not abridged. */
     private boolean showsAllSteps;
 
-    /** Whether the screen has yet to go to the failing step. */
-    private boolean isFailureNew;
+    /** Whether the screen has yet to scroll to the failing step of the trace. */
+    private boolean needsScrollToFailure;
 
+    /** Whether a key has been pressed since the test began, so that {@link #answers} has the answer to that key. */
     private boolean hasAnsweredKey;
 
+    /** The state of the last save. */
     private enum State {
         TESTING,
         PASSES,
         FAILS,
+        /** The test has ended, but the program has neither passed nor failed. */
         NO_VERDICT,
+        /** The test could not run, for example because the file does not compile. */
         UNTESTABLE
     }
 
@@ -83,126 +111,155 @@ final class ScreenView implements CourseView {
     }
 
     @Override
-    public Callable<TestResult> begin(Exercise tested, Callable<TestSpec> spec, Trigger why) {
-        if (why != Trigger.LEVEL) {
+    public Callable<TestResult> beginTest(Exercise tested, Callable<TestSpec> spec, Trigger newTrigger) {
+        if (newTrigger != Trigger.LEVEL_ENTERED) { // a new level's statement stays in view
             answers.reset();
-            chosen = Optional.empty();
+            chosenPage = Optional.empty();
         }
-        ofSave =
-                why == Trigger.KEY && state == State.PASSES
-                        ? pageOf(account)
-                        : out -> new CoursePrinter(out).testing(tested.fileName());
+        if (newTrigger == Trigger.RERUN_KEY && state == State.PASSES) {
+            savePage = detailsPage(account); // the user wants the details, and those of the last pass are at hand
+        } else {
+            savePage = out -> new CoursePrinter(out).testing(tested.fileName());
+        }
+
         exercise = tested;
-        trigger = why;
+        trigger = newTrigger;
         state = State.TESTING;
         activity = "building " + tested.fileName();
         showsAllSteps = false;
         hasAnsweredKey = false;
-        return () -> runner.run(new ScreenJob(spec.call(), screen.size()), update -> loop.report(() -> take(update)));
+        return () -> runner.run(new ScreenJob(spec.call(), screen.size()), this::applyOnLoopThread);
     }
 
-    private void take(WorkerMessage.Update update) {
+    private void applyOnLoopThread(WorkerMessage.Update update) {
+        loop.report(() -> apply(update));
+    }
+
+    private void apply(WorkerMessage.Update update) {
         if (update instanceof ScreenJob.Status(String text)) {
             activity = text;
         } else if (update instanceof ScreenJob.OverLimit(String text)) {
-            ofSave = out -> printLines(text, out);
-            lastResult = ofSave;
-        } else if (update instanceof Account last) {
-            account = last;
+            savePage = out -> printHighlightingFailures(text, out);
+            exitPage = savePage;
+        } else if (update instanceof Account finished) {
+            account = finished;
         }
     }
 
-    private Screen.Page pageOf(Account shown) {
+    /** Returns a page with the findings and the whole output of a test. */
+    private Screen.Page detailsPage(Account test) {
         return out -> {
             FindingPrinter printer = new FindingPrinter(out, FindingPrinter.Medium.SCREEN);
             if (showsAllSteps) {
-                printer.printWhole(shown.findings());
+                printer.printWhole(test.findings());
             } else {
-                printer.print(shown.findings());
+                printer.print(test.findings());
             }
-            printLines(shown.text(), out);
+            printHighlightingFailures(test.text(), out);
         };
     }
 
-    private static void printLines(String text, TerminalStream out) {
+    private static void printHighlightingFailures(String text, TerminalStream out) {
         text.lines().forEach(line -> out.println(line.startsWith("✗") ? out.bad(line) : line));
     }
 
     @Override
-    public void end(TestResult result, Optional<TestResult> before) {
-        Screen.Page whole = pageOf(account);
-        isFailureNew = !result.isValid();
-        if (!result.isValid()) {
-            conclude(
-                    result.ending().isFailure() ? State.FAILS : State.NO_VERDICT,
-                    whole.then(out -> before.ifPresent(earlier -> ChangePrinter.printMetrics(out, earlier, result))));
-            return;
+    public void endTest(TestResult result, Optional<TestResult> previous) {
+        needsScrollToFailure = !result.isValid();
+        if (result.isValid()) {
+            showPass(result, previous);
+        } else {
+            State outcome = result.ending().isFailure() ? State.FAILS : State.NO_VERDICT;
+            showOutcome(outcome, detailsPage(account).then(out -> printChanges(out, previous, result)));
         }
-        Exercise tested = exercise;
-        Lesson lesson = tested.lesson();
+    }
+
+    private void showPass(TestResult result, Optional<TestResult> previous) {
+        Lesson lesson = exercise.lesson();
+        double bytes = exercise.countsBytes() ? account.bytesPerOperation() : 0;
+        Screen.Page summary = passSummaryPage(lesson, result, previous, bytes);
+
+        boolean wantsDetails = trigger == Trigger.RERUN_KEY;
+        showOutcome(State.PASSES, wantsDetails ? summary.then(detailsPage(account)) : summary);
+
+        // If a level passes as soon as it is entered, say so above its statement, unless the user has scrolled down.
+        if (trigger == Trigger.LEVEL_ENTERED && screen.isAtTop()) {
+            chosenPage = chosenPage.map(summary::then);
+        }
+
+        // The summary compares the bytes with those of our solution as soon as these have been measured.
         Solution solution = lesson.solution();
-        double bytes = tested.countsBytes() ? account.bytesPerOperation() : 0;
-        Screen.Page summary =
-                out -> {
-                    new CoursePrinter(out).passed(tested, result);
-                    new CoursePrinter(out).warnings(result.findings());
-                    new CoursePrinter(out).cost(result.figures(), bytes, referenceBytes.get(solution));
-                    new CoursePrinter(out).earlierCosts(tested.level(), progress);
-                    before.ifPresent(earlier -> ChangePrinter.printMetrics(out, earlier, result));
-                    new CoursePrinter(out).raftNote(result.findings());
-                    new Summary(context.printingTo(out)).unchecked(result.findings());
-                    result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
-                    new HintPrinter(context.printingTo(out)).pointToGuide(lesson);
-                    new CoursePrinter(out).next(tested);
-                    out.println();
-                };
-        conclude(State.PASSES, trigger == Trigger.KEY ? summary.then(whole) : summary);
-        if (trigger == Trigger.LEVEL && screen.isAtTop()) {
-            chosen = chosen.map(summary::then);
-        }
         if (bytes > 0 && !referenceBytes.containsKey(solution)) {
             loop.submit(() -> runner.measure(solution), ours -> referenceBytes.put(solution, ours.bytesPerOperation()));
         }
     }
 
-    @Override
-    public void showError(String text) {
-        conclude(State.UNTESTABLE, out -> out.println(Printable.lines(text)));
+    /** @param bytes the bytes per operation of the user's program; 0 if the level does not count them */
+    private Screen.Page passSummaryPage(Lesson lesson, TestResult result, Optional<TestResult> previous, double bytes) {
+        Exercise passed = exercise; // the page may be printed again after the level has changed
+        Solution solution = lesson.solution();
+        return out -> {
+            PassPrinter printer = new PassPrinter(out);
+            printer.verdict(passed, result);
+            printer.warnings(result.findings());
+            printer.cost(result.figures(), bytes, referenceBytes.get(solution));
+            printer.comparisonWithEarlierLevels(passed.level(), progress);
+            printChanges(out, previous, result);
+
+            printer.raftNote(result.findings());
+            new Summary(context.printingTo(out)).unchecked(result.findings());
+            result.findings().with(Finding.Kind.FALLBACK).forEach(new FindingPrinter(out)::printAlone);
+
+            new HintPrinter(context.printingTo(out)).pointToGuide(lesson);
+            new CoursePrinter(out).offerNextLevel(passed);
+            out.println();
+        };
     }
 
-    private void conclude(State verdict, Screen.Page page) {
-        state = verdict;
-        ofSave = page;
-        lastResult = page;
+    private static void printChanges(TerminalStream out, Optional<TestResult> previous, TestResult result) {
+        previous.ifPresent(before -> ChangePrinter.printMetrics(out, before, result));
+    }
+
+    @Override
+    public void showError(String text) {
+        showOutcome(State.UNTESTABLE, out -> out.println(Printable.lines(text)));
+    }
+
+    private void showOutcome(State outcome, Screen.Page page) {
+        state = outcome;
+        savePage = page;
+        exitPage = page;
     }
 
     @Override
     public void show(Screen.Page page) {
-        chosen = Optional.of(page);
+        chosenPage = Optional.of(page);
     }
 
     @Override
     public void showAllSteps() {
         showsAllSteps = true;
-        isFailureNew = true;
-        chosen = Optional.empty();
+        needsScrollToFailure = true;
+        chosenPage = Optional.empty();
     }
 
     @Override
-    public boolean takes(char key) {
-        if (screen.scroll(key)) {
+    public boolean handleKey(char key) {
+        boolean isScrollKey = screen.scroll(key);
+        if (isScrollKey) {
             return true;
         }
+
         answers.reset();
         hasAnsweredKey = true;
         if (key == Keys.ESCAPE) {
-            chosen = Optional.empty();
+            chosenPage = Optional.empty();
         }
         return false;
     }
 
     @Override
-    public void dropAnswer() {
+    public void clearAnswerToKey() {
         if (hasAnsweredKey) {
             answers.reset();
         }
@@ -215,71 +272,79 @@ final class ScreenView implements CourseView {
     }
 
     @Override
-    public void setProgress(Progress now) {
-        progress = now;
+    public void setProgress(Progress current) {
+        progress = current;
     }
 
     private void draw() {
-        String answer = answers.toString(StandardCharsets.UTF_8).strip();
-        Screen.Page above = out -> out.println(answer + "\n");
-        screen.show(above.then(chosen.orElse(ofSave)));
-        if (isFailureNew && chosen.isEmpty()) {
+        String answerText = answers.toString(StandardCharsets.UTF_8).strip();
+        Screen.Page answerPage = out -> out.println(answerText + "\n");
+        screen.show(answerPage.then(chosenPage.orElse(savePage)));
+        if (needsScrollToFailure && chosenPage.isEmpty()) {
             screen.scrollTo(LastScreen::openingRow);
-            isFailureNew = false;
+            needsScrollToFailure = false;
         }
-        screen.setBars(topLine(), keys() + "  q quit  ? keys");
-        String ending =
-                "Level %s: %s"
-                        .formatted(
-                                exercise.level(),
-                                state != State.TESTING
-                                        ? describeState()
-                                        : "the last save has no verdict yet (" + activity + ")");
-        screen.leaveBehind(lastResult.then(out -> out.println("\n" + ending)));
+
+        screen.setBars(topBar(), relevantKeys() + "  q quit  ? keys");
+
+        String exitLine = exitLine();
+        screen.leaveBehind(exitPage.then(out -> out.println("\n" + exitLine)));
     }
 
-    /** The count of levels makes room for a long state. The only task besides a test is a run of our solution. */
-    private String topLine() {
-        List<Challenge> course = exercise.challenge().isFlyIos() ? Catalogue.challenges() : Catalogue.levels();
-        long done = course.stream().map(Challenge::level).filter(progress.passed()::containsKey).count();
-        String now = describeState();
+    /** Returns the last line that stays in the terminal if the user quits now. */
+    private String exitLine() {
+        String status =
+                state == State.TESTING ? "the last save has no verdict yet (" + activity + ")" : describeState();
+        return "Level %s: %s".formatted(exercise.level(), status);
+    }
+
+    /** Returns the top bar. The count of passed levels is left out if the line would be too long. */
+    private String topBar() {
+        String status = describeState();
         if (loop.hasTask()) {
-            now = loop.secondsOfTask() + " s │ " + (state == State.TESTING ? "" : "running our solution │ ") + now;
+            // The only task besides a test of the user's file is a run of our solution.
+            String otherTask = state == State.TESTING ? "" : "running our solution │ ";
+            status = loop.secondsOfTask() + " s │ " + otherTask + status;
         }
-        String whole = "Level %s │ %d/%d done │ %s".formatted(exercise.level(), done, course.size(), now);
-        return screen.fitsInBar(whole) ? whole : "Level %s │ %s".formatted(exercise.level(), now);
+
+        List<Challenge> course = exercise.challenge().isFlyIos() ? Catalogue.challenges() : Catalogue.levels();
+        long passedCount = course.stream().map(Challenge::level).filter(progress.passed()::containsKey).count();
+        String withCount = "Level %s │ %d/%d done │ %s".formatted(exercise.level(), passedCount, course.size(), status);
+        return screen.fitsInBar(withCount) ? withCount : "Level %s │ %s".formatted(exercise.level(), status);
     }
 
     private String describeState() {
         String file = exercise.fileName();
-        boolean wasPassed = progress.passed().containsKey(exercise.level());
         return switch (state) {
             case TESTING -> activity;
             case PASSES -> "✓ " + file + " passes";
-            case FAILS ->
-                    "✗ "
-                            + file
-                            + " fails"
-                            + (wasPassed
-                                    ? " now; an earlier save passed"
-                                    : trigger == Trigger.LEVEL ? "; edit it and save" : "");
+            case FAILS -> "✗ " + file + " fails" + remarkOnFailure();
             case NO_VERDICT -> "? the test of " + file + " has no verdict";
             case UNTESTABLE -> "✗ " + file + " cannot be tested";
         };
     }
 
-    private String keys() {
-        if (state == State.PASSES) {
-            return "n next  s solution  r details  " + (chosen.isPresent() ? "w result" : "l levels");
+    private String remarkOnFailure() {
+        if (progress.passed().containsKey(exercise.level())) {
+            return " now; an earlier save passed";
         }
-        return (chosen.isPresent() ? "w result" : "o report")
-                + "  h hint  t task  "
-                + (progress.hasSeenAllHints(exercise.lesson()) ? "s solution" : "l levels");
+        return trigger == Trigger.LEVEL_ENTERED ? "; edit it and save" : "";
+    }
+
+    /** Returns the few keys for the bottom bar that are most useful in the current state. */
+    private String relevantKeys() {
+        boolean isResultHidden = chosenPage.isPresent();
+        if (state == State.PASSES) {
+            return "n next  s solution  r details  " + (isResultHidden ? "w result" : "l levels");
+        }
+        String firstKey = isResultHidden ? "w result" : "o report";
+        String lastKey = progress.hasSeenAllHints(exercise.lesson()) ? "s solution" : "l levels";
+        return firstKey + "  h hint  t task  " + lastKey;
     }
 
     @Override
     public void close() {
-        try (runner) {
+        try (runner) { // closes the runner even if closing the screen fails
             screen.close();
         }
     }

@@ -4,6 +4,7 @@ import module java.base;
 import bench.base.ActivityListener;
 import bench.base.Context;
 import bench.base.io.TemporaryFolder;
+import bench.base.term.TerminalStream;
 import bench.course.Catalogue;
 import bench.course.Catalogue.Challenge;
 import bench.engine.EngineKind;
@@ -14,61 +15,82 @@ import bench.verify.TestSpec;
 import bench.verify.TestSpec.Policy;
 
 /**
- * Tests this project's own solution while a worker waits for a save, so that the JVM has compiled the bench by then. A
- * starter cannot do that, because it fails at its first request. It prints nothing, and leaves no files.
+ * Warms up the JIT compiler of a worker process while the worker waits for the user's next save, so that the next test
+ * is faster.
+ *
+ * <p>Each round of warming up tests this project's own solution for the user's workload. The user's program may not do
+ * for that: a starter file fails at its first request, so most of the bench's code never runs. A round prints nothing,
+ * and leaves no files behind.
  */
 public final class WarmUp {
 
-    /** A fourth test of the same workload is hardly faster than the third. */
-    private static final int ROUNDS = 3;
+    /** The rounds for each workload. A fourth test of the same workload is hardly faster than the third. */
+    private static final int MAX_ROUNDS = 3;
 
     private final Context context;
-    private final Map<String, List<FutureTask<Boolean>>> byWorkload = new HashMap<>();
-    private Optional<Challenge> level = Optional.empty();
+
+    /** The rounds that were handed out for each workload. A round's result is whether its test has passed. */
+    private final Map<String, List<FutureTask<Boolean>>> roundsByWorkload = new HashMap<>();
+
+    /** The level to warm up for. Empty before the first test, and if no level has that test's workload. */
+    private Optional<Challenge> expectedLevel = Optional.empty();
 
     public WarmUp(Context process) {
-        this.context =
-                process.printingAllTo(process.out().redirectedTo(OutputStream.nullOutputStream()))
-                        .with(ActivityListener.NONE);
+        TerminalStream discarded = process.out().redirectedTo(OutputStream.nullOutputStream());
+        this.context = process.printingAllTo(discarded).with(ActivityListener.NONE);
     }
 
-    /** The next saves will probably get this test again. */
-    public void expect(TestSpec test) {
-        level =
-                test.level()
-                        .flatMap(Catalogue::named)
-                        .or(() ->
-                                Catalogue.levels().stream()
-                                        .filter(each -> each.workload().equals(test.options().workload()))
-                                        .findFirst());
+    /** Directs the following rounds at a test that the next saves will probably run again. */
+    public void expect(TestSpec spec) {
+        Optional<Challenge> ownLevel = spec.level().flatMap(Catalogue::named);
+        expectedLevel = ownLevel.or(() -> firstLevelOf(spec.options().workload()));
+    }
+
+    private static Optional<Challenge> firstLevelOf(String workload) {
+        return Catalogue.levels().stream().filter(level -> level.workload().equals(workload)).findFirst();
     }
 
     /**
-     * A test that the caller runs, and may cancel; it then does not count. Empty after enough of them, and after one
-     * that has not passed, as when somebody is editing the solution.
+     * Returns the next round, which the caller runs. The caller may also cancel or drop it; it then does not count.
+     *
+     * <p>Returns empty after enough rounds, and after a round that has not passed, as happens while somebody is editing
+     * the solution.
      */
     public Optional<FutureTask<Boolean>> nextRound() {
-        if (!(level.orElse(null) instanceof Challenge challenge)) {
+        if (expectedLevel.isEmpty()) {
             return Optional.empty();
         }
-        List<FutureTask<Boolean>> rounds = byWorkload.computeIfAbsent(challenge.workload(), _ -> new ArrayList<>());
+        Challenge level = expectedLevel.get();
+
+        List<FutureTask<Boolean>> rounds = roundsByWorkload.computeIfAbsent(level.workload(), _ -> new ArrayList<>());
         rounds.removeIf(round -> !round.isDone() || round.isCancelled());
-        int done = rounds.size();
-        if (done == ROUNDS || rounds.stream().anyMatch(it -> it.state() == Future.State.FAILED || !it.resultNow())) {
+        if (rounds.size() == MAX_ROUNDS || rounds.stream().anyMatch(WarmUp::hasFailed)) {
             return Optional.empty();
         }
-        rounds.add(new FutureTask<>(() -> passes(challenge, done)));
-        return Optional.of(rounds.getLast());
+
+        long seed = rounds.size();
+        FutureTask<Boolean> round = new FutureTask<>(() -> testSolution(level, seed));
+        rounds.add(round);
+        return Optional.of(round);
     }
 
-    /** With its empty cache, it also warms up the compiler of scripts. */
-    private boolean passes(Challenge challenge, long seed) throws IOException, InterruptedException {
-        String script = context.home().resolve(challenge.script()).toAbsolutePath().toString();
+    /** Whether a finished round has thrown an exception, or its test has not passed. */
+    private static boolean hasFailed(FutureTask<Boolean> round) {
+        return round.state() == Future.State.FAILED || !round.resultNow();
+    }
+
+    /** Tests the level's solution on the simulator, and returns whether it passes. */
+    private boolean testSolution(Challenge level, long seed) throws IOException, InterruptedException {
+        String script = context.home().resolve(level.script()).toAbsolutePath().toString();
         try (TemporaryFolder scratch = TemporaryFolder.create("gossip-glomers")) {
-            Context own = context.in(scratch.path()).withCache(scratch.path().resolve("cache"));
-            TestService service = new TestService(own);
-            TestSpec spec = challenge.benchSpec(own, script, seed).with(Policy.STATELESS).withEngine(EngineKind.SIM);
-            return service.carryOut(service.prepare(spec), TestListener.NONE).filter(TestResult::isValid).isPresent();
+            // With an empty build cache, the script must be compiled, which warms up the Java compiler too.
+            Context scratchContext = context.in(scratch.path()).withCache(scratch.path().resolve("cache"));
+            TestService service = new TestService(scratchContext);
+            TestSpec spec =
+                    level.benchSpec(scratchContext, script, seed).with(Policy.STATELESS).withEngine(EngineKind.SIM);
+
+            Optional<TestResult> result = service.carryOut(service.prepare(spec), TestListener.NONE);
+            return result.isPresent() && result.get().isValid();
         }
     }
 }

@@ -13,7 +13,7 @@ import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code maelstrom watch}: the one command that a participant of a workshop needs. */
+/** The command {@code maelstrom watch}, which leads a learner through the levels and tests their file on every save. */
 @Command(
         name = "watch",
         description = {
@@ -34,24 +34,32 @@ public final class WatchCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Optional<Challenge> first = Optional.ofNullable(level).map(Catalogue::require);
+        Optional<Challenge> requestedLevel = Optional.ofNullable(level).map(Catalogue::require);
         UsageException.require(
                 Exercise.isWorkshop(context()),
                 "This is not a workshop folder. Make one: maelstrom init my-glomers; then run maelstrom watch in it");
+
+        // Every save stores a run. Marking the runs as disposable allows the session to delete old ones.
         Set<RunFlag> flags = logsStderr ? Set.of(RunFlag.DISPOSABLE, RunFlag.LOG_STDERR) : Set.of(RunFlag.DISPOSABLE);
+
         WatchLoop loop = new WatchLoop(context());
         try (Keys keys = new Keys(context().in());
-                CourseView view = open(keys, loop)) {
-            loop.run(new CourseSession(loop, view, first, flags), keys);
+                CourseView view = openView(keys, loop)) {
+            loop.run(new CourseSession(loop, view, requestedLevel, flags), keys);
         }
         return ExitCode.OK;
     }
 
-    private CourseView open(Keys keys, WatchLoop loop) {
-        if (context().out().isTerminal() && !keys.areOfTerminal()) {
-            context().err().println("Note: this terminal cannot read single keys, so press Enter after each.");
-        } else if (context().out().isTerminal() && !logsStderr) {
+    /** Opens the full-screen view if the terminal supports it and no logs are shown, and otherwise the plain view. */
+    private CourseView openView(Keys keys, WatchLoop loop) {
+        boolean isTerminal = context().out().isTerminal();
+        boolean readsSingleKeys = isTerminal && keys.areOfTerminal();
+        if (readsSingleKeys && !logsStderr) {
             return new ScreenView(context(), cli.launcher, keys, loop);
+        }
+
+        if (isTerminal && !readsSingleKeys) {
+            context().err().println("Note: this terminal cannot read single keys, so press Enter after each.");
         }
         return new AppendingView(context(), cli.launcher);
     }

@@ -15,12 +15,14 @@ import bench.verify.TestService;
 import bench.verify.TestSpec;
 
 /**
- * The test of one saved version of a program.
+ * A job for a worker process that tests one saved version of a program, and prints ordinary lines of output.
  *
- * @param spec       the test, without its plan
- * @param why        the command that explains one of its runs; empty if the test shows only its progress
- * @param expected   the verdict that its scenario expects
- * @param window     the terminal on which its output ends up, if any
+ * @param spec     the test. Its options lack the plan of a scenario, whose values would lose their types in JSON
+ * @param options  the test's complete options, in a form that survives being sent to the worker
+ * @param why      the {@code maelstrom why} command that explains a run of this test, to suggest after a failure. If it
+ *                 is empty, the job prints only its progress, and leaves the result to the caller
+ * @param expected the verdict that the test's scenario expects, if any
+ * @param window   the size of the terminal on which the output ends up; empty for a pipe or a file
  */
 public record WatchJob(
         TestSpec spec,
@@ -33,15 +35,26 @@ public record WatchJob(
     /** Runs the test in this JVM. */
     public TestResult run(Context context) throws IOException, InterruptedException {
         TestService service = new TestService(context);
-        TestSpec test = spec.withOptions(options.options());
+        TestSpec completeSpec = spec.withOptions(options.options());
         if (why.isEmpty()) {
-            ProgressPrinter progress = new ProgressPrinter(context);
-            try {
-                return service.run(test, window.isPresent() ? progress : TestListener.NONE);
-            } finally {
-                progress.on(new TestEvent.Idle());
-            }
+            return runWithProgressOnly(context, service, completeSpec);
         }
-        return new PrintedTest(service, test, new Arguments(why.get()), expected, true).run("", _ -> {});
+
+        boolean isWatched = true;
+        PrintedTest test = new PrintedTest(service, completeSpec, new Arguments(why.get()), expected, isWatched);
+        String noPreface = "";
+        PrintedTest.Publisher noPublisher = _ -> {};
+        return test.run(noPreface, noPublisher);
+    }
+
+    /** Runs the test with a progress line on a terminal, and silently otherwise. */
+    private TestResult runWithProgressOnly(Context context, TestService service, TestSpec completeSpec)
+            throws IOException, InterruptedException {
+        ProgressPrinter progress = new ProgressPrinter(context);
+        try {
+            return service.run(completeSpec, window.isPresent() ? progress : TestListener.NONE);
+        } finally {
+            progress.on(new TestEvent.Idle()); // removes the progress line
+        }
     }
 }
