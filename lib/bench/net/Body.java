@@ -6,7 +6,7 @@ import bench.history.format.PlainTrees;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * The JSON body of a message. It is kept as text, and parsed only if somebody asks for its tree.
+ * The JSON body of a message. It is kept as text, and parsed into a Jackson tree only on demand.
  *
  * <p>A sender in this JVM often has a tree already. It can attach a copy as a <em>spare tree</em>, which the receiver
  * takes instead of parsing the text.

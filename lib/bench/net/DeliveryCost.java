@@ -8,10 +8,11 @@ import bench.history.Op;
 /**
  * The time that a simulated receiver needs to take one message, on top of its latency, so that nothing takes zero time.
  *
- * <p>The normal cost is too high for bulk traffic. Kafka's final polls ask for whole logs, and some nodes read each
- * message from a store: upstream Maelstrom answers 21,000 such reads in little more than a second. So during the final
- * operations, this class counts the requests to services. Messages to and from services become cheaper once the count
- * is very high, or once it is fairly high and a final operation has failed.
+ * <p>The normal cost is too high for the bulk traffic of the <em>final operations</em>, with which clients read
+ * everything once more at the end of a run. Kafka's final polls ask for whole logs, and some nodes read each message
+ * from a store: upstream Maelstrom answers 21,000 such reads in little more than a second. So during the final
+ * operations, this class counts the requests to services such as lin-kv. Messages to and from services become cheaper
+ * once the count is very high, or once it is fairly high and a final operation has failed.
  *
  * <p>The cost depends only on the events of the run. A replay has the same events, and therefore the same times.
  */
@@ -48,7 +49,7 @@ public final class DeliveryCost implements Journal {
     /** Whether an operation has matched {@link #beginsFinalPhase}, so that all later ones count as final. */
     private boolean hasFinalPhaseBegun;
 
-    /** Whether the latest operation is final. One that is not resets the two fields below. */
+    /** Whether the latest operation is final. An ordinary operation resets the two fields below. */
     private boolean isLatestOperationFinal;
 
     private long finalServiceRequests;

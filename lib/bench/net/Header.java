@@ -15,7 +15,7 @@ import bench.history.format.Json;
  */
 public record Header(String type, String msgId, String inReplyTo, String code, String key) {
 
-    /** The names of the protocol's own fields. A body that has no others carries no data. */
+    /** The names of the fields that Maelstrom's protocol defines. A body with only these carries no payload. */
     public static final Set<String> NAMES = Set.of("type", "msg_id", "in_reply_to");
 
     /** Reads the top-level fields of a body such as {@code {"type":"read","msg_id":3}}. */

@@ -11,7 +11,10 @@ import module java.base;
  */
 final class ServiceJitter {
 
-    /** One in this many messages is delayed. A retry loop soon sends as many, but most shrunk scenarios do not. */
+    /**
+     * One in this many messages is delayed. A retry loop soon sends this many messages and gets a delay, whereas most
+     * shrunk scenarios are too short to be affected.
+     */
     private static final int DELAY_ONE_IN = 16;
 
     /** The longest delay, as a multiple of one delivery's cost. Another node can make a few requests in that time. */

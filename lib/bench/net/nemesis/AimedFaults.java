@@ -33,10 +33,16 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
     /** The delay that stands for "immediately afterwards". It is far less than any message takes. */
     private static final long IMMEDIATELY_NANOS = 1_000;
 
-    /** The time for a few messages, so that what a killed node has just promised can get to a client. */
+    /**
+     * The longest delay between the kill of one node and that of all others. It is the time for a few messages, so that
+     * what the first node has just promised can reach a client.
+     */
     private static final long FEW_HOPS_NANOS = 2_000_000;
 
-    /** A step may pass the same place many times, as in a loop of sends. From this pass on, all count as one kind. */
+    /**
+     * A step may pass the same place many times, as in a loop of sends. This pass and all later ones count as the same
+     * kind of moment.
+     */
     private static final int MAX_DISTINCT_PASSES = 3;
 
     /**
@@ -216,8 +222,9 @@ public final class AimedFaults implements Journal, Node.KillSwitch {
         boolean hasSentBeforeFileCall = isAtFileCall && places.hasPassed(node, KillPoint.BEFORE_SEND);
         boolean isFavoured = point.leavesFileEmpty() || hasSentBeforeFileCall;
         String action = place + " " + Math.min(point.occurrence(), MAX_DISTINCT_PASSES);
+        FaultTriggers.Kind moment = new FaultTriggers.Kind(stepCause(node), action, isFavoured);
 
-        boolean isChosen = triggers.countAndChoose(new FaultTriggers.Kind(stepCause(node), action, isFavoured));
+        boolean isChosen = triggers.countAndChoose(moment);
         if (!isChosen || !mayBegin(FaultType.KILL)) {
             return false;
         }

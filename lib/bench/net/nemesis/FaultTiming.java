@@ -3,11 +3,13 @@ package bench.net.nemesis;
 import module java.base;
 
 /**
- * How often the aimed faults and the message delays of one run begin, and how long they last.
+ * How often the faults of {@link AimedFaults} and the delays of {@link LateMessages} begin in one run, and how long
+ * they last.
  *
  * @param intervalNanos how long a usual fault lasts, on average: {@code --nemesis-interval}
  * @param endNanos      the end of the fault phase, by which all faults have ended, and all held messages have arrived
- * @param isChaotic     whether a fault may begin before the previous one has ended, and messages are delayed, too
+ * @param isChaotic     whether this is a chaos run ({@code --chaos}), in which faults may overlap, and messages are
+ *                      delayed, too
  */
 public record FaultTiming(long intervalNanos, long endNanos, boolean isChaotic) {
 

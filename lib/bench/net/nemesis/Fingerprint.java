@@ -17,7 +17,7 @@ public record Fingerprint(String src, String dest, String type, Cause cause, int
     /** What began the chain of messages that a message belongs to. */
     public sealed interface Cause {}
 
-    /** A client's operation, by its index among the calls of a plan. */
+    /** A client's operation, by its index in the list of all operations that the run replays. */
     public record Operation(int call) implements Cause {}
 
     /** A timer that was due at this time, or anything else that woke a node. */

@@ -5,7 +5,7 @@ import bench.history.Event;
 import bench.net.EventLoop;
 
 /**
- * Delays messages between servers in a chaos run. It does so in two ways:
+ * Delays messages between servers in a chaos run ({@code --chaos}), which checks only safety. It does so in two ways:
  *
  * <ul>
  *   <li>It delays single messages, which later ones then overtake.
