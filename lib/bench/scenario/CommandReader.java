@@ -66,7 +66,7 @@ public final class CommandReader {
         return TestOptions.parse(valuesByFlag);
     }
 
-    /** Refuses an option at the end of the arguments, where its value is null, or one that another option follows. */
+    /** Throws if an option has no value: if the arguments have ended (null), or the next one is another option. */
     private static void requireValue(TestOption<?> option, String value) {
         if (value == null || TestOption.named(value).isPresent()) {
             throw new UsageException(

@@ -70,9 +70,11 @@ public final class CommandWriter {
     }
 
     /**
-     * Returns each way in which any release may have written the command of a test's {@link TestOptions#identity}, so
-     * that a failure which that release has remembered can be found. They differ in the order of the names after
-     * {@code --without}. The first has them sorted.
+     * Returns the command of a test's {@link TestOptions#identity} once for each order of the names after
+     * {@code --without}, beginning with the sorted order.
+     *
+     * <p>A remembered failure is stored under a hash of this command. An earlier release may have written the names in
+     * any order, so finding its failures means trying each one.
      */
     public static Stream<List<String>> spellings(TestOptions options, List<String> nodeArgs) {
         List<String> excludedNames = options.without().stream().sorted().toList();

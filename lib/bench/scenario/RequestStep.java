@@ -12,7 +12,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Reads and writes a request that a scenario gives as JSON, together with the replies that it expects, if any:
+ * Reads and writes a line of a scenario that gives a request as JSON, followed by the expected replies, if any:
  *
  * <pre>{@code
  * {"type":"add","element":1}

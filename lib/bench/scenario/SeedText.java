@@ -22,8 +22,8 @@ public final class SeedText {
     private static final Pattern SHORT_FORM = Pattern.compile("(?i)(?<seed>(?:--[a-z-]+=)?-?[\\d.]+)v(?<version>.*)");
 
     /**
-     * Matches the long form as {@link CommandWriter} writes it, right before {@code --bin}. That comes before any text
-     * of the user, which could look the same.
+     * Matches the long form as {@link CommandWriter} writes it, right before {@code --bin}. Requiring {@code --bin}
+     * keeps it from matching the user's own arguments, which come later and could look the same.
      */
     private static final Pattern LONG_FORM =
             Pattern.compile(" --sim-version (?<version>\\d+)(?<seedOption> --seed -?\\d+)(?= --bin )");
@@ -83,9 +83,8 @@ public final class SeedText {
         boolean exists =
                 IntStream.rangeClosed(1, SimVersion.LATEST).mapToObj(Integer::toString).anyMatch(version::equals);
         if (!exists) {
-            throw new UsageException(
-                    "%s: end it with one version from 1 to %d, as in 17v2 or 1..9v2"
-                            .formatted(typedOption, SimVersion.LATEST));
+            String advice = "end it with one version from 1 to %d, as in 17v2 or 1..9v2".formatted(SimVersion.LATEST);
+            throw new UsageException(typedOption + ": " + advice);
         }
 
         String commandVersion = command.value(VERSION_FLAG).orElse(version);

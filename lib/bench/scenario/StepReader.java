@@ -29,12 +29,17 @@ final class StepReader {
     /** A step whose time has a decimal comma, such as "1,5 s heal". It gets an error message of its own. */
     private static final Pattern DECIMAL_COMMA = Pattern.compile("(?<before>[0-9]+),(?<after>[0-9]+\\s*m?s)\\s.*");
 
-    /** Such as "lose n0 -> n1 #3" or "delay n0 -> n1 #3 until 1.5 s". */
+    /** One direction of a link, such as "n0 -> n1". */
+    private static final String LINK = "(?<src>\\S+?)\\s*->\\s*(?<dest>\\S+)";
+
+    /** The position of a message on its link, such as "#3". */
+    private static final String POSITION = "#?(?<position>[1-9][0-9]{0,8})";
+
+    private static final String OPTIONAL_UNTIL = "(?:\\s+until " + TIME + ")?";
+
+    /** A message fault, such as "lose n0 -> n1 #3" or "delay n0 -> n1 #3 until 1.5 s". */
     private static final Pattern MESSAGE_FAULT =
-            Pattern.compile(
-                    "(?i:(?<verb>lose|double|delay))\\s+(?<src>\\S+?)\\s*->\\s*(?<dest>\\S+)\\s+"
-                            + "#?(?<position>[1-9][0-9]{0,8})"
-                            + ("(?:\\s+until " + TIME + ")?"));
+            Pattern.compile("(?i:(?<verb>lose|double|delay))\\s+" + LINK + "\\s+" + POSITION + OPTIONAL_UNTIL);
 
     /** A client: "n0" is the first client of n0, and "n0/1" is its second. */
     private static final Pattern CLIENT = Pattern.compile("(?<node>.+?)(?:/(?<index>[0-9]{1,4}))?");
@@ -42,17 +47,18 @@ final class StepReader {
     /** A flag of an operation, such as ":final?". */
     private static final String FLAG = ":?[a-z-]+\\?";
 
-    /** Such as "read nil :final?". The value and the flags are optional, and a flag is never taken for the value. */
-    private static final Pattern OPERATION =
-            Pattern.compile(
-                    "(?<name>\\S+)"
-                            + ("(?:\\s+(?!" + FLAG + "(?:\\s|$))(?<value>.*?))?")
-                            + ("(?<flags>(?:\\s+" + FLAG + ")*)"));
+    /** The value of an operation. The negative lookahead keeps a flag from being taken for the value. */
+    private static final String OPTIONAL_VALUE = "(?:\\s+(?!" + FLAG + "(?:\\s|$))(?<value>.*?))?";
+
+    private static final String OPTIONAL_FLAGS = "(?<flags>(?:\\s+" + FLAG + ")*)";
+
+    /** An operation, such as "read nil :final?". */
+    private static final Pattern OPERATION = Pattern.compile("(?<name>\\S+)" + OPTIONAL_VALUE + OPTIONAL_FLAGS);
 
     /** Stands for a client of each node. */
     private static final String ALL_NODES = "all";
 
-    /** Null if the scenario's test is not known yet. */
+    /** Checks each step against the scenario's test. Null if that test is not known yet. */
     private final ScenarioValidator validator;
 
     private final List<Plan.Call> calls = new ArrayList<>();
@@ -190,12 +196,14 @@ final class StepReader {
         if (!operation.matches()) {
             throw malformedOperation();
         }
-        List<String> flags =
-                Stream.of(operation.group("flags").strip().split("\\s+"))
-                        .filter(flag -> !flag.isEmpty())
-                        .map(flag -> flag.replace(":", ""))
-                        .toList();
+        List<String> flags = parseFlags(operation.group("flags"));
         return new Invocation(operation.group("name"), parseValue(operation.group("value")), flags);
+    }
+
+    /** Splits a text such as " :final?" into flags, and removes their colons. */
+    private static List<String> parseFlags(String text) {
+        String[] words = text.strip().split("\\s+");
+        return Stream.of(words).filter(word -> !word.isEmpty()).map(word -> word.replace(":", "")).toList();
     }
 
     private static IllegalArgumentException malformedOperation() {
